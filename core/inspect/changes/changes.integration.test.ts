@@ -48,7 +48,7 @@ it("lists the changes since the previous snapshot, with their folders", async ()
   expect(await countsOf(ids[1] ?? "")).toMatchObject({ removed: 30 });
 });
 
-it("says which keys are still missing, where they were last, and how keys changed over the time", async () => {
+it("says which keys are still missing, where they were last, and how keys changed over time", async () => {
   const { missing, bars } = await snapkeep.execute("changes.list", { clusterId, datacenter: "dc1" });
   expect(missing).toMatchObject({ keys: 30, isWhole: true, from: { snapshotId: ids[1] } });
   const keyPath = { text: "checkout/locks/", isFolder: true, keys: 30, of: 30, last: { snapshotId: ids[0] } };
@@ -62,7 +62,7 @@ it("says which keys are still missing, where they were last, and how keys change
   });
 });
 
-it("finds keys by a part of their name, those that were removed among them", async () => {
+it("finds keys by a part of their name, including removed ones", async () => {
   const find = async (q: string, caller = userWith("viewer")) =>
     (await snapkeep.execute("changes.findKeys", { q }, caller)).rows.map(({ text, isFolder, missing }) => ({
       text,
@@ -77,7 +77,7 @@ it("finds keys by a part of their name, those that were removed among them", asy
   expect(await find("locks", userWith("viewer", { clusterId, datacenter: "dc2" }))).toEqual([]);
 });
 
-it("compares the first one with nothing, and calls none of its records new", async () => {
+it("doesn't count the records of the first snapshot as added", async () => {
   expect(await changeOf(ids[0] ?? "")).toMatchObject({ before: null, added: 0, changed: 0, removed: 0 });
   expect(await countsOf(ids[0] ?? "")).toBeNull();
 });
@@ -139,7 +139,7 @@ it("waits for the missing index of an older upload, and reports it", async () =>
   expect((await snapkeep.execute("changes.list", {})).waiting).toBe(1);
 });
 
-it("makes a missing index after a restart that allows it to read archives", async () => {
+it("creates a missing index after a restart that allows it to read archives", async () => {
   await snapkeep.stop();
   snapkeep = await startRuntime({
     consulAddress: consul.server.httpAddress,

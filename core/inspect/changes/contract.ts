@@ -6,7 +6,7 @@ export * from "./loss-contract.ts";
 export * from "./names.ts";
 
 const counts = { added: z.number(), changed: z.number(), removed: z.number() };
-const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
+const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
 
 /** A key, or a folder with its "/". The folder with an empty name contains all keys. */
 export const pathChange = keyName.extend({ isFolder: z.boolean(), ...counts });
@@ -23,11 +23,11 @@ const kindChange = z.object({
 });
 
 /** The changes from one good snapshot of a datacenter to the next. */
-export const snapshotChange = heldBy.extend({
+export const snapshotChange = snapshotMoment.extend({
   clusterId: z.string(),
   datacenter: z.string(),
   /** The previous snapshot, or null for the first one. */
-  before: heldBy.nullable(),
+  before: snapshotMoment.nullable(),
   /** For all record types together. */
   ...counts,
   kinds: z.array(kindChange),
@@ -49,7 +49,7 @@ export const missingPath = keyName.extend({
   /** How many keys the folder had in `last`. */
   of: z.number(),
   /** The last snapshot with all of them. */
-  last: heldBy.extend({ raftIndex: z.number() }),
+  last: snapshotMoment.extend({ raftIndex: z.number() }),
   /**
    * The index of the key that was written last. Every older snapshot with at least this raft index has the same values.
    */
@@ -61,7 +61,7 @@ export const missingKeys = z.object({
   places: z.array(missingPath),
   keys: z.number(),
   /** The latest good snapshot, in which they are missing. */
-  from: heldBy,
+  from: snapshotMoment,
   /** False: there may be more, because some snapshots were not searched, or `places` is full. */
   isWhole: z.boolean(),
 });

@@ -14,11 +14,11 @@ export type CountStore = ReturnType<typeof createCountStore>;
 /** A snapshot with its counts. */
 export type CountedSnapshot = Counted & { id: string };
 
-const keptPage = 500;
+const verifiedPageSize = 500;
 
 const isCounted = `change."isTaken" AND change."countsJson" IS NOT NULL`;
-const isKept = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
-/** What a large loss has left is the reference for the next one, unless the records have come back. */
+const isVerified = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
+/** The counts after a large loss are the reference for the next loss, unless the records have come back. */
 const isUsual = `(change."removalId" IS NULL OR EXISTS (SELECT 1 FROM "Loss"
   WHERE "Loss"."id" = change."removalId" AND "Loss"."largeUntil" IS NULL
     AND ("Loss"."endedAt" IS NULL OR "Loss"."markedBy" IS NOT NULL)))`;
@@ -29,36 +29,36 @@ const buildCountsSql = (dialect: SqlDialect, condition: string) => `
     SELECT change."id", change."takenAt", change."countsJson" FROM "SnapshotChange" change
     WHERE change."clusterId" = ? AND change."datacenter" = ? AND ${isCounted} AND ${condition} ${newestChangeFirst}`;
 
-/** For each datacenter of a JSON list, its latest kept snapshot and the counts of the latest one in a period. */
+/** For each datacenter of a JSON list, its latest verified snapshot and the counts of the latest one in a period. */
 function buildLatestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlDialect): string {
   const buildLatestSubquery = (value: string, condition: string) =>
     `(SELECT ${value} FROM "SnapshotChange" change WHERE change."clusterId" = "dc"."value" ->> 'clusterId'
       AND change."datacenter" = "dc"."value" ->> 'datacenter' AND ${isCounted} AND ${condition} ${newestChangeFirst} LIMIT 1)`;
-  const latestKeptSql = json(buildLatestSubquery(jsonArray('change."id"', '"countsJson"'), isKept));
+  const latestVerifiedSql = json(buildLatestSubquery(jsonArray('change."id"', '"countsJson"'), isVerified));
   const sample = buildLatestSubquery(
     '"countsJson"',
     `"takenAt" >= ? AND "takenAt" <= ? AND "removalId" IS NULL`,
   );
-  return `SELECT ${jsonText(jsonList(jsonArray(json('"dc"."value"'), latestKeptSql, sample)))} AS "json" FROM ${elements("?", "dc")}`;
+  return `SELECT ${jsonText(jsonList(jsonArray(json('"dc"."value"'), latestVerifiedSql, sample)))} AS "json" FROM ${elements("?", "dc")}`;
 }
 
 type CountRow = [id: string, takenAt: string, countsJson: string];
 
 /** A snapshot with unreadable counts is like one that wasn't counted. */
-function toCounted([id, takenAt, countsJson]: CountRow): CountedSnapshot[] {
+function toCountedSnapshot([id, takenAt, countsJson]: CountRow): CountedSnapshot | null {
   const counts = storedCounts.readOr(countsJson, null);
-  return counts === null ? [] : [{ id, atMs: Date.parse(takenAt), counts }];
+  return counts === null ? null : { id, atMs: Date.parse(takenAt), counts };
 }
 
 /** Reads the numbers of records that were stored with the summaries. */
 export function createCountStore({ prisma, dialect }: Database) {
-  /** As one text, because there can be a snapshot for every minute of a month. */
+  /** Reads all rows as one JSON text, because there can be a snapshot for every minute of a month. */
   async function queryCountRows(text: string, params: readonly unknown[]): Promise<CountRow[]> {
     const [row] = await prisma.$queryRawUnsafe<{ json: string }[]>(`${text}) AS "counted"`, ...params);
     return parseTransientJson(row?.json ?? "[]");
   }
   const queryCountedSnapshots = async (text: string, params: readonly unknown[]) =>
-    (await queryCountRows(text, params)).flatMap(toCounted);
+    (await queryCountRows(text, params)).map(toCountedSnapshot).filter((snapshot) => snapshot !== null);
 
   return {
     /**
@@ -83,14 +83,17 @@ export function createCountStore({ prisma, dialect }: Database) {
     /** The snapshots with a good archive, newest first. */
     async *kept({ clusterId, datacenter }: Datacenter): AsyncGenerator<CountedSnapshot> {
       // The first one is usually wanted, and a full page would search the summaries of a whole year.
-      for (let offset = 0, size = 1; ; offset += size, size = keptPage) {
+      for (let offset = 0, size = 1; ; offset += size, size = verifiedPageSize) {
         const params = [clusterId, datacenter, size, offset];
-        const countRows = await queryCountRows(`${buildCountsSql(dialect, isKept)} LIMIT ? OFFSET ?`, params);
-        yield* countRows.flatMap(toCounted);
+        const countRows = await queryCountRows(
+          `${buildCountsSql(dialect, isVerified)} LIMIT ? OFFSET ?`,
+          params,
+        );
+        yield* countRows.map(toCountedSnapshot).filter((snapshot) => snapshot !== null);
         if (countRows.length < size) return;
       }
     },
-    /** The first of these in each datacenter, with the counts of a snapshot from a period, if it has both. */
+    /** For each datacenter that has both: its latest verified snapshot, and the counts of one from a period. */
     async latestWithSample(
       datacenters: readonly Datacenter[],
       { since, until }: { since: Date; until: Date },
@@ -107,11 +110,11 @@ export function createCountStore({ prisma, dialect }: Database) {
       const datacenterRows = parseTransientJson<[Datacenter, [string, string] | null, string | null][]>(
         row?.json ?? "[]",
       );
-      return datacenterRows.flatMap(([dc, latestKept, sampleJson]) => {
-        if (latestKept === null) return [];
-        const counts = storedCounts.readOr(latestKept[1], null);
+      return datacenterRows.flatMap(([dc, latestVerified, sampleJson]) => {
+        if (latestVerified === null) return [];
+        const counts = storedCounts.readOr(latestVerified[1], null);
         const sample = storedCounts.readOr(sampleJson, null);
-        return counts === null || sample === null ? [] : [{ dc, id: latestKept[0], counts, sample }];
+        return counts === null || sample === null ? [] : [{ dc, id: latestVerified[0], counts, sample }];
       });
     },
     async readRecordCounts(id: string): Promise<RecordCounts | null> {

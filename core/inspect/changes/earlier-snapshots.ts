@@ -12,7 +12,7 @@ const snapshotsMax = 2_000;
 const removalsMax = 200;
 
 export type Good = Awaited<ReturnType<ChangeStore["listGoodSnapshots"]>>[number];
-type EarlierSnapshots = {
+type SnapshotsBeforeDeletions = {
   latest: Good;
   /** null: its index can't be read. */
   openLatest: () => Promise<ContentsIndex | null>;
@@ -37,30 +37,30 @@ export const openSnapshotIndex = (
  */
 export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore }) {
   const { store } = deps;
-  const open = (snapshot: Good) => () => openSnapshotIndex(deps, snapshot);
+  const createIndexOpener = (snapshot: Good) => () => openSnapshotIndex(deps, snapshot);
 
-  return async (filter: ChangeFilter & Datacenter): Promise<EarlierSnapshots | null> => {
+  return async (filter: ChangeFilter & Datacenter): Promise<SnapshotsBeforeDeletions | null> => {
     const removals = await store.removals(filter, removalsMax);
-    const good = await store.listGoodSnapshots(filter, removals.length === 0 ? 1 : snapshotsMax);
-    const latest = good[0];
+    const goodSnapshots = await store.listGoodSnapshots(filter, removals.length === 0 ? 1 : snapshotsMax);
+    const latest = goodSnapshots[0];
     if (latest === undefined) return null;
     const keyPathsBySnapshot = new Map<Good, KeyPath[]>();
     let isCutOff = false;
     for (const { beforeAt, removedFromJson } of removals) {
       // If the previous snapshot was deleted, an older one may have the keys, too.
-      const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
+      const source = goodSnapshots.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
       const keyPaths = toPaths(removedFromJson).map(({ added, changed, removed, ...keyPath }) => keyPath);
       if (source !== undefined)
         keyPathsBySnapshot.set(source, [...(keyPathsBySnapshot.get(source) ?? []), ...keyPaths]);
-      else isCutOff ||= good.length === snapshotsMax;
+      else isCutOff ||= goodSnapshots.length === snapshotsMax;
     }
     const earlier = [...keyPathsBySnapshot].map(([source, keyPaths]) => ({
       source,
       keyPaths,
-      open: open(source),
+      open: createIndexOpener(source),
     }));
     const isWhole = removals.length < removalsMax && !isCutOff;
-    return { latest, openLatest: open(latest), earlier, isWhole };
+    return { latest, openLatest: createIndexOpener(latest), earlier, isWhole };
   };
 }
 

@@ -6,13 +6,13 @@ export type Sized = { atMs: number; bytes: number };
 export type SizeChange = { bytes: number; earlierBytes: number; sinceMs: number | null };
 
 /** Smaller increases are ignored, because new clusters grow quickly. */
-const moreBytesLeast = 1e6;
+const growthBytesMin = 1e6;
 const sizesNeeded = 4;
 const spansMs = [7 * dayMs, 30 * dayMs];
 
 /** Whether an archive is larger than its ordinary variation explains. */
 const hasGrown = (from: Sized, to: Sized): boolean =>
-  to.bytes >= Math.max(from.bytes * 1.2, from.bytes + moreBytesLeast / 10);
+  to.bytes >= Math.max(from.bytes * 1.2, from.bytes + growthBytesMin / 10);
 
 /**
  * Finds an archive that is three times as large as the ones just before it.
@@ -21,23 +21,23 @@ const hasGrown = (from: Sized, to: Sized): boolean =>
 export function detectSizeJump([bytes, ...before]: readonly number[]): SizeChange | null {
   if (bytes === undefined || before.length < sizesNeeded) return null;
   const earlierBytes = before.toSorted((a, b) => a - b)[Math.floor(before.length / 2)] ?? bytes;
-  const isJump = bytes > earlierBytes * 3 && bytes - earlierBytes >= moreBytesLeast;
+  const isJump = bytes > earlierBytes * 3 && bytes - earlierBytes >= growthBytesMin;
   return isJump ? { bytes, earlierBytes, sinceMs: null } : null;
 }
 
 /**
  * Finds an archive that has doubled within a week or a month. It must have grown in both halves of that time, so that
  * a single import doesn't count, and so that the alert ends after the growth does.
- * @param sizeAt finds the latest archive up to a time, or the first one if all are later
+ * @param findArchiveSize finds the latest archive up to a time, or the first one if all are later
  */
 export async function detectSteadyGrowth(
   now: Sized,
-  sizeAt: (atMs: number) => Promise<Sized | null>,
+  findArchiveSize: (atMs: number) => Promise<Sized | null>,
 ): Promise<SizeChange | null> {
   for (const spanMs of spansMs) {
-    const start = await sizeAt(now.atMs - spanMs);
-    if (start === null || now.bytes < Math.max(start.bytes * 2, start.bytes + moreBytesLeast)) continue;
-    const middle = (await sizeAt((start.atMs + now.atMs) / 2)) ?? start;
+    const start = await findArchiveSize(now.atMs - spanMs);
+    if (start === null || now.bytes < Math.max(start.bytes * 2, start.bytes + growthBytesMin)) continue;
+    const middle = (await findArchiveSize((start.atMs + now.atMs) / 2)) ?? start;
     if (hasGrown(start, middle) && hasGrown(middle, now))
       return { bytes: now.bytes, earlierBytes: start.bytes, sinceMs: start.atMs };
   }

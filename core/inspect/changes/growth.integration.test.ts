@@ -46,7 +46,7 @@ beforeAll(async () => {
     await snapkeep.runtime.summarize();
     await snapkeep.runtime.sweep();
   }
-  // The first deletions in jobs/ weren't routine yet, so their losses have kept snapshots from retention.
+  // The first deletions in jobs/ weren't recurring yet, so their losses have kept snapshots from retention.
   for (const { id } of (await snapkeep.listRows()).slice(2))
     await snapkeep.execute("snapshots.delete", { id });
 });
@@ -68,7 +68,7 @@ it("steady growth raises an alert that names the record type and the folder, alt
   });
 });
 
-it("suggests watching the folders that the leases hide, except for Vault's, tiny ones and those that turn over", async () => {
+it("suggests watching the folders that the leases hide, except for Vault's, tiny ones and those that often lose keys", async () => {
   expect((await snapkeep.execute("changes.suggestFolders", { clusterId })).folders).toEqual([
     { folder: "config/", keys: 12, hiddenBy: "vault/sys/" },
   ]);

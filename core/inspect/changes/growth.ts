@@ -9,7 +9,7 @@ import type { ChangeStore } from "./store.ts";
 export type Growth = ReturnType<typeof createGrowth>;
 /** The record type that takes the most space. `folder`: the deepest one with most of the keys' bytes. */
 export type Largest = { kind: RecordKind; count: number; percent: number; folder: KeyName | null };
-type Latest = Datacenter & { id: string; takenAt: string; archiveBytes: number | null };
+type LatestSnapshot = Datacenter & { id: string; takenAt: string; archiveBytes: number | null };
 
 const depthMax = 4;
 
@@ -33,13 +33,15 @@ export function createGrowth(deps: {
   };
 }
 
-function memoizePerSnapshot<T>(find: (latest: Latest) => Promise<T>): (latest: Latest) => Promise<T> {
-  const resultsByDatacenter = new Map<string, { id: string; found: T }>();
+function memoizePerSnapshot<T>(
+  find: (latest: LatestSnapshot) => Promise<T>,
+): (latest: LatestSnapshot) => Promise<T> {
+  const resultsByDatacenter = new Map<string, { id: string; result: T }>();
   return async (latest) => {
     const before = resultsByDatacenter.get(toScopeKey(latest));
-    if (before?.id === latest.id) return before.found;
+    if (before?.id === latest.id) return before.result;
     const result = await find(latest);
-    resultsByDatacenter.set(toScopeKey(latest), { id: latest.id, found: result });
+    resultsByDatacenter.set(toScopeKey(latest), { id: latest.id, result });
     return result;
   };
 }
@@ -55,10 +57,10 @@ async function findLargestPart(index: ContentsIndex): Promise<Largest | null> {
   if (kind !== "kv") return { kind, count, percent, folder: null };
   // The index only knows the values' bytes by folder, so each key gets an equal share of the rest.
   const bytesPerKey = (bytes - (await index.kv.stats("")).valueBytes) / count;
-  const isMost = ({ keys, valueBytes }: KvTotals) => valueBytes + keys * bytesPerKey > bytes / 2;
+  const hasMostBytes = ({ keys, valueBytes }: KvTotals) => valueBytes + keys * bytesPerKey > bytes / 2;
   const findDominantFolder = async (folder: KeyName | null, depth: number): Promise<KeyName | null> => {
-    const inside = depth === depthMax ? [] : await listChildFolders(index, folder?.text ?? "");
-    const dominantFolder = inside.find(isMost);
+    const childFolders = depth === depthMax ? [] : await listChildFolders(index, folder?.text ?? "");
+    const dominantFolder = childFolders.find(hasMostBytes);
     return dominantFolder === undefined ? folder : findDominantFolder(dominantFolder.path, depth + 1);
   };
   return { kind, count, percent, folder: await findDominantFolder(null, 0) };

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { keyName } from "#core/inspect/contents/contract.ts";
 import { liveCheckStates, lossKinds } from "./names.ts";
 
-const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
+const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
 const onlyMissing = z.literal(true);
 const restorableKind = z.enum(lossKinds).exclude(["kv", "node", "service"]);
 
@@ -39,7 +39,9 @@ export const missingPart = z.object({
 export type MissingPart = z.infer<typeof missingPart>;
 
 /** `parts`: how many of a loss's records it has, by type. */
-const earlierSnapshot = heldBy.extend({ parts: z.array(missingPart.pick({ kind: true, count: true })) });
+const earlierSnapshot = snapshotMoment.extend({
+  parts: z.array(missingPart.pick({ kind: true, count: true })),
+});
 export type EarlierSnapshot = z.infer<typeof earlierSnapshot>;
 
 /** The records that one accident removed, as far as they are still missing. */
@@ -62,7 +64,7 @@ export const loss = z.object({
     })
     .optional(),
   /** The last snapshot that has all of it. */
-  snapshot: heldBy,
+  snapshot: snapshotMoment,
   /** False if that snapshot was deleted or is damaged. */
   isRestorable: z.boolean(),
   earlierSnapshot: earlierSnapshot
@@ -75,10 +77,10 @@ export const loss = z.object({
   /** When Snapkeep first saw that they are missing. */
   firstSeenAt: z.string(),
   /** The first snapshot without them. null: they were removed after the latest snapshot. */
-  missingIn: heldBy.nullable(),
-  /** By what is still missing. */
+  missingIn: snapshotMoment.nullable(),
+  /** Depends on what is still missing. */
   severity: z.enum(["notice", "warning", "critical"]),
-  /** Whether the verdict names it: always if critical. For three days if a warning, or a notice of ten records or a big key. */
+  /** Whether the status names it: always if critical. For three days if a warning, or a notice of ten records or a big key. */
   leads: z.boolean(),
   /** Its ID in `/removals` if it is large. */
   removalId: z.string().nullable(),
@@ -109,7 +111,7 @@ export type LiveState = z.infer<typeof liveState>;
 
 /** The records of a snapshot that the datacenter lacks. */
 export const comingBack = z.object({
-  /** live: the names that the live check read. snapshot: the latest snapshot, because there are no such names. */
+  /** live: the names that the deletion check read. snapshot: the latest snapshot, because there are no such names. */
   comparedWith: z.enum(["live", "snapshot"]),
   /** The sum of the parts. */
   count: z.number(),

@@ -2,7 +2,7 @@
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 
-/** The effect of a loss, lowest first. A small one is a notice that is only listed, without a headline or an alert. */
+/** The effect of a loss, lowest first. A small one is a notice that is only listed, without a status or an alert. */
 export const lossLevels = ["small", "notice", "warning", "critical"] as const;
 export type LossLevel = (typeof lossLevels)[number];
 
@@ -48,17 +48,20 @@ export const formatRecordTypes = (kinds: readonly LossKind[]): string =>
 
 /** `602 keys and 1 ACL policy`. Never contains names, so it can be sent to notification channels. */
 export function formatLossCounts(parts: readonly { kind: LossKind; count: number }[]): string {
-  const words = lossKinds.flatMap((kind) => {
-    const count = parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0);
-    return count === 0 ? [] : [`${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`];
-  });
-  return formatAndList(words);
+  const phrases = lossKinds
+    .map((kind) => ({
+      kind,
+      count: parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0),
+    }))
+    .filter(({ count }) => count !== 0)
+    .map(({ kind, count }) => `${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`);
+  return formatAndList(phrases);
 }
 
-type Named = { names: readonly string[]; descriptions?: readonly string[] | undefined };
+type NamedRecords = { names: readonly string[]; descriptions?: readonly string[] | undefined };
 
 /** The names of missing records as users read them: a token has its description. */
-export const formatRecordNames = ({ names, descriptions }: Named): string[] =>
+export const formatRecordNames = ({ names, descriptions }: NamedRecords): string[] =>
   names.map((name, at) => formatAclTokenLabel(name, descriptions?.[at] ?? ""));
 
 type Hit = { text: string; missing: object | null };

@@ -9,15 +9,15 @@ const pathsMax = 100;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
 export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
-  const answer = createAnswers<FoundMissing<Good>>(({ isWhole }) => isWhole);
-  const earlierOf = createEarlierSnapshots(deps);
+  const getCachedAnswer = createAnswers<FoundMissing<Good>>(({ isWhole }) => isWhole);
+  const findEarlierSnapshots = createEarlierSnapshots(deps);
 
   return async (filter: ChangeFilter & Datacenter): Promise<MissingKeys | null> => {
-    const snapshots = await earlierOf(filter);
+    const snapshots = await findEarlierSnapshots(filter);
     if (snapshots === null) return null;
     const { latest, earlier, openLatest } = snapshots;
     const question = [latest.id, ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths])];
-    const lastHolders = await answer(question, async () => {
+    const lastHolders = await getCachedAnswer(question, async () => {
       const index = await openLatest();
       return index && findLastHolders(index, earlier);
     });

@@ -16,15 +16,15 @@ export type ChangeFilter = {
   reach: Reach;
 };
 
-const good = { state: { in: ["verified", "stale"] } } as const;
+const goodArchive = { state: { in: ["verified", "stale"] } } as const;
 /** Good snapshots that weren't compared yet or need it again. */
-const uncompared = {
-  ...good,
+const uncomparedFilter = {
+  ...goodArchive,
   recordChangesJson: null,
   NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
 };
 /** A row with `beforeId` but without `beforeAt` has only counts: the index of the earlier snapshot wasn't there. */
-const compared = { OR: [{ beforeId: null }, { beforeAt: { not: null } }] };
+const comparedFilter = { OR: [{ beforeId: null }, { beforeAt: { not: null } }] };
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 
 /** Damaged snapshots, and those compared with one of them. */
@@ -56,7 +56,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     tx.snapshot.updateMany({ where: { id: { in: ids } }, data: { recordChangesJson: null } });
 
   return {
-    find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...compared } }),
+    find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...comparedFilter } }),
     /** For a snapshot without a good one before it: the damaged, missing or deleted one that it was never compared with. */
     async uncomparedWith({ id, clusterId, datacenter, takenAt }: Waiting): Promise<string | null> {
       const summary = await prisma.snapshotChange.findUnique({ where: { id } });
@@ -88,7 +88,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** The latest snapshots that need a comparison. */
     async due(limit: number): Promise<Waiting[]> {
       const snapshots = await prisma.snapshot.findMany({
-        where: uncompared,
+        where: uncomparedFilter,
         orderBy: newestFirst,
         take: limit,
         select: { id: true, clusterId: true, datacenter: true, takenAt: true },
@@ -100,7 +100,9 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** The previous good snapshot. */
     before: ({ id, clusterId, datacenter, takenAt }: Waiting) =>
       prisma.snapshot.findFirst({
-        where: { AND: [{ clusterId, datacenter, ...good }, toCursorFilter("takenAt", { at: takenAt, id })] },
+        where: {
+          AND: [{ clusterId, datacenter, ...goodArchive }, toCursorFilter("takenAt", { at: takenAt, id })],
+        },
         orderBy: newestFirst,
         select: { id: true, takenAt: true },
       }),
@@ -110,7 +112,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         where: {
           clusterId,
           datacenter,
-          ...good,
+          ...goodArchive,
           takenAt: { gte: takenAt },
           OR: [{ takenAt: { gt: takenAt } }, { id: { gt: id } }],
         },
@@ -149,7 +151,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         where: {
           AND: [
             toChangeWhere(filter),
-            compared,
+            comparedFilter,
             toCursorFilter("takenAt", after),
             toReachFilter(filter.reach),
           ],
@@ -162,7 +164,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
       const groups = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
         where: {
-          AND: [good, toReachFilter(reach), clusterId === undefined ? {} : { clusterId }],
+          AND: [goodArchive, toReachFilter(reach), clusterId === undefined ? {} : { clusterId }],
           NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
         },
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
@@ -175,7 +177,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** The good ones of these snapshots. */
     async goodAmong(ids: string[]): Promise<ReadonlySet<string>> {
       const snapshots = await prisma.snapshot.findMany({
-        where: { id: { in: ids }, ...good },
+        where: { id: { in: ids }, ...goodArchive },
         select: { id: true },
       });
       return new Set(snapshots.map(({ id }) => id));
@@ -187,20 +189,20 @@ export function createChangeStore({ prisma, dialect }: Database) {
       cursor: TimeCursor | null = null,
     ) =>
       prisma.snapshot.findMany({
-        where: { AND: [{ clusterId, datacenter, ...good }, toCursorFilter("takenAt", cursor)] },
+        where: { AND: [{ clusterId, datacenter, ...goodArchive }, toCursorFilter("takenAt", cursor)] },
         orderBy: newestFirst,
         take: limit,
         select: { id: true, takenAt: true, stateSha256: true },
       }),
     findGood: ({ clusterId, datacenter }: Datacenter, id: string) =>
       prisma.snapshot.findFirst({
-        where: { id, clusterId, datacenter, ...good },
+        where: { id, clusterId, datacenter, ...goodArchive },
         select: { id: true, takenAt: true, stateSha256: true },
       }),
     /** What these snapshots were compared with, and where they have lost keys since. */
     listKeyDeletions: (ids: string[]) =>
       prisma.snapshotChange.findMany({
-        where: { id: { in: ids }, ...compared },
+        where: { id: { in: ids }, ...comparedFilter },
         select: { id: true, beforeId: true, removedFromJson: true },
       }),
     /** Removed keys of a datacenter with their times and folders, newest first. */
@@ -232,7 +234,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     },
     waiting: (filter: ChangeFilter) =>
       prisma.snapshot.count({
-        where: { AND: [toChangeWhere(filter), toReachFilter(filter.reach), uncompared] },
+        where: { AND: [toChangeWhere(filter), toReachFilter(filter.reach), uncomparedFilter] },
       }),
 
     removeAgesBefore: (at: Date) => prisma.snapshotAges.deleteMany({ where: { takenAt: { lt: at } } }),

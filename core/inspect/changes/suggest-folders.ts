@@ -15,7 +15,7 @@ type Suggestion = SuggestedFolders["folders"][number];
 const datacentersMax = 20;
 const suggestionsMax = 6;
 /** A folder that lost keys this often in a week would raise false alerts. */
-const turnoversLeast = 3;
+const turnoversMin = 3;
 
 /**
  * Suggests folders to watch. If one folder has more than half of the keys, all others can be deleted without a critical
@@ -35,7 +35,7 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
       const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));
       const hasTurnover = ({ folder }: Suggestion): boolean =>
         removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
-        turnoversLeast;
+        turnoversMin;
       for (const suggestion of await findOvershadowedFolders(index))
         if (
           !hasTurnover(suggestion) &&
@@ -54,13 +54,13 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
 async function findOvershadowedFolders(index: ContentsIndex): Promise<Suggestion[]> {
   const totals = await index.kv.stats("");
   const hasMost = ({ keys }: KvChild): boolean => keys > totals.keys / 2;
-  const first = await listChildFolders(index, "");
-  const large = first.find(hasMost);
-  if (large === undefined) return [];
-  const second = await listChildFolders(index, large.path.text);
-  const larger = second.find(hasMost);
-  const hiddenBy = (larger ?? large).path.text;
-  return [...first, ...(larger === undefined ? [] : second)]
+  const topFolders = await listChildFolders(index, "");
+  const largeFolder = topFolders.find(hasMost);
+  if (largeFolder === undefined) return [];
+  const subfolders = await listChildFolders(index, largeFolder.path.text);
+  const largeSubfolder = subfolders.find(hasMost);
+  const hiddenBy = (largeSubfolder ?? largeFolder).path.text;
+  return [...topFolders, ...(largeSubfolder === undefined ? [] : subfolders)]
     .filter((child) => !hasMost(child) && child.keys >= fewerLeast)
     .map(({ path, keys }) => ({ folder: path.text, keys, hiddenBy }));
 }

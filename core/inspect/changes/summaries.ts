@@ -26,11 +26,11 @@ const checkEveryMs = 15_000;
 /** A summary stays after its snapshot is deleted, like the retention history. */
 const keptMs = 400 * dayMs;
 /** After this many, search for the newest ones again, so that a new snapshot doesn't wait for all older ones. */
-const atOnce = 20;
+const batchSize = 20;
 /** When to retry an unreadable index, because its archive folder may be available again. */
-const againMs = 3_600_000;
+const retryAfterMs = 3_600_000;
 const searchAgainMs = 60_000;
-const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
+const emptySummary: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
 
 export type SummariesDeps = {
   db: Database;
@@ -54,26 +54,26 @@ export type SummariesDeps = {
 export function createSummaries(deps: SummariesDeps) {
   const { db, store, contents, snapshots, clusters, bytesPerDay, clock, log } = deps;
   const stopping = new AbortController();
-  /** Snapshots whose index could not be had, and when to try again. */
+  /** Snapshots whose index could not be read, and when to try again. */
   const unreadable = new Map<string, number>();
   /** Datacenters whose search for losses has failed, by `toScopeKey`, and when to try again. */
   const unsearched = new Map<string, { dc: Datacenter; againAtMs: number }>();
   /** The earliest time to create the next missing index. */
-  let nextMakingMs = 0;
+  let nextIndexCreationMs = 0;
   let working: Promise<void> = Promise.resolve();
-  let isNews = true;
+  let hasChanges = true;
 
   /** null: the index is missing, and it can't be created yet. */
-  async function open(id: string) {
+  async function openOrCreateIndex(id: string) {
     const existingIndex = await contents.openWhole(id, null);
     if (existingIndex !== null) return existingIndex;
     const snapshot = await snapshots.get(id);
     // Only the search for losses is worth the download of a whole archive.
     if (isRemoteOnly(snapshot)) return null;
-    if (bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return null;
+    if (bytesPerDay <= 0 || clock.monotonicMs() < nextIndexCreationMs) return null;
     // The unused allowance of the last hour can still be used.
-    const fromMs = Math.max(nextMakingMs, clock.monotonicMs() - againMs);
-    nextMakingMs = fromMs + ((snapshot.archiveBytes ?? 0) / bytesPerDay) * dayMs;
+    const fromMs = Math.max(nextIndexCreationMs, clock.monotonicMs() - retryAfterMs);
+    nextIndexCreationMs = fromMs + ((snapshot.archiveBytes ?? 0) / bytesPerDay) * dayMs;
     return contents.openWhole(id, stopping.signal);
   }
 
@@ -99,12 +99,14 @@ export function createSummaries(deps: SummariesDeps) {
       return true;
     }
     const earlier = await findPreviousSnapshot(snapshot);
-    const after = await open(snapshot.id);
-    const before = earlier === null ? null : await open(earlier.id);
+    const after = await openOrCreateIndex(snapshot.id);
+    const before = earlier === null ? null : await openOrCreateIndex(earlier.id);
     if (after === null) return false;
     // After a restore of Snapkeep, the earlier index is gone. The counts still say what is usual.
     const isCompared = before !== null || earlier === null;
-    const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
+    const { kinds, mostlyIn, removedFrom } = isCompared
+      ? await summarizeChanges(before, after)
+      : emptySummary;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
     const counts = await countRecords(after, toWatchedPrefixes(cluster?.watchedFolders ?? []));
@@ -136,13 +138,13 @@ export function createSummaries(deps: SummariesDeps) {
   }
 
   /** Runs one comparison at a time, for all callers. */
-  function work(): Promise<void> {
+  function compareAllInTurn(): Promise<void> {
     working = working.catch(() => undefined).then(compareAll);
     return working;
   }
 
   /** A newly watched folder is compared with its earlier contents. */
-  async function countWatched(): Promise<void> {
+  async function recountWatchedFolders(): Promise<void> {
     const { since } = getUsualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
       if (watchedFolders.length > 0)
@@ -151,16 +153,18 @@ export function createSummaries(deps: SummariesDeps) {
 
   async function compareAll(): Promise<void> {
     await store.forgetDamaged();
-    await countWatched();
+    await recountWatchedFolders();
     for (;;) {
       const nowMs = clock.monotonicMs();
       for (const [id, untilMs] of unreadable) if (untilMs <= nowMs) unreadable.delete(id);
-      const due = (await store.due(atOnce + unreadable.size)).filter(({ id }) => !unreadable.has(id));
-      if (due.length === 0 || stopping.signal.aborted) return;
-      for (const snapshot of due.slice(0, atOnce)) {
+      const dueSnapshots = (await store.due(batchSize + unreadable.size)).filter(
+        ({ id }) => !unreadable.has(id),
+      );
+      if (dueSnapshots.length === 0 || stopping.signal.aborted) return;
+      for (const snapshot of dueSnapshots.slice(0, batchSize)) {
         if (stopping.signal.aborted) return;
         // This comes first, so that a request to retry also counts if it comes during the attempt.
-        unreadable.set(snapshot.id, clock.monotonicMs() + againMs);
+        unreadable.set(snapshot.id, clock.monotonicMs() + retryAfterMs);
         const isDone = await summarize(snapshot).catch((error: unknown) => {
           log.info(
             { err: error, snapshotId: snapshot.id },
@@ -169,17 +173,17 @@ export function createSummaries(deps: SummariesDeps) {
           return false;
         });
         if (isDone) unreadable.delete(snapshot.id);
-        else if (unreadable.has(snapshot.id) && nextMakingMs > nowMs)
-          unreadable.set(snapshot.id, nextMakingMs);
+        else if (unreadable.has(snapshot.id) && nextIndexCreationMs > nowMs)
+          unreadable.set(snapshot.id, nextIndexCreationMs);
       }
       for (const dc of new Map(
-        due.slice(0, atOnce).map((snapshot) => [toScopeKey(snapshot), snapshot]),
+        dueSnapshots.slice(0, batchSize).map((snapshot) => [toScopeKey(snapshot), snapshot]),
       ).values())
-        await search(dc);
+        await searchForLosses(dc);
     }
   }
 
-  async function search(dc: Datacenter): Promise<void> {
+  async function searchForLosses(dc: Datacenter): Promise<void> {
     try {
       await deps.searchLosses(dc);
       unsearched.delete(toScopeKey(dc));
@@ -193,20 +197,22 @@ export function createSummaries(deps: SummariesDeps) {
   async function isAllRestoring(): Promise<boolean> {
     const restoring = await deps.restoringDatacenters();
     if (restoring.size === 0) return false;
-    const due = await store.due(atOnce + unreadable.size);
-    return due.every((snapshot) => unreadable.has(snapshot.id) || restoring.has(toScopeKey(snapshot)));
+    const dueSnapshots = await store.due(batchSize + unreadable.size);
+    return dueSnapshots.every(
+      (snapshot) => unreadable.has(snapshot.id) || restoring.has(toScopeKey(snapshot)),
+    );
   }
 
   async function runRound(): Promise<void> {
     for (const { dc, againAtMs } of unsearched.values())
-      if (againAtMs <= clock.monotonicMs()) await search(dc);
+      if (againAtMs <= clock.monotonicMs()) await searchForLosses(dc);
     if (unsearched.size > 0) noteFailure();
     // `snapkeep import` writes from another process, so only the database shows its snapshots.
-    if (!isNews && unreadable.size === 0 && (await store.due(1)).length === 0) return;
+    if (!hasChanges && unreadable.size === 0 && (await store.due(1)).length === 0) return;
     if (await isAllRestoring()) return;
-    isNews = false;
-    await work().catch((error: unknown) => {
-      isNews = true;
+    hasChanges = false;
+    await compareAllInTurn().catch((error: unknown) => {
+      hasChanges = true;
       throw error;
     });
     await store.removeBefore(getExpiryCutoff(clock, keptMs));
@@ -223,18 +229,18 @@ export function createSummaries(deps: SummariesDeps) {
   return {
     /** Something about snapshots was written. */
     onChange(): void {
-      isNews = true;
+      hasChanges = true;
     },
     /** An index that was missing may be there now. */
     retryUnreadable(): void {
       unreadable.clear();
-      isNews = true;
+      hasChanges = true;
     },
     /** The same for the summary of one snapshot. */
     retry(snapshotId: string): void {
-      if (unreadable.delete(snapshotId)) isNews = true;
+      if (unreadable.delete(snapshotId)) hasChanges = true;
     },
-    work,
+    work: compareAllInTurn,
     start: rounds.start,
     stop(): Promise<void> {
       stopping.abort();

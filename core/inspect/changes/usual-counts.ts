@@ -55,25 +55,25 @@ export function createUsualCounts(deps: {
     return index === null ? null : countRecords(index);
   }
 
-  /** What the usual counts before a time are found from. The last explanation is that of `restoreId`, if there is one. */
+  /** The counts and explanations that give the usual counts at a time. The last explanation is that of `restoreId`, if there is one. */
   async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
     const { since } = getUsualPeriod(at);
     const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
     const recent = await store.history(dc, span);
     const older = await store.latestUntil(dc, since);
-    const over = (await deps.lossStore.largeSince(dc, since)).filter(
+    const formerLargeLosses = (await deps.lossStore.largeSince(dc, since)).filter(
       (loss) => loss.endedAt !== null || !isLarge(loss),
     );
     // A summary that was written after its search doesn't name the loss that it shows.
     const history = [...recent, ...older].filter(
-      ({ atMs }) => !over.some((loss) => wasLargeAtTime(loss, atMs)),
+      ({ atMs }) => !formerLargeLosses.some((loss) => wasLargeAtTime(loss, atMs)),
     );
     const losses = await deps.lossStore.lowering(dc, since);
     const explanations: Explanation[] = [
       ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
       ...losses.map(toLossExplanation),
-      ...over
+      ...formerLargeLosses
         .filter(({ restoredBy }) => restoredBy === null)
         .map((loss) => ({ untilMs: at.getTime(), left: toScaledDownCounts(loss) })),
     ];
@@ -103,15 +103,15 @@ export function createUsualCounts(deps: {
 
   /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
   async function findBefore(dc: Datacenter, lostCounts: readonly Lost[], until: Date) {
-    let full: CountedSnapshot | null = null;
+    let nearlyFullSnapshot: CountedSnapshot | null = null;
     for await (const snapshot of store.kept(dc)) {
       if (snapshot.atMs > until.getTime()) continue;
-      if (full !== null && full.atMs - snapshot.atMs > dayMs) break;
+      if (nearlyFullSnapshot !== null && nearlyFullSnapshot.atMs - snapshot.atMs > dayMs) break;
       if (lostCounts.every(({ name, usual }) => (snapshot.counts[name] ?? usual) >= usual)) return snapshot;
       if (lostCounts.every(({ name, usual }) => isFull(snapshot.counts[name] ?? usual, usual)))
-        full ??= snapshot;
+        nearlyFullSnapshot ??= snapshot;
     }
-    return full;
+    return nearlyFullSnapshot;
   }
 
   /**

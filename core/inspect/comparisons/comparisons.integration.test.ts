@@ -99,7 +99,7 @@ describe("a comparison of two snapshots", () => {
     ]);
   });
 
-  it("keeps credentials closed, and reveals them with a reason in the log", async () => {
+  it("redacts credentials, and reveals them with a reason in the log", async () => {
     const { id } = await both();
     const input = { id, keyId: keyId("app/db_password") };
     const closed = await snapkeep.execute("comparisons.value", input);

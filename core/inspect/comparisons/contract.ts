@@ -110,7 +110,7 @@ export const differenceRow = z.object({
   churn: z.boolean(),
   /** The differing parts of a key: value, flags, lockIndex, session. */
   parts: z.array(z.string()),
-  /** The pattern of names that keeps the value closed. */
+  /** The pattern of names that redacts the value. */
   closed: z.string().nullable(),
   /** `bytes` is the size of a key's value, or of another record. */
   before: side.nullable(),

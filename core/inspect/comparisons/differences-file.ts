@@ -5,7 +5,7 @@ import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 
 /** How many lines are searched per page, so that a rare match doesn't block other requests. */
-const lookedAtMax = 50_000;
+const scannedLinesMax = 50_000;
 
 export type DifferenceQuery = {
   readonly kind: RecordKind;
@@ -34,25 +34,25 @@ export function createDifferencesReader(
     const source = await store.open(id, { start: section.from + from, end: section.to - 1 });
     let at = from;
     /** The pieces of a line without its end. They are joined once, because a line can have megabytes. */
-    let begun: Buffer[] = [];
+    let partialLine: Buffer[] = [];
     for await (const piece of source as AsyncIterable<Buffer>) {
-      begun.push(piece);
+      partialLine.push(piece);
       if (!piece.includes(10)) continue;
-      let rest = Buffer.concat(begun);
+      let rest = Buffer.concat(partialLine);
       for (let end = rest.indexOf(10); end >= 0; end = rest.indexOf(10)) {
         const next = at + end + 1;
         yield { line: parseTransientJson<DifferenceLine>(rest.toString("utf8", 0, end)), at, next };
         rest = rest.subarray(end + 1);
         at = next;
       }
-      begun = [rest];
+      partialLine = [rest];
     }
   }
 
   return {
     async page({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
       const matchingLines: FoundLine[] = [];
-      let lookedAt = 0;
+      let scannedLines = 0;
       let nameBytes = 0;
       for await (const { line, at, next } of readLines(kind, from)) {
         if (matchingLines.length === limit || nameBytes >= pageKeyBytesFull)
@@ -61,8 +61,8 @@ export function createDifferencesReader(
           matchingLines.push({ line, at });
           nameBytes += line.id.length;
         }
-        lookedAt += 1;
-        if (lookedAt === lookedAtMax) return { found: matchingLines, next, ended: "budget" };
+        scannedLines += 1;
+        if (scannedLines === scannedLinesMax) return { found: matchingLines, next, ended: "budget" };
       }
       return { found: matchingLines, next: null, ended: "end" };
     },

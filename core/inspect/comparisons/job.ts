@@ -38,14 +38,14 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     side: "a" | "b",
     { input, token, onOutline, onServers }: ComparisonRequest,
   ): Promise<StoredArchive> {
-    const wanted = input[side];
-    if ("snapshotId" in wanted) return snapshots.stored(wanted.snapshotId);
+    const sideInput = input[side];
+    if ("snapshotId" in sideInput) return snapshots.stored(sideInput.snapshotId);
     entry.phase = "taking";
     const id = `live-${entry.id.slice(2)}${side}`;
     entry.liveIds.push(id);
     const onBytes = () => undefined;
-    const taken = await snapshots.takeTemporary({
-      ...wanted,
+    const temporarySnapshot = await snapshots.takeTemporary({
+      ...sideInput,
       id,
       token,
       store: live,
@@ -53,7 +53,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
       onBytes,
       onOutline,
     });
-    const { report, takenAtMs } = taken;
+    const { report, takenAtMs } = temporarySnapshot;
     onServers?.(extractServers(report.meta));
     entry[side] = {
       ...entry[side],

@@ -8,20 +8,21 @@ type Filter = Pick<z.output<typeof differencesInput>, "kind" | "changes" | "patt
 
 /** Creates the filter of a page. @throws AppError `invalid_input`. */
 export function toMatcher({ kind, changes, pattern = "", churn }: Filter): (line: DifferenceLine) => boolean {
-  const wanted = toChanges(changes);
+  const changeTypes = parseChangeTypes(changes);
   const isNamed = kind === "kv" ? createKeyMatcher(pattern) : createIdentityMatcher(pattern);
-  return (line) => (churn || !line.churn) && (wanted === null || wanted.has(line.change)) && isNamed(line);
+  return (line) =>
+    (churn || !line.churn) && (changeTypes === null || changeTypes.has(line.change)) && isNamed(line);
 }
 
-function toChanges(text: string | undefined): ReadonlySet<string> | null {
+function parseChangeTypes(text: string | undefined): ReadonlySet<string> | null {
   if (text === undefined || text === "") return null;
   const names = text.split(",");
-  const unknown = names.find((name) => !differenceChanges.some((change) => change === name));
-  if (unknown === undefined) return new Set(names);
+  const unknownName = names.find((name) => !differenceChanges.some((change) => change === name));
+  if (unknownName === undefined) return new Set(names);
   throw new AppError({
     code: "invalid_input",
     field: "changes",
-    userMessage: `Unknown change type "${unknown}".`,
+    userMessage: `Unknown change type "${unknownName}".`,
   });
 }
 
@@ -40,7 +41,7 @@ function createKeyMatcher(pattern: string): (line: DifferenceLine) => boolean {
   };
 }
 
-function createIdentityMatcher(words: string): (line: DifferenceLine) => boolean {
-  const lower = words.toLowerCase();
+function createIdentityMatcher(searchText: string): (line: DifferenceLine) => boolean {
+  const lower = searchText.toLowerCase();
   return (line) => line.id.toLowerCase().includes(lower);
 }

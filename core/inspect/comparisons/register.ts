@@ -46,14 +46,14 @@ export function createRegister(
   };
   // The phase decides, because a postponed comparison keeps its state while it runs: its readers wait instead of failing.
   const listFinishedEntries = () => [...entries.values()].filter((entry) => entry.phase === "done");
-  const tidy = (): void => {
+  const dropUnusedEntries = (): void => {
     const nowMs = clock.monotonicMs();
     const byUse = listFinishedEntries().sort((entry, other) => entry.usedAtMs - other.usedAtMs);
     const tooMany = byUse.slice(0, Math.max(0, entries.size - entriesMax));
-    const old = byUse.filter((entry) => nowMs - entry.usedAtMs > idleMsMax);
-    for (const entry of new Set([...tooMany, ...old])) void drop(entry).catch(() => undefined);
+    const idleEntries = byUse.filter((entry) => nowMs - entry.usedAtMs > idleMsMax);
+    for (const entry of new Set([...tooMany, ...idleEntries])) void drop(entry).catch(() => undefined);
   };
-  const rounds = createRounds(tidy, {
+  const rounds = createRounds(dropUnusedEntries, {
     name: "comparison cleanup",
     everyMs: sweepEveryMs,
     log,
@@ -61,13 +61,13 @@ export function createRegister(
   });
 
   return {
-    add(begun: { id: string; input: StartInput; a: ComparisonSide; b: ComparisonSide }): Entry {
+    add(comparison: { id: string; input: StartInput; a: ComparisonSide; b: ComparisonSide }): Entry {
       const nowMs = clock.monotonicMs();
       const entry: Entry = {
-        id: begun.id,
-        input: begun.input,
-        a: begun.a,
-        b: begun.b,
+        id: comparison.id,
+        input: comparison.input,
+        a: comparison.a,
+        b: comparison.b,
         state: "running",
         phase: "comparing",
         failure: null,
@@ -82,7 +82,7 @@ export function createRegister(
         usedAtMs: nowMs,
       };
       entries.set(entry.id, entry);
-      tidy();
+      dropUnusedEntries();
       return entry;
     },
     /** Finds an existing comparison with the same input that has not failed. */

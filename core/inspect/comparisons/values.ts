@@ -27,9 +27,9 @@ export function createValues(contents: ContentsService) {
       const after = await contents.readKeyValue(b, keyId, disclosure);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this key." });
-      const namespaces = [before, after].flatMap((side) =>
-        side === null ? [] : [formatNamespace(side.entry)],
-      );
+      const namespaces = [before, after]
+        .filter((side) => side !== null)
+        .map((side) => formatNamespace(side.entry));
       if (new Set(namespaces).size > 1)
         throw createConflictError(
           `A has this key in ${namespaces.join(", B in ")}. Its values can't be compared.`,
@@ -41,8 +41,11 @@ export function createValues(contents: ContentsService) {
       [a, b]: Archives,
       { kind, identity, identityNow = identity, masked }: RecordQuery,
     ): Promise<RecordDifference> {
-      const readRecordFields = async (archive: StoredArchive, wanted: string): Promise<RecordFields | null> =>
-        findRecord(await contents.indexOf(archive), kind, wanted).then(
+      const readRecordFields = async (
+        archive: StoredArchive,
+        recordIdentity: string,
+      ): Promise<RecordFields | null> =>
+        findRecord(await contents.indexOf(archive), kind, recordIdentity).then(
           ({ fields }) => (masked ? contents.redactTexts(fields) : fields),
           (error: unknown) => {
             if (toAppError(error).code === "not_found") return null;

@@ -20,7 +20,7 @@ import { AppError } from "#core/kernel/errors.ts";
 /** The maximum size of a record to show. No Consul writes larger ones. */
 const readBytesMax = 64 * 1024 * 1024;
 
-const making = new Map<string, Promise<void>>();
+const indexCreations = new Map<string, Promise<void>>();
 
 /**
  * Opens the index of an archive's contents. Creates it from the archive if it is missing, damaged or belongs to another
@@ -33,21 +33,25 @@ export async function openContents(
   fingerprintKey: string,
   { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
 ): Promise<ContentsIndex> {
-  const find = () => openStored(archive).catch(ignoreDamagedIndex);
-  const storedIndex = isOutdated ? null : await find();
+  const openIfIntact = () => openStored(archive).catch(ignoreDamagedIndex);
+  const storedIndex = isOutdated ? null : await openIfIntact();
   if (storedIndex !== null) return storedIndex;
   // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.
-  for (let other = making.get(archive.id); other !== undefined; other = making.get(archive.id)) {
-    await other.catch(() => undefined);
-    const shared = await find();
+  for (
+    let creation = indexCreations.get(archive.id);
+    creation !== undefined;
+    creation = indexCreations.get(archive.id)
+  ) {
+    await creation.catch(() => undefined);
+    const shared = await openIfIntact();
     if (shared !== null) return shared;
   }
-  const work = makeIndex(archive, fingerprintKey, signal).finally(() => making.delete(archive.id));
-  making.set(archive.id, work);
+  const work = createIndex(archive, fingerprintKey, signal).finally(() => indexCreations.delete(archive.id));
+  indexCreations.set(archive.id, work);
   await work;
-  const made = await openStored(archive);
-  if (made === null) throw new Error("the index that was just made is not there");
-  return made;
+  const createdIndex = await openStored(archive);
+  if (createdIndex === null) throw new Error("the index that was just made is not there");
+  return createdIndex;
 }
 
 /** The directory at the end usually fits into this, so that the file is read once instead of three times. */
@@ -69,7 +73,7 @@ export async function openStored(
   return await openContentsIndex({ bytes: facts.bytes, read }, { stateSha256, cacheBytes });
 }
 
-async function makeIndex(
+async function createIndex(
   { id, store }: StoredArchive,
   fingerprintKey: string,
   signal?: AbortSignal,

@@ -16,7 +16,7 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-it("an index that several need at the same moment is made once, for all of them", async () => {
+it("an index that several requests need at the same moment is only created once", async () => {
   const { id } = await snapkeep.takeScheduled();
   await unlink(snapkeep.archivePath(id).replace(/\.snap$/, ".contents"));
   const asked = Array.from({ length: 4 }, () => snapkeep.execute("contents.search", { id, pattern: "k" }));

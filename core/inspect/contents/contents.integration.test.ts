@@ -46,7 +46,7 @@ describe("looking inside a snapshot", () => {
     expect(summary.kinds.find(({ kind }) => kind === "node")?.count).toBe(1);
   });
 
-  it("lists folders with all that is below them, and keys", async () => {
+  it("lists keys, and folders with their totals", async () => {
     const root = await snapkeep.execute("contents.children", { id });
     expect(root.rows.map(({ name, keys, isFolder }) => [name, keys, isFolder])).toEqual([
       ["app/", 4, true],
@@ -100,7 +100,7 @@ describe("looking inside a snapshot", () => {
     expect(await open(hostile)).toEqual([Buffer.from("harmless"), "text"]);
   });
 
-  it("keeps a value closed whose name looks like a credential's, and reveals it with a reason in the log", async () => {
+  it("redacts a value whose name looks like a credential's, and reveals it with a reason in the log", async () => {
     const { value: closed } = await value("app/config/stripe_key");
     expect(closed).toEqual({ state: "closed", rule: "*_key", bytes: 11, fingerprint: expect.any(String) });
     const input = { id, keyId: keyId("app/config/stripe_key") };
@@ -119,7 +119,7 @@ describe("looking inside a snapshot", () => {
     expect(JSON.stringify(rows)).not.toContain("sk_live");
   });
 
-  it("logs who read a value, and not who was shown that it is closed", async () => {
+  it("logs who read a value, but not who only saw it redacted", async () => {
     const read = async () =>
       (await snapkeep.auditRows()).filter(({ action }) => action === "snapshot.values").length;
     const before = await read();

@@ -107,12 +107,12 @@ export const historyInput = z.object({
   name: z.string().min(1, "Enter a key or a prefix").max(2_000),
 });
 
-const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
-export const historyStep = heldBy.extend({
+const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
+export const historyStep = snapshotMoment.extend({
   /** The change from the previous snapshot. `first`: the oldest snapshot already has it. */
   change: z.enum(["first", "added", "changed", "removed"]),
   /** The previous snapshot. The change happened between the two. */
-  before: heldBy.nullable(),
+  before: snapshotMoment.nullable(),
   keys: z.number(),
   valueBytes: z.number(),
   /** Only for a single existing key. */
@@ -127,11 +127,11 @@ export const keyHistory = z.object({
   /** How many earlier steps were left out. */
   olderSteps: z.number(),
   /** The latest snapshot with it, and whether that is the latest of all. null: no searched snapshot has it. */
-  last: heldBy.extend({ isNewest: z.boolean(), keys: z.number() }).nullable(),
+  last: snapshotMoment.extend({ isNewest: z.boolean(), keys: z.number() }).nullable(),
   /**
    * Keys that were removed from a folder within the last 30 days and are still missing, if the folder still has others.
    */
-  missing: z.object({ keys: z.number(), of: z.number(), last: heldBy }).nullable(),
+  missing: z.object({ keys: z.number(), of: z.number(), last: snapshotMoment }).nullable(),
   /** False: some changes of the folder weren't compared for `missing`: they are too old, too many or unreadable. */
   isMissingWhole: z.boolean(),
   /** Only the latest 2,000 snapshots are searched. If there are more, the time of the newest one that wasn't. */

@@ -6,7 +6,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 
 /** Each needs a thread. With two, a large datacenter doesn't hold up the others. */
-const atOnce = 2;
+const parallelCreationsMax = 2;
 /** The disk may have space or be mounted again at any moment, so the next reader tries again. */
 const diskFaults: readonly ErrorCode[] = ["storage_full", "storage_failed", "not_found"];
 /** After any other failure, every reader would read the whole archive in vain. */
@@ -25,7 +25,7 @@ export function createDueIndexes(deps: {
   const { snapshots, clock, log } = deps;
   const stopping = new AbortController();
   const { signal } = stopping;
-  const turns = createJobQueue(atOnce);
+  const turns = createJobQueue(parallelCreationsMax);
   const creations = new Map<string, Promise<void>>();
   const pausedUntilMs = new Map<string, number>();
 

@@ -11,12 +11,12 @@ const namedMax = 20;
 /** Exports one folder of a snapshot for `consul kv import`: with all of its keys, or not at all. */
 export function createFolderExport(
   snapshots: Pick<SnapshotService, "openIntact" | "recheckArchive">,
-  indexOf: (id: string) => Promise<ContentsIndex>,
+  loadIndex: (id: string) => Promise<ContentsIndex>,
 ) {
   /** @throws AppError `not_found` or `archive_invalid` */
   async function findFolder(id: string, path: string) {
     const archive = await snapshots.openIntact(id, "exported");
-    const { kv } = await indexOf(id);
+    const { kv } = await loadIndex(id);
     // Consul ignores a slash at the start, but a transaction can write keys that have one. Those are another folder.
     for (const folder of new Set([path, path.replace(/^\/(?=.)/, "")])) {
       const { keys } = await kv.stats(folder);
@@ -32,24 +32,24 @@ export function createFolderExport(
       const { kv, folder, keys } = await findFolder(id, path);
       const faultTexts: string[] = [];
       const partitions = new Set<string>();
-      let leftOut = 0;
+      let leftOutCount = 0;
       let remaining = keys;
       for await (const entries of kv.scan(folder)) {
         for (const entry of entries.slice(0, remaining)) {
           partitions.add(entry.partition);
           const fault = importFault(entry);
-          if (fault !== null && leftOut++ < namedMax)
+          if (fault !== null && leftOutCount++ < namedMax)
             faultTexts.push(describeKeyFault(Buffer.from(entry.key).toString("utf8"), fault));
         }
         remaining -= entries.length;
         if (remaining <= 0) break;
       }
-      const mixed = describeMixedPartitions(partitions);
-      if (mixed !== null)
+      const mixedPartitionsText = describeMixedPartitions(partitions);
+      if (mixedPartitionsText !== null)
         throw createConflictError(
-          `The folder ${quoteName(folder)} ${mixed}. Use snapkeep browse --export, and split its output by the field "partition".`,
+          `The folder ${quoteName(folder)} ${mixedPartitionsText}. Use snapkeep browse --export, and split its output by the field "partition".`,
         );
-      if (leftOut > 0) throw createIncompleteExportError(folder, faultTexts, leftOut);
+      if (leftOutCount > 0) throw createIncompleteExportError(folder, faultTexts, leftOutCount);
     },
 
     /** `pieces` throws before the end of the JSON if the archive is damaged, or if a key would be left out. */

@@ -17,7 +17,7 @@ export const comparedSnapshotsMax = 50;
 export type Looked = { id: string; takenAt: Date; open: () => Promise<ContentsIndex | null> };
 
 /** The data of a name in one snapshot. */
-type Held = {
+type KeyState = {
   snapshot: { snapshotId: string; takenAt: string };
   /** One entry per partition and namespace of Enterprise. */
   keys: readonly { modifyIndex: number; createIndex: number; valueBytes: number }[];
@@ -35,7 +35,7 @@ type Held = {
 export async function readKeyHistory(name: string, keptSnapshots: readonly Looked[]): Promise<KeyHistory> {
   const snapshots = keptSnapshots.slice(-historySnapshotsMax);
   const readStateOrSkip = (snapshot: Looked) => readKeyState(name, snapshot).catch(() => null);
-  const statesOrUnread: (Held | null)[] = [];
+  const statesOrUnread: (KeyState | null)[] = [];
   for (let at = 0; at < snapshots.length; at += openedAtOnce)
     statesOrUnread.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map(readStateOrSkip))));
   const states = statesOrUnread.filter((state) => state !== null);
@@ -87,14 +87,16 @@ async function findMissingFolderKeys(
   name: string,
   steps: readonly HistoryStep[],
   snapshots: readonly Looked[],
-  { snapshot: latest }: Held,
+  { snapshot: latest }: KeyState,
 ): Promise<Pick<KeyHistory, "missing" | "isMissingWhole">> {
   const openIndexById = (id: string) =>
     snapshots.find((snapshot) => snapshot.id === id)?.open() ?? Promise.resolve(null);
   const sinceMs = Date.parse(latest.takenAt) - missingWithinMs;
   const changes = steps.filter(({ change }) => change === "changed" || change === "removed");
   const earlier = changes
-    .flatMap(({ takenAt, before }) => (before !== null && Date.parse(takenAt) >= sinceMs ? [before] : []))
+    .filter(({ takenAt }) => Date.parse(takenAt) >= sinceMs)
+    .map(({ before }) => before)
+    .filter((before) => before !== null)
     .slice(0, comparedSnapshotsMax)
     .map((source) => ({
       source,
@@ -111,7 +113,7 @@ async function findMissingFolderKeys(
   };
 }
 
-async function readKeyState(name: string, { id, takenAt, open }: Looked): Promise<Held | null> {
+async function readKeyState(name: string, { id, takenAt, open }: Looked): Promise<KeyState | null> {
   const index = await open();
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
@@ -130,7 +132,7 @@ async function readKeyState(name: string, { id, takenAt, open }: Looked): Promis
 
 type Measure = { keys: number; valueBytes: number; modifyIndex: number | null; isSame: string };
 
-const measureKey = ({ keys }: Held): Measure => ({
+const measureKey = ({ keys }: KeyState): Measure => ({
   keys: keys.length,
   valueBytes: keys.reduce((sum, { valueBytes }) => sum + valueBytes, 0),
   modifyIndex: keys.length === 1 ? (keys[0]?.modifyIndex ?? null) : null,
@@ -139,12 +141,12 @@ const measureKey = ({ keys }: Held): Measure => ({
     .map(({ createIndex, modifyIndex, valueBytes }) => `${createIndex} ${modifyIndex} ${valueBytes}`)
     .join(),
 });
-const measureFolder = ({ below, sum }: Held): Measure => ({
+const measureFolder = ({ below, sum }: KeyState): Measure => ({
   ...below,
   modifyIndex: null,
   isSame: `${below.keys} ${below.valueBytes} ${sum}`,
 });
-const toFolderState = (state: Held): FolderState => ({
+const toFolderState = (state: KeyState): FolderState => ({
   keys: state.below.keys,
   totals: measureFolder(state).isSame,
   readSum: state.readSum,

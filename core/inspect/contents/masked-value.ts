@@ -22,7 +22,7 @@ export function containsSecret(value: Uint8Array): boolean {
  * Replaces the secrets inside a value, or returns null if it has none. Each line of a secret gets its own mask, so the
  * lines keep their numbers. The value is only cut afterwards, because half of a secret may not look like one.
  */
-export function maskValue(value: Uint8Array, fingerprintOf: Fingerprinter): MaskedValue | null {
+export function maskValue(value: Uint8Array, computeFingerprint: Fingerprinter): MaskedValue | null {
   const { text, encoding } = decodeLosslessly(value);
   const secrets = findSecrets(text);
   if (secrets.length === 0) return null;
@@ -37,7 +37,10 @@ export function maskValue(value: Uint8Array, fingerprintOf: Fingerprinter): Mask
     length += readable.length;
     isCut = length + maskBytes.length > shownValueBytesMax;
     if (isCut) break;
-    masks.push({ offset: length, fingerprint: fingerprintOf(Buffer.from(text.slice(start, end), encoding)) });
+    masks.push({
+      offset: length,
+      fingerprint: computeFingerprint(Buffer.from(text.slice(start, end), encoding)),
+    });
     pieces.push(maskBytes);
     length += maskBytes.length;
     copiedUntil = end;
@@ -50,7 +53,7 @@ export function maskValue(value: Uint8Array, fingerprintOf: Fingerprinter): Mask
     maskedBase64: shownBytes.toString("base64"),
     masks,
     secrets: secrets.length,
-    fingerprint: fingerprintOf(value),
+    fingerprint: computeFingerprint(value),
     isCut: isCut || shownBytes.length < masked.length,
     form: describeValue(shownBytes),
   };

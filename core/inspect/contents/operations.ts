@@ -27,7 +27,7 @@ import { canReadValues, chooseDisclosure } from "./disclosure.ts";
 import { formatFolderLabel, formatKeyLabel, resolveKeyId } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
-/** An answer without a value is no reading. */
+/** The audit log only records a read if the answer has a value that isn't redacted. */
 export const judgeValues = (...values: (Pick<KeyValue, "value"> | null)[]) =>
   values.some((keyValue) => keyValue !== null && keyValue.value.state !== "closed")
     ? { outcome: "ok" as const }

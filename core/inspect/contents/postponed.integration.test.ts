@@ -117,7 +117,7 @@ it("quick snapshots hide no deletion, even if Snapkeep stops while it creates th
   await takeAsUser();
   await startAgain({ aroundStore, liveChecksEveryMs: 20 });
   await snapkeep.execute("clusters.datacenters", {});
-  // The live check waits for the indexes, and could then skip to this snapshot, which has one.
+  // The deletion check waits for the indexes, and could then skip to this snapshot, which has one.
   await snapkeep.takeScheduled();
   await reading.opened;
   await snapkeep.stop();

@@ -76,7 +76,14 @@ export function toKeyChild(child: KvChild): KeyChild {
 }
 
 export function toRecordRow({ kind, identity, typeName, bytes, fields }: IndexedRecord): RecordRow {
-  return { kind, identity, typeName, bytes, fields: toPlainFields(fields), hasSecrets: holdsSecret(fields) };
+  return {
+    kind,
+    identity,
+    typeName,
+    bytes,
+    fields: toPlainFields(fields),
+    hasSecrets: hasRedactedValue(fields),
+  };
 }
 
 /**
@@ -90,13 +97,13 @@ export function toKeyValue<Entry extends Pick<KeyEntry, "closed">>(
   disclosure: Disclosure,
 ): { entry: Entry; value: KeyValue["value"] } {
   const bytes = value ?? new Uint8Array();
-  const fingerprintOf = createFingerprinter(fingerprintKey);
+  const computeFingerprint = createFingerprinter(fingerprintKey);
   if (entry.closed !== null && disclosure !== "revealed") {
-    const fingerprint = fingerprintOf(bytes);
+    const fingerprint = computeFingerprint(bytes);
     return { entry, value: { state: "closed", rule: entry.closed, bytes: bytes.length, fingerprint } };
   }
   if (disclosure === "unconfirmed" && containsSecret(bytes)) throw requireConfirmation();
-  const masked = disclosure === "masked" ? maskValue(bytes, fingerprintOf) : null;
+  const masked = disclosure === "masked" ? maskValue(bytes, computeFingerprint) : null;
   return { entry, value: masked ?? { state: "open", ...toRevealed(value) } };
 }
 
@@ -112,7 +119,7 @@ export function toRevealed(value: Uint8Array | null): RevealedValue {
   };
 }
 
-/** Which key is meant: by its text, or by the id of its bytes. */
+/** The key's ID, from an input that has either its text or its ID. */
 export function resolveKeyId({
   key,
   keyId,
@@ -142,8 +149,8 @@ export function formatKeyLabel(keyId: string): string {
 export const formatFolderLabel = (path: string): string =>
   `folder ${formatKeyLabel(resolveKeyId({ key: path }))}`;
 
-function holdsSecret(value: unknown): boolean {
+function hasRedactedValue(value: unknown): boolean {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
   if (isRedactedValue(value)) return true;
-  return Object.values(value as RecordFields).some(holdsSecret);
+  return Object.values(value as RecordFields).some(hasRedactedValue);
 }

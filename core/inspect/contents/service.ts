@@ -44,7 +44,7 @@ import { toKeyChild, toKeyEntry, toKeyValue, toRecordRow, toRevealed, toSummary 
 
 /** A search pauses after this time, so that its caller can show the first results. */
 const searchBudgetMs = 200;
-/** Two blocks are looked at in each, once. */
+/** A key's history reads two blocks of each index, and only once. */
 const historyCacheBytes = 256 * 1024;
 
 export type ContentsService = ReturnType<typeof createContentsService>;
@@ -75,7 +75,7 @@ export function createContentsService(deps: {
   }
 
   /** The index of an earlier version lists long keys in full. It is created again when a query meets one. */
-  async function ask<Page extends { items: readonly (KvEntry | KvChild)[] }>(
+  async function queryIndex<Page extends { items: readonly (KvEntry | KvChild)[] }>(
     archive: StoredArchive,
     query: (index: ContentsIndex) => Promise<Page>,
   ): Promise<Page> {
@@ -94,7 +94,7 @@ export function createContentsService(deps: {
     whatToDo: string,
   ): Promise<KvEntry | null> {
     const prefix = await translateQueryErrors(async () => getLongKeyStart(parseKeyId(keyId).key));
-    if (prefix !== null) await ask(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
+    if (prefix !== null) await queryIndex(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
     const index = await indexes.open(archive);
     return translateQueryErrors(() => findKey(index, keyId, whatToDo));
   }
@@ -135,7 +135,7 @@ export function createContentsService(deps: {
     },
 
     async children(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
-      const page = await ask(await snapshots.stored(input.id), ({ kv }) =>
+      const page = await queryIndex(await snapshots.stored(input.id), ({ kv }) =>
         kv.children(input.path ?? decodeKeyId(input.prefix), {
           limit: input.limit,
           after: input.cursor,
@@ -159,7 +159,7 @@ export function createContentsService(deps: {
 
     async search(input: z.output<typeof searchInput>): Promise<SearchPage> {
       const { pattern, limit, cursor: after } = input;
-      const page = await ask(await snapshots.stored(input.id), ({ kv }) =>
+      const page = await queryIndex(await snapshots.stored(input.id), ({ kv }) =>
         kv.search({ pattern, limit, after, budgetMs: searchBudgetMs }),
       );
       const { next: nextCursor, ended, scanned } = page;
@@ -204,12 +204,15 @@ export function createContentsService(deps: {
 
     /**
      * Opens an index for a single pass, with little memory.
-     * @param making aborts the creation of a missing or damaged index; null: only create one that is due
+     * @param creationSignal aborts the creation of a missing or damaged index; null: only create one that is due
      */
-    async openWhole(id: string, making: AbortSignal | null): Promise<ContentsIndex | null> {
+    async openWhole(id: string, creationSignal: AbortSignal | null): Promise<ContentsIndex | null> {
       const archive = await snapshots.storedUnchecked(id);
       const index = await openStoredOrDue(archive, 0);
-      return index ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
+      return (
+        index ??
+        (creationSignal === null ? null : openContents(archive, fingerprintKey, { signal: creationSignal }))
+      );
     },
     openExisting,
     /** Also for archives outside of the history. */
@@ -237,7 +240,7 @@ export async function findRecord(index: ContentsIndex, kind: RecordKind, identit
   throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this record." });
 }
 
-/** A wrong cursor, pattern or limit is the asker's. */
+/** Reports an invalid cursor, pattern or limit as `invalid_input`. */
 async function translateQueryErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();

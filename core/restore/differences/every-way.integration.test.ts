@@ -1,5 +1,5 @@
 // A partial restore changes what its button says, and nothing else: from a loss, from the list of differences, and from a
-// selection in the snapshot. Each story follows a week of routine deletions.
+// selection in the snapshot. Each story follows a week of recurring deletions.
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -76,7 +76,7 @@ async function playStory(snapkeep: TestRuntime, story: Story) {
   await write(names.map(() => null));
   await week.begin();
   await write(story.start);
-  // Snapkeep learns a routine from three deletions.
+  // A deletion only counts as recurring after three similar ones.
   for (const days of [3, 3, 2]) {
     await week.turnOver();
     await snapkeep.take();

@@ -20,10 +20,10 @@ function isSelfHealing(reason: LeftOutReason, line: DifferenceLine): boolean {
 }
 
 /** Counts what the list leaves out, and names the lost writes among it. */
-export function createLeftOutTally(labelOf: (line: DifferenceLine) => string, showsAccident = false) {
+export function createLeftOutTally(formatLabel: (line: DifferenceLine) => string, showsAccident = false) {
   const entries = new Map<LeftOutReason, DifferenceList["leftOut"][number]>();
   const returnedTokens: NonNullable<DifferenceList["returnedTokens"]> = [];
-  const returned = createReturnedRecords(labelOf);
+  const returnedRecords = createReturnedRecords(formatLabel);
   return {
     add({ reason, lostLine: line }: LeftOutDifference): void {
       const entry = entries.get(reason) ?? { reason, count: 0 };
@@ -31,16 +31,16 @@ export function createLeftOutTally(labelOf: (line: DifferenceLine) => string, sh
       entry.count += 1;
       if (line === undefined || isSelfHealing(reason, line)) return;
       if (reason === "returned") {
-        returned.add(line);
+        returnedRecords.add(line);
         return;
       }
       const isToken = line.kind === "acl-token" && line.change === "added" && reason !== "unsupported";
       if (isToken && accessorId.test(line.id) && returnedTokens.length < tokensMax) {
-        returnedTokens.push({ label: labelOf(line), command: `consul acl token delete -id ${line.id}` });
+        returnedTokens.push({ label: formatLabel(line), command: `consul acl token delete -id ${line.id}` });
         return;
       }
       const hasName = reason === "catalog" || toRestorableKind(line) !== undefined;
-      const name = hasName ? labelOf(line) : getRecordKindLabels(line.kind, line.typeName).title;
+      const name = hasName ? formatLabel(line) : getRecordKindLabels(line.kind, line.typeName).title;
       entry.lost ??= { count: 0, names: [] };
       entry.lost.count += 1;
       if (entry.lost.names.length < namesMax) entry.lost.names.push(name);
@@ -48,7 +48,7 @@ export function createLeftOutTally(labelOf: (line: DifferenceLine) => string, sh
     result: (): Omit<DifferenceList, "groups"> => ({
       leftOut: [...entries.values()],
       ...(returnedTokens.length > 0 && { returnedTokens }),
-      ...(showsAccident && { accident: returned.result }),
+      ...(showsAccident && { accident: returnedRecords.result }),
     }),
   };
 }

@@ -88,11 +88,12 @@ function pairWithRecreatedRecord(
 function addFirstKey(
   group: DifferenceGroup,
   line: DifferenceLine,
-  labelOf: (line: DifferenceLine) => string,
+  formatLabel: (line: DifferenceLine) => string,
 ): void {
   const { firstKeys = [] } = group;
   const at = line.change === "removed" || line.change === "added" ? firstKeys.length : group.changed - 1;
-  if (at < firstKeysMax) group.firstKeys = firstKeys.toSpliced(at, 0, labelOf(line)).slice(0, firstKeysMax);
+  if (at < firstKeysMax)
+    group.firstKeys = firstKeys.toSpliced(at, 0, formatLabel(line)).slice(0, firstKeysMax);
 }
 
 export async function toDifferenceList(
@@ -132,9 +133,9 @@ export async function toDifferenceList(
       });
     if (group.kind === "kv" && group.fate !== undefined) addFirstKey(group, line, formatDifferenceLabel);
   }
-  const share = Math.ceil(itemsMax / groups.length);
+  const itemsPerGroup = Math.ceil(itemsMax / groups.length);
   return {
-    groups: groups.map((group) => ({ ...group, items: group.items.slice(0, share) })),
+    groups: groups.map((group) => ({ ...group, items: group.items.slice(0, itemsPerGroup) })),
     ...leftOut.result(),
   };
 }

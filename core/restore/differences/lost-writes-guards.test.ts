@@ -126,7 +126,7 @@ it("a record without an index proves nothing", async () => {
   });
 });
 
-it("a survivor's index that the records contradict is no fork", async () => {
+it("a surviving server's index isn't used as the fork if the records contradict it", async () => {
   const [saved, live] = [
     [key("a", 1), idle, key("a", 2)],
     [key("a", 1), key("a", 3), idle],

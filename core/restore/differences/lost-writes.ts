@@ -18,21 +18,24 @@ import { toRestorableKind } from "./left-out.ts";
 
 /**
  * @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known
- * @param abandoned what the datacenter had before its index fell, if that was before the snapshot. A file from that time
+ * @param earlierHistory what the datacenter had before its index fell, if that was before the snapshot. A file from that time
  *   brings back old values with higher indexes than the snapshot's, and those are no hotfixes.
  */
 export async function findLostWrites(
   snapshot: History,
   live: History,
   survivorIndex: number | null,
-  abandoned: History | null = null,
+  earlierHistory: History | null = null,
 ): Promise<Focus> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
   const fork = Math.min(survivorIndex ?? 0, snapshot.raftIndex);
   const hasFork = survivorIndex !== null && fork <= highestFork;
   const [low, high] = hasFork ? [fork, fork] : [0, highestFork];
-  const highestOld = Math.max(high, abandoned ? (await compareHistories(abandoned, live)).highestFork : 0);
+  const highestOld = Math.max(
+    high,
+    earlierHistory ? (await compareHistories(earlierHistory, live)).highestFork : 0,
+  );
   const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
 
   /** `newer`: the snapshot has nothing that the datacenter has missed. */
@@ -54,7 +57,7 @@ export async function findLostWrites(
     if (before.modifyIndex <= low) return "newer";
     return after.modifyIndex > highestOld ? "rewritten" : "unsure";
   }
-  // Without a fork, nothing is meant: a manual restore is usually deliberate.
+  // Without a fork, nothing is preselected: a manual restore is usually deliberate.
   const isMeant = (line: DifferenceLine): boolean =>
     hasFork && classifyDifference(line) === "lost" && !line.before?.lockIndex && !line.after?.lockIndex;
   return { classifyDifference, isMeant };

@@ -103,8 +103,8 @@ export async function readOutline({ lines, survey, place }: OutlineSource, filte
     if (folder.rows.length < firstRowsMax) folder.rows.push(toRow(placement, survey));
   }
   const matching = [...folders.values()].filter(({ count }) => count > 0);
-  const share = Math.ceil(outlineRows / matching.length);
-  for (const { count, rows } of matching) if (count > smallFolderRows) rows.splice(share);
+  const rowsPerFolder = Math.ceil(outlineRows / matching.length);
+  for (const { count, rows } of matching) if (count > smallFolderRows) rows.splice(rowsPerFolder);
   return { ...counts, kinds: sortKeysFirst([...kinds.values()]), folders: sortKeysFirst(matching) };
 }
 

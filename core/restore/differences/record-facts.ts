@@ -73,18 +73,18 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
   );
   for (const [key, record] of before) {
     const { kind, identity, fields } = record;
-    const now =
+    const currentRecord =
       after.get(key) ??
       added.get(toNameKey(record))?.find((candidate) => hasSameName(kind, fields, candidate.fields));
-    if (now === undefined) continue;
-    const { isEqual, deletesItems } = compareStored(record, now.fields, links.names);
+    if (currentRecord === undefined) continue;
+    const { isEqual, deletesItems } = compareStored(record, currentRecord.fields, links.names);
     // An index leaves out very large fields.
-    const isUnknown = hasCutValue(JSON.stringify([fields, now.fields]));
-    const lacksLinks = now.identity !== identity && links.idsNow.has(identity);
-    facts.set(toIdentityKey(now), { ...toRecordFacts(now), isListed: false });
+    const isUnknown = hasCutValue(JSON.stringify([fields, currentRecord.fields]));
+    const lacksLinks = currentRecord.identity !== identity && links.idsNow.has(identity);
+    facts.set(toIdentityKey(currentRecord), { ...toRecordFacts(currentRecord), isListed: false });
     facts.set(key, {
       ...toRecordFacts(record),
-      identityNow: now.identity,
+      identityNow: currentRecord.identity,
       isListed: !isEqual || isUnknown || lacksLinks,
       deletesItems: deletesItems || isUnknown,
     });
@@ -110,9 +110,9 @@ function toRecordFacts(record: WantedRecord): RecordFacts {
 /** Saves the label and owner of each differing record of one side in `facts`. Returns the records that users own. */
 async function readSide({ identities, open }: Side, facts: Map<string, RecordFacts>) {
   const records = new Map<string, WantedRecord>();
-  for (const [kind, wanted] of identities)
+  for (const [kind, kindIdentities] of identities)
     for await (const stored of readIndexRecords(await open(), kind)) {
-      const record = wanted.has(stored.identity) ? toWantedRecord(stored) : null;
+      const record = kindIdentities.has(stored.identity) ? toWantedRecord(stored) : null;
       if (record === null) continue;
       const recordFacts = toRecordFacts(record);
       if (recordFacts.owner === null) records.set(toIdentityKey(record), record);

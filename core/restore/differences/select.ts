@@ -25,22 +25,22 @@ export function selectFrom(list: DifferenceList, input: DifferenceSelection, isO
   const groups = new Set(input.groups ?? (input.items === undefined ? restoreGroupIds : []));
   const items = new Set(input.items);
   const except = new Set(input.except);
-  const listed = new Set(list.groups.flatMap((group) => group.items.map(({ id }) => id)));
+  const listedIds = new Set(list.groups.flatMap((group) => group.items.map(({ id }) => id)));
   if (
     [...groups].some((id) => id >= list.groups.length) ||
-    [...items, ...except].some((id) => !listed.has(id))
+    [...items, ...except].some((id) => !listedIds.has(id))
   )
     throw createInvalidGroupsError("The selected group or item isn't in this comparison. Reload the list.");
-  const selected = list.groups.filter(
+  const selectedGroups = list.groups.filter(
     (group) => groups.has(group.id) || group.items.some(({ id }) => items.has(id)),
   );
-  if (!isOwnDatacenter && selected.some(({ action }) => action === "delete"))
+  if (!isOwnDatacenter && selectedGroups.some(({ action }) => action === "delete"))
     throw createInvalidGroupsError(
       "To delete what was added, both sides of the comparison must be from the target datacenter.",
     );
   const isSelected: IsSelected = (group, item) => (groups.has(group) || items.has(item)) && !except.has(item);
   const selections = new Map(
-    selected.map((group) => [`${group.action} ${group.title}`, toPlannedSelection(group)]),
+    selectedGroups.map((group) => [`${group.action} ${group.title}`, toPlannedSelection(group)]),
   );
   return { selections: [...selections.values()], isSelected };
 }
@@ -60,19 +60,20 @@ export async function collectChoice(
   showsTarget: boolean,
 ) {
   const listedIndexes = new Map<string, number>();
-  const restored: Selection[] = [];
+  const selectionsToRestore: Selection[] = [];
   const keys: Buffer[] = [];
   const configEntries: string[] = [];
   for await (const difference of sorted) {
     if ("reason" in difference || !isSelected(difference.group.id, difference.id)) continue;
-    if (restored.length + keys.length >= plannedKeysMax) throw createSelectionTooLargeError();
+    if (selectionsToRestore.length + keys.length >= plannedKeysMax) throw createSelectionTooLargeError();
     const { kind, action } = difference.group;
     const { id, after } = difference.line;
     const index = after === null ? 0 : after.modifyIndex;
     if (showsTarget && index !== null) listedIndexes.set(toKindAndIdentity(kind, id), index);
-    if (action === "restore") restored.push(kind === "kv" ? { keyId: id } : { kind, identity: id });
+    if (action === "restore")
+      selectionsToRestore.push(kind === "kv" ? { keyId: id } : { kind, identity: id });
     else if (kind === "kv") keys.push(Buffer.from(id, "base64url"));
     else configEntries.push(id);
   }
-  return toBulkChoice(restored, { deletions: { keys, configEntries }, listedIndexes });
+  return toBulkChoice(selectionsToRestore, { deletions: { keys, configEntries }, listedIndexes });
 }

@@ -11,7 +11,7 @@ export type DifferenceSurvey = Awaited<ReturnType<typeof surveyDifferences>>;
 
 /**
  * The first pass over the differences finds their folders, names and owners.
- * @param index that of side A. The index of a live side B is only made if it has records that differ.
+ * @param index that of side A. The index of a live side B is only created if it has records that differ.
  */
 export async function surveyDifferences(
   lines: AsyncIterable<DifferenceLine>,

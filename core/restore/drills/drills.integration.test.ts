@@ -145,7 +145,7 @@ describe("a manual drill", () => {
   });
 });
 
-describe("a machine that can't", () => {
+describe("a host that can't run drills", () => {
   it("without a consul program says where it looked, and starts nothing", async () => {
     const empty = makeTempFolder("snapkeep-path-");
     snapkeep = await startRuntime({ ...options(), env: { PATH: empty } });
@@ -166,7 +166,7 @@ describe("a machine that can't", () => {
     }
   });
 
-  it("with too little room says how much is needed, and starts nothing", async () => {
+  it("with too little disk space says how much is needed, and starts nothing", async () => {
     snapkeep = await startRuntime(options());
     try {
       const { id: snapshotId } = await snapkeep.take();
@@ -224,7 +224,7 @@ it("a consul program that doesn't start a server says nothing about the snapshot
   }
 });
 
-it("killed in the middle, the next start ends the Consul that was left and settles the row", async () => {
+it("after Snapkeep was killed during a drill, the next start stops its Consul and ends the drill", async () => {
   const server = await startKillableServer(options());
   const { id: snapshotId } = await server.take();
   const { id } = await server.execute("drills.start", { snapshotId });

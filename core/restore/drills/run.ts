@@ -39,7 +39,7 @@ export type DrillJob = Job<DrillProgress>;
  * The outcome of a drill. `isProof` is false if it says nothing about the snapshot, because Snapkeep or its host
  * failed.
  */
-type Outcome = {
+type DrillOutcome = {
   text: string;
   result: TempConsulResult | null;
   consulVersion: string | null;
@@ -68,10 +68,10 @@ export async function runDrill(
   await job.end(buildDrillEnd(deps, { row, outcome, durationMs, subject }));
 }
 
-async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<Outcome> {
+async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<DrillOutcome> {
   const { signal } = job;
   let consulVersion: string | null = null;
-  const withoutProof = (state: Outcome["state"], text: string): Outcome => ({
+  const createInconclusiveOutcome = (state: DrillOutcome["state"], text: string): DrillOutcome => ({
     state,
     text,
     result: null,
@@ -96,10 +96,10 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
     const { outcome: state, text, isProof } = result;
     return { state, text, result, consulVersion, isProof };
   } catch (error) {
-    if (!signal.aborted) return withoutProof("failed", describeFailure(error));
+    if (!signal.aborted) return createInconclusiveOutcome("failed", describeFailure(error));
     const reason: unknown = signal.reason;
     const isCancelled = isAppError(reason) && reason.code === "cancelled";
-    return withoutProof(
+    return createInconclusiveOutcome(
       "cancelled",
       isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText,
     );
@@ -119,13 +119,18 @@ function enterPhase(deps: DrillDeps, { id, progress }: DrillJob, phase: DrillPha
     .catch((error: unknown) => deps.log.warn({ err: error, drillId: id }, "drill phase could not be saved"));
 }
 
-type Ended = { row: DrillRecord; outcome: Outcome; durationMs: number | null; subject: AuditSubject };
+type EndedDrill = {
+  row: DrillRecord;
+  outcome: DrillOutcome;
+  durationMs: number | null;
+  subject: AuditSubject;
+};
 
 /** Writes the row, the snapshot's result and the audit outcome together. */
-function buildDrillEnd(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): JobEnd {
+function buildDrillEnd(deps: DrillDeps, { row, outcome, durationMs, subject }: EndedDrill): JobEnd {
   const { state, result, consulVersion } = outcome;
   const snapshotVersion = row.snapshotVersion ?? getSoleVersion(result?.archiveVersions ?? []);
-  const text = withVersions(outcome.text, consulVersion, snapshotVersion);
+  const text = appendVersionNote(outcome.text, consulVersion, snapshotVersion);
   const finishedAt = new Date(deps.clock.nowMs());
   const finalFields = {
     state,
@@ -159,7 +164,7 @@ function buildDrillEnd(deps: DrillDeps, { row, outcome, durationMs, subject }: E
 const getSoleVersion = (versions: readonly string[]): string | null =>
   versions.length === 1 ? (versions[0] ?? null) : null;
 
-function withVersions(text: string, drilledOn: string | null, takenBy: string | null): string {
+function appendVersionNote(text: string, drilledOn: string | null, takenBy: string | null): string {
   if (isSameConsulVersion(drilledOn, takenBy) !== false) return text;
   const sentence = /[.…]$/.test(text) ? text : `${text}.`;
   return `${sentence} The drill used Consul ${drilledOn}; the snapshot was taken by ${takenBy}.`;
@@ -168,18 +173,18 @@ function withVersions(text: string, drilledOn: string | null, takenBy: string | 
 /** Ends the drills of a killed process, without a result for their snapshots. @returns how many there were. */
 export async function endInterruptedDrills(
   deps: DrillDeps,
-  settle: (end: JobEnd) => Promise<void>,
+  saveEnd: (end: JobEnd) => Promise<void>,
 ): Promise<number> {
   const interruptedDrills = await deps.store.running();
   for (const row of interruptedDrills) {
-    const outcome: Outcome = {
+    const outcome: DrillOutcome = {
       state: "cancelled",
       text: stoppedText,
       result: null,
       consulVersion: row.consulVersion,
       isProof: false,
     };
-    await settle(
+    await saveEnd(
       buildDrillEnd(deps, { row, outcome, durationMs: null, subject: createInterruptedDrillSubject(row) }),
     );
   }

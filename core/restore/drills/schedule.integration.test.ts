@@ -37,7 +37,7 @@ describe("a schedule", () => {
   const scheduleOf = async (datacenter: string) =>
     (await snapkeep.execute("drills.schedules", {})).schedules.find((each) => each.datacenter === datacenter);
   const schedule = () => scheduleOf("dc1");
-  /** The clock has been looked at, and this slot is over. */
+  /** The schedules were checked, and this scheduled time has been handled. */
   const waitForSlot = (at: number) =>
     waitFor("the slot", async () =>
       (await schedule())?.lastSlotAt === new Date(at).toISOString() ? true : null,
@@ -129,7 +129,7 @@ describe("a schedule", () => {
     const newestMs = beginMs + 3 * dayMs - 59 * 60_000;
     await waitForDrills(1);
     await waitForSlot(newestMs);
-    // Two hours that have been before pass again.
+    // The same two hours pass again.
     nowMs = newestMs - 2 * hourMs;
     await twoLooks();
     nowMs = newestMs - hourMs + 1_000;
@@ -144,7 +144,7 @@ describe("a schedule", () => {
     );
   });
 
-  it("a slot that comes while another drill runs has its turn when that has ended", async () => {
+  it("a drill that is due while another one runs starts when that has ended", async () => {
     const { id: snapshotId } = await snapkeep.take();
     await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
     const byHand = await snapkeep.execute("drills.start", { snapshotId });
@@ -174,7 +174,7 @@ describe("a schedule", () => {
     expect((await ended(snapkeep, byHand.id)).state).toBe("passed");
     expect((await list()).map(({ trigger }) => trigger)).toEqual(["manual"]);
     expect((await schedule())?.lastSlotAt).toBeNull();
-    // So that their order is that of their beginnings.
+    // This keeps the drills in the order in which they started.
     nowMs += 1_000;
     await askRecords(snapkeep.dataFolder, `UPDATE "Restore" SET "state" = 'failed'`);
     const rows = await waitForDrills(2);
@@ -185,7 +185,7 @@ describe("a schedule", () => {
     await waitForSlot(beginMs + 60_000);
   });
 
-  it("a slot that another start has taken is left to it", async () => {
+  it("a scheduled time that already has a drill doesn't start a second one", async () => {
     const { id: snapshotId } = await snapkeep.take();
     const { id } = await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
     await askRecords(

@@ -57,7 +57,7 @@ export function createDrillService(deps: DrillDeps) {
       throw createConflictError("This scheduled drill has already run.");
   }
 
-  async function toScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
+  async function loadScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
     const { id, clusterId, datacenter, cron, timeZone, enabled, byName } = record;
     const name = (await clusters.list()).find((cluster) => cluster.id === clusterId)?.name;
     const lastRecord = await store.findLatestBySchedule(id);
@@ -159,11 +159,11 @@ export function createDrillService(deps: DrillDeps) {
     isBusy: async (): Promise<boolean> => jobs.isStopping() || (await store.running()).length > 0,
 
     schedules: async (reach: Reach): Promise<DrillSchedule[]> =>
-      Promise.all((await store.schedules(reach)).map(toScheduleView)),
+      Promise.all((await store.schedules(reach)).map(loadScheduleView)),
     schedule: (id: string) => loadDrillSchedule(store, id),
     async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
       assertTimetable(input, new Date(clock.nowMs()));
-      const { before, after } = await toScheduleRecord(store, input, { byName, nowMs: clock.nowMs(), tx });
+      const { before, after } = await buildScheduleChange(store, input, { byName, nowMs: clock.nowMs(), tx });
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       await store.putSchedule(after, tx);
       return { before, after };
@@ -192,7 +192,7 @@ export function createDrillService(deps: DrillDeps) {
 }
 
 /** Builds the datacenter's new or changed schedule. It first runs at the next scheduled time after now. */
-async function toScheduleRecord(
+async function buildScheduleChange(
   store: DrillStore,
   input: Pick<ScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,
   { byName, nowMs, tx }: { byName: string; nowMs: number; tx: Tx },

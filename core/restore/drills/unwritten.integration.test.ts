@@ -22,8 +22,8 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-describe("a drill whose end can't be written down", () => {
-  it("says it as soon as it can, and the next one may begin", async () => {
+describe("a drill whose result can't be saved", () => {
+  it("saves it as soon as possible, and then the next drill can start", async () => {
     const { id: snapshotId } = await snapkeep.take();
     const start = () => snapkeep.execute("drills.start", { snapshotId });
     const when = "OLD.state = 'running' AND NEW.state <> 'running'";

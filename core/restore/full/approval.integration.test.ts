@@ -136,7 +136,7 @@ describe("if a cluster's restores need an approval", () => {
     });
   });
 
-  it("a no ends it, and nothing comes of it later", async () => {
+  it("a declined request ends, and never starts a restore", async () => {
     const id = await request();
     await snapkeep.execute("restores.decline", { id, reason: "not tonight" }, bob);
     expect(await read(id)).toMatchObject({
@@ -147,7 +147,7 @@ describe("if a cluster's restores need an approval", () => {
     expect(await isUntouched()).toBe(true);
   });
 
-  it("two who say yes at once begin it once", async () => {
+  it("two simultaneous approvals start only one restore", async () => {
     const id = await request();
     const answers = await Promise.all([
       refusal(approve(id, bob)),
@@ -171,7 +171,7 @@ describe("if a cluster's restores need an approval", () => {
     expect(await isUntouched()).toBe(true);
   });
 
-  it("a preflight that is too old, or from the future, is none", async () => {
+  it("a preflight that is too old, or from the future, is rejected", async () => {
     const old = await input();
     for (const ms of [preflightValidMs + 1_000, -3_600_000]) {
       aheadMs = ms;

@@ -28,10 +28,10 @@ export function createRestoreApprovals(deps: Deps) {
 
   async function assertApprovable(request: RestoreRecord, approver: Caller): Promise<void> {
     const isWaiting = request.state === "waiting";
-    const whyNot = isWaiting
+    const obstacle = isWaiting
       ? explainApprovalRefusal(request, approver)
       : "This restore is no longer waiting for approval.";
-    if (whyNot !== null) throw createConflictError(whyNot);
+    if (obstacle !== null) throw createConflictError(obstacle);
     if (isExpired(request)) throw createConflictError("The request has expired. Submit a new one.");
     if (request.runner !== null && !jobs.typedSecrets.has(request.id))
       throw createConflictError(
@@ -46,8 +46,8 @@ export function createRestoreApprovals(deps: Deps) {
 
   /** If a request expires later than possible, the clock was set back, and its age is unknown. */
   function isExpired({ approvalExpiresAt }: RestoreRecord): boolean {
-    const leftMs = (approvalExpiresAt?.getTime() ?? 0) - clock.nowMs();
-    return leftMs <= 0 || leftMs > approvalValidMs + clockSlackMs;
+    const remainingMs = (approvalExpiresAt?.getTime() ?? 0) - clock.nowMs();
+    return remainingMs <= 0 || remainingMs > approvalValidMs + clockSlackMs;
   }
 
   /** No user did this, so the log names Snapkeep itself. */

@@ -89,7 +89,7 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
     expect(await live()).toEqual(["a-first", "corp", "kube"]);
   });
 
-  it("has its secrets in no answer, log line, audit row, or file in clear; and each act in the log", async () => {
+  it("has no unencrypted secret in a response, log line, audit entry or file, and each action is audited", async () => {
     const { rows } = await fixture.snapkeep().execute("restores.list", {});
     const pages = await Promise.all(rows.map(({ id }) => fixture.read(id)));
     const audit = await fixture.snapkeep().auditRows();
@@ -107,7 +107,7 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
     expect(acts.map(({ outcome }) => outcome)).toEqual(["intent", "ok", "intent", "ok", "intent", "ok"]);
   });
 
-  it("that can't be asked for them isn't restored", async () => {
+  it("isn't restored if its auth methods can't be read", async () => {
     const input = await fixture.input();
     const fault = { kind: "answer-at-once", status: 500, text: "not today" } as const;
     await fixture.proxy.use(fault, { path: /^\/v1\/acl\/auth-method/ });

@@ -115,7 +115,7 @@ describe("while the row can't be written", () => {
     expect(await fixture.markIn("kept")).toBe("after the snapshot");
   });
 
-  it("a cancelled restore waits with its end, too", async () => {
+  it("a cancelled restore also ends only once that can be saved", async () => {
     const input = await fixture.input();
     const { held, release } = holdOpening();
     const id = await fixture.begin(input);
@@ -168,7 +168,7 @@ function holdOpening() {
 
 describe("steps and lines that can't be written", () => {
   it.each(["INSERT", "UPDATE"] as const)(
-    "change nothing (%s), and are there in their order once they can",
+    "change nothing (%s), and are saved in order once the database works again",
     async (act) => {
       const input = await fixture.input();
       await refuse(act, "RestoreEvent");
@@ -194,8 +194,8 @@ describe("steps and lines that can't be written", () => {
   );
 });
 
-describe("a run that broke off on a fault of Snapkeep's own", () => {
-  it("is taken up again in this process, with the tokens that were typed for it", async () => {
+describe("a restore that an internal error has interrupted", () => {
+  it("is resumed in this process, with the tokens that were entered for it", async () => {
     await fixture.mark("before-the-fault");
     const token = fixture.consul.managementToken ?? "";
     const cluster = {
@@ -227,7 +227,7 @@ describe("a run that broke off on a fault of Snapkeep's own", () => {
 });
 
 describe("a Consul that accepts the request and never responds", () => {
-  it("is not waited for beyond the time of the looks, and others are let in", async () => {
+  it("only blocks other restores until the comparison times out", async () => {
     const input = await fixture.inputWithoutSafety();
     await fixture.proxy.use({ kind: "delay-first-byte", delayMs: 3_600_000 }, get);
     const id = await fixture.begin(input);

@@ -134,7 +134,7 @@ describe("if the leader is killed, the result matches the data of the other serv
     (await waitFor("a new leader", async () => ({ value: await readKey(target.target(follower), "before") })))
       .value;
 
-  it("nothing new, where it dies in the middle of the body", async () => {
+  it("the previous data, if it dies during the upload", async () => {
     // Larger than all buffers on the way, so that the rest can't have been sent when the leader dies.
     const records = Array.from({ length: 64 }, (_, at) => ({
       type: 2,
@@ -158,7 +158,7 @@ describe("if the leader is killed, the result matches the data of the other serv
     expect(await valueNow()).toBe("the restore");
   });
 
-  it("one of the two, where it dies once it has everything and before its answer is heard", async () => {
+  it("the previous or the restored data, if it dies after the upload and before its response", async () => {
     await proxy.use({ kind: "cut-request", when: "after-body" }, put);
     const held = await proxy.hold("answer", put);
     const id = await restore(clusterId);
@@ -185,7 +185,7 @@ describe("if the leader is killed, the result matches the data of the other serv
     return { id, held };
   }
 
-  it("unknown, also after comparing again, where it dies after the whole archive was sent", async () => {
+  it("unknown, also after comparing again, if it dies after the whole archive was sent", async () => {
     const { id, held } = await killAfterLastByte();
     held.release();
     const doubted = {
@@ -199,7 +199,7 @@ describe("if the leader is killed, the result matches the data of the other serv
     expect(await ended(id)).toMatchObject(doubted);
   });
 
-  it("unknown, with servers that may differ, where the second comparison then fails", async () => {
+  it("unknown, with servers that may differ, if the second comparison then fails", async () => {
     const other = await startConsulServer({ dev: true });
     onTestFinished(() => other.stop());
     const { id, held } = await killAfterLastByte();

@@ -94,11 +94,11 @@ export type ReturnInput = z.input<typeof returnInput>;
 
 /** Writes back the auth methods that were saved with the safety snapshot. */
 export const writeAuthMethodsInput = restoreRef.extend({ token: oneTimeToken });
-/** Only names, because the contents are secret. */
 export const authMethodsCheck = z.object({
   warning: z.string().nullable().describe("Why the auth methods may not reach the restore's datacenter."),
 });
 export type AuthMethodsCheck = z.infer<typeof authMethodsCheck>;
+/** Only names, because the contents are secret. */
 export const writtenAuthMethods = z.object({
   written: z.array(z.string()),
   /** Already existed and were not changed. */
@@ -106,13 +106,13 @@ export const writtenAuthMethods = z.object({
   warning: z.string().optional().describe("Only if the agent's datacenter or version was unknown."),
 });
 export type WrittenAuthMethods = z.infer<typeof writtenAuthMethods>;
-const keptAuthMethods = z.object({
+const savedAuthMethods = z.object({
   methods: z.array(z.object({ name: z.string(), type: z.string() })),
   writtenBackAt: z.string().nullable(),
   /** Why they can't be written back now, or null. */
   whyNot: z.string().nullable(),
 });
-export type KeptAuthMethods = z.infer<typeof keptAuthMethods>;
+export type KeptAuthMethods = z.infer<typeof savedAuthMethods>;
 
 // Repairs after a restore onto new servers
 
@@ -316,7 +316,7 @@ export const restoreDetail = restoreRow.extend({
   returnedBy: z.array(z.string()),
   canCheckAgain: z.boolean(),
   /** Saved auth methods, because Consul's snapshots may lack them. null: none. */
-  authMethods: keptAuthMethods.nullable(),
+  authMethods: savedAuthMethods.nullable(),
 });
 export type RestoreDetail = z.infer<typeof restoreDetail>;
 

@@ -41,15 +41,15 @@ export async function resumeInterruptedRestores(
       continue;
     }
     // If the restore had already ended, it was being compared again, which is a separate operation.
-    const isAgain = row.finishedAt !== null;
-    if (!isAgain) openIntents.add(row.correlationId);
+    const isRepeatedComparison = row.finishedAt !== null;
+    if (!isRepeatedComparison) openIntents.add(row.correlationId);
     const at = new Date(deps.clock.nowMs());
     await store.addEvent({ restoreId: row.id, at, kind: "log", text: snapkeepStopped.line });
     const interrupted = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
     jobs.begin("comparing", {
       row: interrupted,
       secrets,
-      subject: createRestartSubject(interrupted, isAgain),
+      subject: createRestartSubject(interrupted, isRepeatedComparison),
     });
   }
   for (const row of await store.watching())

@@ -9,7 +9,7 @@ import type { RestoreRecord } from "./store.ts";
 export type RestoreJobs = ReturnType<typeof createRestoreJobs>;
 
 /** Where a run starts: at the beginning, at the comparison after the last byte, or at the monitoring. */
-type From = "checking" | "comparing" | "watching";
+type StartPhase = "checking" | "comparing" | "watching";
 type RunStart = { row: RestoreRecord; secrets: Secrets; subject: AuditSubject };
 
 /** The running restores of this process, with their typed tokens. */
@@ -20,8 +20,8 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
   const typedSecrets = new Map<string, Secrets>();
 
   /** Starts the work on a committed row. */
-  function begin(from: From, begun: RunStart): void {
-    const { id } = begun.row;
+  function begin(from: StartPhase, runStart: RunStart): void {
+    const { id } = runStart.row;
     const progress: RestoreProgress = {
       phase: from,
       bytesSent: 0,
@@ -32,7 +32,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     };
     const steps = createSteps({ store, clock, log, restoreId: id });
     const work = { checking: restore.run, comparing: restore.conclude, watching: restore.watch }[from];
-    const toRestoring = (job: Restoring["job"]): Restoring => ({ ...begun, job, steps });
+    const toRestoring = (job: Restoring["job"]): Restoring => ({ ...runStart, job, steps });
     const { done } = jobs.start(id, {
       progress,
       run: (job) => work(toRestoring(job)),

@@ -99,7 +99,7 @@ describe("after being killed after the first byte, the datacenter is compared", 
   });
 });
 
-it("killed with neither of the two in the datacenter, the result says so, also after a kill while it compares once more, and a rollback is still possible", async () => {
+it("if the datacenter matches neither snapshot after a kill, the result says so, also after a second kill, and a rollback is still possible", async () => {
   await fixture.mark();
   const id = await beginCutOff();
   await fixture.killAndStartAgain(async () => {
@@ -142,7 +142,7 @@ it("killed with neither of the two in the datacenter, the result says so, also a
 });
 
 // The last test, because it shortens the monitoring.
-it("killed during monitoring, that continues and ends", async () => {
+it("after a kill during the monitoring, the next start continues and ends it", async () => {
   const id = await fixture.begin();
   await fixture.inPhase(id, "watching");
   await fixture.killAndStartAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "2000" });

@@ -15,7 +15,7 @@ beforeEach(() => fixture.proxy.clear());
 const nothingSent = "Snapkeep stopped before anything was sent to Consul. Nothing was replaced.";
 const putRequests = () => fixture.proxy.requests.filter(isWrite);
 
-it("killed during a preflight, that is failed and has to be run again, and nothing else is left of it", async () => {
+it("a preflight during which Snapkeep was killed fails, has to run again, and leaves nothing behind", async () => {
   const isThere = await fixture.mark();
   const files = fixture.snapkeep().archiveFiles();
   const held = await fixture.proxy.hold("answer", get);
@@ -42,7 +42,7 @@ it("killed during a preflight, that is failed and has to be run again, and nothi
 });
 
 describe("killed before the first byte, nothing was replaced", () => {
-  it("while it looks at the target once more", async () => {
+  it("while it rechecks the target", async () => {
     const isThere = await fixture.mark();
     const input = await fixture.look();
     await fixture.proxy.hold("answer", { method: "GET" });

@@ -1,6 +1,6 @@
 /** A restore or a preflight in the audit log: `dc1 in prod-us from s-7f3k…`. */
-export const formatRestoreLabel = (aim: {
+export const formatRestoreLabel = (restore: {
   snapshotId: string;
   datacenter: string;
   clusterName: string;
-}): string => `${aim.datacenter} in ${aim.clusterName} from ${aim.snapshotId}`;
+}): string => `${restore.datacenter} in ${restore.clusterName} from ${restore.snapshotId}`;

@@ -111,19 +111,19 @@ export type RestoreStep = (typeof restoreSteps)[number];
 
 /**
  * The address of the form for a full restore.
- * @param aim the ID of a snapshot that goes into its own datacenter, or a target. Without its `snapshotId`, the snapshot is
+ * @param source the ID of a snapshot that goes into its own datacenter, or a target. Without its `snapshotId`, the snapshot is
  * still to be chosen.
  * @param hasNewServers whether the form first asks how to reach the servers
  */
 export function newRestoreHref(
-  aim: string | { clusterId: string | null; datacenter: string; snapshotId?: string },
+  source: string | { clusterId: string | null; datacenter: string; snapshotId?: string },
   hasNewServers = false,
 ): string {
-  const snapshotId = typeof aim === "string" ? aim : aim.snapshotId;
+  const snapshotId = typeof source === "string" ? source : source.snapshotId;
   const query = new URLSearchParams(snapshotId === undefined ? {} : { snapshot: snapshotId });
-  if (typeof aim !== "string") {
-    query.set("cluster", aim.clusterId ?? "");
-    query.set("datacenter", aim.datacenter);
+  if (typeof source !== "string") {
+    query.set("cluster", source.clusterId ?? "");
+    query.set("datacenter", source.datacenter);
   }
   if (hasNewServers) query.set("servers", "new");
   return `/restores/new?${query}`;

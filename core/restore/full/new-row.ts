@@ -80,12 +80,12 @@ export function createNewRows(deps: NewRowDeps) {
         throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: check.text });
     },
 
-    async create(wanted: NewRow, by: StartedBy, tx: Tx): Promise<RestoreRecord> {
-      const cluster = await clusters.get(wanted.clusterId);
-      const archive = await snapshots.openIntact(wanted.snapshotId, "restored");
+    async create(request: NewRow, by: StartedBy, tx: Tx): Promise<RestoreRecord> {
+      const cluster = await clusters.get(request.clusterId);
+      const archive = await snapshots.openIntact(request.snapshotId, "restored");
       const now = new Date(clock.nowMs());
-      const isWaiting = wanted.approvalExpiresAt !== null;
-      const { snapshotId, datacenter, reason, preflightId, liveIndex, returnOf, approvalExpiresAt } = wanted;
+      const isWaiting = request.approvalExpiresAt !== null;
+      const { snapshotId, datacenter, reason, preflightId, liveIndex, returnOf, approvalExpiresAt } = request;
       return store.create(
         {
           id: newRestoreId(),
@@ -94,7 +94,7 @@ export function createNewRows(deps: NewRowDeps) {
           snapshotId,
           snapshotTakenAt: archive.takenAt,
           snapshotDatacenter: archive.datacenter,
-          originJson: wanted.origin && JSON.stringify(wanted.origin),
+          originJson: request.origin && JSON.stringify(request.origin),
           archiveSha256: archive.sha256,
           clusterId: cluster.id,
           clusterName: cluster.name,
@@ -104,8 +104,8 @@ export function createNewRows(deps: NewRowDeps) {
           byUserId: by.userId,
           byName: by.name,
           preflightId,
-          acceptedJson: JSON.stringify(wanted.accepted),
-          withoutSafetyReason: wanted.withoutSafetyReason ?? null,
+          acceptedJson: JSON.stringify(request.accepted),
+          withoutSafetyReason: request.withoutSafetyReason ?? null,
           liveIndex,
           returnOf,
           approvalExpiresAt,
@@ -114,7 +114,7 @@ export function createNewRows(deps: NewRowDeps) {
           bytesTotal: BigInt(archive.bytes),
           correlationId: by.correlationId,
           // For a waiting request: the process that has the typed token in memory.
-          runner: isWaiting && !wanted.hasTypedToken ? null : deps.runner,
+          runner: isWaiting && !request.hasTypedToken ? null : deps.runner,
         },
         tx,
       );

@@ -57,8 +57,8 @@ export function createRestoreOperations(
       snapshotId,
     };
   };
-  const newTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
-  const before = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
+  const loadNewRestoreTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
+  const checkBeforeStart = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
     await snapshots.checkArchive(input.snapshotId);
     await restores.assertTokenAfter(input);
   };
@@ -100,9 +100,9 @@ export function createRestoreOperations(
       signIn: "recent",
       auditAction: "restore.run",
       seenWith: "cluster.read",
-      target: newTarget,
+      target: loadNewRestoreTarget,
       reason: (input) => input.reason,
-      before,
+      before: checkBeforeStart,
       run: async (context, input) =>
         beginAfterCommit(context, await restores.prepare(input, toRequester(context), context.tx)),
     }),
@@ -114,9 +114,9 @@ export function createRestoreOperations(
       signIn: "recent",
       auditAction: "restore.request",
       seenWith: "cluster.read",
-      target: newTarget,
+      target: loadNewRestoreTarget,
       reason: (input) => input.reason,
-      before,
+      before: checkBeforeStart,
       run: async (context, input) => {
         const { id } = await restores.request(input, toRequester(context), context.tx);
         context.subject.target = { ...context.subject.target, id };

@@ -17,7 +17,7 @@ afterEach(() => {
 
 const put = { method: "PUT", path: "/v1/snapshot" };
 
-/** A name of its own: where a test runs once more, the cluster of its first run is still there. */
+/** A unique name, because the cluster of the first run still exists if a test is repeated. */
 const named = (name: string) => `${name}-${randomUUID().slice(0, 8)}`;
 
 const cancel = (id: string) => fixture.snapkeep().execute("restores.cancel", { id });
@@ -50,7 +50,7 @@ function holdAfter(times: number) {
   return { held, release };
 }
 
-describe("an outcome that got lost is found out by comparing", () => {
+describe("a comparison finds the outcome if Consul's response doesn't tell it", () => {
   it("a 500 after Consul has replaced everything: replaced", async () => {
     await fixture.mark("before-500");
     const text = "timed out waiting for re-run of leader actions";
@@ -107,7 +107,7 @@ describe("an outcome that got lost is found out by comparing", () => {
     expect(await fixture.markIn("kept")).toBe("after the snapshot");
   });
 
-  it("while it isn't found out, nothing is claimed; a later look settles it", async () => {
+  it("the outcome stays unknown until a later comparison succeeds", async () => {
     await fixture.mark("before-silence");
     const input = await fixture.inputWithoutSafety();
     await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, put);
@@ -133,18 +133,21 @@ describe("an outcome that got lost is found out by comparing", () => {
   it.each([
     [500, "No path to datacenter"],
     [403, "ACL not found"],
-  ])("a %i with words of a refusal after Consul has replaced everything: replaced", async (status, text) => {
-    await fixture.mark("before-refusal");
-    await fixture.proxy.use({ kind: "answer-after-upload", status, text }, put);
-    expect(await fixture.restore()).toMatchObject({
-      state: "succeeded",
-      verdict: "snapshot",
-      consulStatus: status,
-    });
-    expect(await fixture.markIn("before-refusal")).toBeNull();
-  });
+  ])(
+    "a %i with the text of a refusal after Consul has replaced everything: replaced",
+    async (status, text) => {
+      await fixture.mark("before-refusal");
+      await fixture.proxy.use({ kind: "answer-after-upload", status, text }, put);
+      expect(await fixture.restore()).toMatchObject({
+        state: "succeeded",
+        verdict: "snapshot",
+        consulStatus: status,
+      });
+      expect(await fixture.markIn("before-refusal")).toBeNull();
+    },
+  );
 
-  it("without anything to compare with but the snapshot, a lost answer is never a success by guess", async () => {
+  it("without a safety snapshot, a lost response isn't assumed to be a success", async () => {
     await fixture.mark("kept-by-the-cut");
     const input = await fixture.inputWithoutSafety();
     await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, put);

@@ -58,7 +58,7 @@ export function createPreflightBinding(deps: {
      * @throws AppError `conflict` or `invalid_input`, with the reason.
      */
     async accept(
-      wanted: {
+      request: {
         preflightId: string;
         snapshotId: string;
         clusterId: string;
@@ -68,11 +68,11 @@ export function createPreflightBinding(deps: {
       },
       archiveSha256: string,
     ): Promise<Binding> {
-      const preflight = await row(wanted.preflightId);
+      const preflight = await row(request.preflightId);
       const isSameRestore =
-        preflight.snapshotId === wanted.snapshotId &&
-        preflight.clusterId === wanted.clusterId &&
-        preflight.datacenter === wanted.datacenter &&
+        preflight.snapshotId === request.snapshotId &&
+        preflight.clusterId === request.clusterId &&
+        preflight.datacenter === request.datacenter &&
         preflight.archiveSha256 === archiveSha256;
       if (!isSameRestore)
         throw createConflictError("This preflight is for another snapshot or target. Run the checks again.");
@@ -85,22 +85,22 @@ export function createPreflightBinding(deps: {
       if (ageMs > preflightValidMs || ageMs < -60_000)
         throw createConflictError("The preflight is out of date. Run the checks again.");
       const lines = parsePreflightChecks(preflight);
-      const blocks = lines.filter(({ result }) => result === "block");
-      if (blocks.length > 0)
+      const blockers = lines.filter(({ result }) => result === "block");
+      if (blockers.length > 0)
         throw createConflictError(
-          `Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`,
+          `Blockers can't be overridden: ${blockers.map(({ title }) => title).join("; ")}.`,
         );
       const warnings = lines.filter(({ result }) => result === "warning");
-      const missing = warnings.filter(
-        ({ name }) => !wanted.accepted.includes(name) && (wanted.strict || alwaysRequired.includes(name)),
+      const unacceptedWarnings = warnings.filter(
+        ({ name }) => !request.accepted.includes(name) && (request.strict || alwaysRequired.includes(name)),
       );
-      if (missing.length > 0)
+      if (unacceptedWarnings.length > 0)
         throw new AppError({
           code: "invalid_input",
           field: "accepted",
-          userMessage: `Accept all warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}.`,
+          userMessage: `Accept all warnings first. Missing: ${unacceptedWarnings.map(formatWarningWithName).join("; ")}.`,
         });
-      const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
+      const accepted = warnings.map(({ name }) => name).filter((name) => request.accepted.includes(name));
       const withoutSafety = await maySkipSafety(deps, preflight, lines);
       return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };
     },
@@ -118,11 +118,11 @@ export function createPreflightBinding(deps: {
       token: string | undefined,
     ): Promise<PreflightLine[]> {
       const lines = await checks.repeatQuickChecks(target, token);
-      const blocks = lines.filter(({ result }) => result === "block");
-      if (preflightId === null) return blocks;
+      const blockers = lines.filter(({ result }) => result === "block");
+      if (preflightId === null) return blockers;
       const earlierLines = parsePreflightChecks(await row(preflightId));
       return [
-        ...blocks,
+        ...blockers,
         ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, earlierLines)),
       ];
     },

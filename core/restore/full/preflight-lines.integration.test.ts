@@ -58,7 +58,7 @@ describe("the drill", () => {
     return { state, line: line(await lookWith(snapkeep, snapshotId), "drill") };
   }
 
-  it("that passed is a line that passes; without a drill there is none", async () => {
+  it("that passed is a passed check; without a drill, there is no check", async () => {
     const { id } = await snapkeep.take();
     expect(line(await lookWith(snapkeep, id), "drill")).toBeUndefined();
     const found = await drilled(id);
@@ -79,7 +79,7 @@ describe("the drill", () => {
     });
   });
 
-  it("after which something was not as in the archive: warns", async () => {
+  it("that found differences: warns", async () => {
     // Consul ignores the case of an ID, so it keeps only one of these policies.
     const id = "aaaaaaaa-2222-3333-4444-555555555555";
     const records = [id, id.toUpperCase()].map((ID, at) => ({
@@ -144,7 +144,7 @@ describe("a token that may restore and not read operator facts", () => {
   });
 });
 
-describe("room in the store", () => {
+describe("disk space for archives", () => {
   const reserveBytes = 16 * 1024 * 1024;
   let snapkeep: TestRuntime;
   let freeBytes: number | null = null;
@@ -178,14 +178,14 @@ describe("room in the store", () => {
     });
   });
 
-  it("for the safety snapshot alone warns of the check", async () => {
+  it("that only fits the safety snapshot warns about the verification snapshot", async () => {
     expect(await diskSpaceFor(reserveBytes + 1.5 * 1.2 * archiveBytes)).toMatchObject({
       result: "warning",
       title: "The verification snapshot may not fit on the disk",
     });
   });
 
-  it("for both passes; a store that can't say warns", async () => {
+  it("that fits both snapshots passes, and unknown disk space warns", async () => {
     expect(await diskSpaceFor(reserveBytes + 3 * archiveBytes)).toMatchObject({ result: "pass" });
     expect(await diskSpaceFor(null)).toMatchObject({
       result: "warning",
@@ -193,7 +193,7 @@ describe("room in the store", () => {
     });
   });
 
-  it("and a target of which nothing can be read warns, since its safety snapshot has no size yet", async () => {
+  it("warns for an unreadable target, because the size of its safety snapshot is unknown", async () => {
     const fault = { kind: "answer-at-once", status: 500, text: "no snapshot today" } as const;
     await fixture.proxy.use(fault, { method: "GET", path: "/v1/snapshot" });
     expect(await diskSpaceFor(1e12)).toMatchObject({
@@ -204,7 +204,7 @@ describe("room in the store", () => {
 });
 
 describe("other activity there", () => {
-  it("a part that is being recovered blocks, until it has ended", async () => {
+  it("a running partial restore blocks, until it has ended", async () => {
     await writeKey(dc1(), "kept", "changed since");
     const partialRestores = partialRestoreWords(() => fixture.snapkeep(), fixture.snapshotId);
     const plan = await partialRestores.plan([{ prefix: "kept" }]);
@@ -233,7 +233,7 @@ describe("other activity there", () => {
   });
 });
 
-describe("after a restore whose warnings were of agents, Vault and nodes", () => {
+describe("after a restore with warnings about agents, Vault and nodes", () => {
   it("the next steps name each, with its command", async () => {
     await writeKey(dc1(), "vault/core/seal-config", "{}");
     const snapshotId = await takeWithGoneNode(fixture, "gone-1");

@@ -16,12 +16,12 @@ export function createPreflightOperations(
   },
 ) {
   const { preflights, clusters, snapshots } = deps;
-  const newTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
+  const loadNewRestoreTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
   const loadPreflightTarget = async (_: ActContext, { id }: { id: string }) => {
     const row = await preflights.row(id);
     const { snapshotId, clusterId, datacenter } = row;
-    const from = await snapshots.readScope(snapshotId);
-    const scopes = [{ clusterId, datacenter }, from];
+    const sourceScope = await snapshots.readScope(snapshotId);
+    const scopes = [{ clusterId, datacenter }, sourceScope];
     return { kind: "preflight", id, label: formatRestoreLabel(row), snapshotId, scopes };
   };
 
@@ -53,7 +53,7 @@ export function createPreflightOperations(
       audit: "long-act",
       auditAction: "restore.preflight",
       seenWith: "cluster.read",
-      target: newTarget,
+      target: loadNewRestoreTarget,
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
       run: async (context, input) =>
         beginAfterCommit(context, await preflights.prepare(input, toStartedBy(context), context.tx)),

@@ -190,7 +190,7 @@ describe("the archive", () => {
 });
 
 describe("the token", () => {
-  it("made after the snapshot disappears with the restore: warns; one of the snapshot can be checked", async () => {
+  it("created after the snapshot disappears with the restore: warns; one of the snapshot can be checked", async () => {
     const later = await createLookingToken(dc1(), "later");
     const found = await look({ token: later });
     expect(line(found, "token")).toMatchObject({
@@ -223,7 +223,7 @@ describe("the token", () => {
     });
   });
 
-  it("and no administrator's in the snapshot: warns", async () => {
+  it("warns if the snapshot has no management token", async () => {
     const snapshotId = await upload({ records: [{ type: 2, value: kvsEntry("a", Buffer.from("1"), 5) }] });
     const found = await look({ snapshotId });
     expect(line(found, "administrators")).toMatchObject({
@@ -279,7 +279,7 @@ describe("restored records", () => {
     expect(line(await look({ snapshotId }), "vault")?.detail).toMatch(/Its lock is not held\./);
   });
 
-  it("nothing that isn't there already: the age passes", async () => {
+  it("the age check passes if the live data already matches", async () => {
     const { id: snapshotId } = await fixture.snapkeep().take();
     expect(line(await look({ snapshotId }), "age")).toMatchObject({
       result: "pass",
@@ -367,7 +367,7 @@ describe("three servers without ACLs", () => {
 
   const runPreflight = () => endedPreflight(snapkeep, { snapshotId, ...dc });
 
-  it("ACLs off passes; a store without room warns", async () => {
+  it("ACLs off passes; too little disk space warns", async () => {
     const found = await runPreflight();
     expect(line(found, "token")).toMatchObject({ result: "pass", title: "ACLs are disabled in the target" });
     expect(found.isWithoutAcls).toBe(true);
@@ -404,7 +404,7 @@ describe("three servers without ACLs", () => {
 });
 
 describe("a restore is bound to its preflight", () => {
-  it("of the same snapshot and target, ended, and with each warning ticked", async () => {
+  it("which must be finished, for the same snapshot and target, and have each warning accepted", async () => {
     await writeKey(dc1(), "kept", "changed again");
     const found = await look();
     const input = await fixture.input({ preflightId: found.id });

@@ -67,7 +67,7 @@ type Progress = {
 /** Stores preflights as rows, which restores are bound to. */
 export function createPreflights(deps: PreflightsDeps) {
   const { store, checks, snapshots, comparisons, clusters, clock, log, onNews, db, audit } = deps;
-  const targetFacts = createTargetFacts(deps);
+  const readTargetFacts = createTargetFacts(deps);
   const jobs = createJobs<Progress>({ audit, db, log, noun: "preflight" });
 
   function buildPreflightEnd(
@@ -101,13 +101,13 @@ export function createPreflights(deps: PreflightsDeps) {
     { token, subject, copyRole }: { token: string | undefined; copyRole: CopyRole; subject: AuditSubject },
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
-    const fold = (lines: readonly CheckResult[]) =>
+    const foldWarnings = (lines: readonly CheckResult[]) =>
       foldForCopy(lines, isCopy(findOriginInChecks(lines)) ? "copy" : copyRole, storedLabelOf(row));
     const context = {
       token,
       signal,
       onLines: (lines: readonly CheckResult[]) => {
-        progress.lines = fold(lines);
+        progress.lines = foldWarnings(lines);
         onNews();
       },
       onPhase: (phase: Progress["phase"]) => {
@@ -121,7 +121,7 @@ export function createPreflights(deps: PreflightsDeps) {
     };
     const findings = await checks
       .runAll({ snapshotId, clusterId, datacenter }, context)
-      .then((rawFindings) => ({ ...rawFindings, lines: fold(rawFindings.lines) }))
+      .then((rawFindings) => ({ ...rawFindings, lines: foldWarnings(rawFindings.lines) }))
       .catch((error: unknown) => {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");
         return { failureText: toAppError(error).userMessage };
@@ -136,14 +136,14 @@ export function createPreflights(deps: PreflightsDeps) {
   }
 
   /** The progress of a running comparison, from 0 to 1. */
-  function getPhaseAndProgress(live: Progress | null): Pick<Preflight, "phase" | "progress"> {
-    if (live === null) return { phase: "done", progress: null };
-    if (live.comparisonId === null) return { phase: live.phase, progress: null };
+  function getPhaseAndProgress(jobProgress: Progress | null): Pick<Preflight, "phase" | "progress"> {
+    if (jobProgress === null) return { phase: "done", progress: null };
+    if (jobProgress.comparisonId === null) return { phase: jobProgress.phase, progress: null };
     try {
-      const { phase, progress } = comparisons.get(live.comparisonId);
+      const { phase, progress } = comparisons.get(jobProgress.comparisonId);
       return { phase: phase === "done" ? "comparing" : phase, progress };
     } catch {
-      return { phase: live.phase, progress: null };
+      return { phase: jobProgress.phase, progress: null };
     }
   }
 
@@ -185,10 +185,10 @@ export function createPreflights(deps: PreflightsDeps) {
 
     async get(id: string, reach: Reach = null): Promise<Preflight> {
       const preflight = await row(id);
-      const live = jobs.get(id)?.progress ?? null;
+      const jobProgress = jobs.get(id)?.progress ?? null;
       const snapshot = await snapshots.get(preflight.snapshotId);
       const finishedAt = preflight.finishedAt?.toISOString() ?? null;
-      const results = live?.lines ?? parsePreflightChecks(preflight);
+      const results = jobProgress?.lines ?? parsePreflightChecks(preflight);
       const origin = findOriginInChecks(results);
       const impact = parsePreflightImpact(preflight);
       const lines = redactHiddenSourceWarnings(
@@ -202,9 +202,9 @@ export function createPreflights(deps: PreflightsDeps) {
       return {
         id,
         state: preflight.state,
-        ...getPhaseAndProgress(live),
+        ...getPhaseAndProgress(jobProgress),
         snapshot,
-        target: await targetFacts(preflight.clusterId, preflight.datacenter, {
+        target: await readTargetFacts(preflight.clusterId, preflight.datacenter, {
           lines,
           archiveBytes: snapshot.archiveBytes,
         }),

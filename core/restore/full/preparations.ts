@@ -52,10 +52,10 @@ export function createPreparations(deps: Deps) {
   ): Promise<Prepared> {
     jobs.assertNotStopping();
     await assertConfirmed(input.confirmDatacenter, input);
-    const isNeeded = await needsApproval(input.clusterId);
-    if (isNeeded && !isRequest)
+    const isApprovalNeeded = await needsApproval(input.clusterId);
+    if (isApprovalNeeded && !isRequest)
       throw createConflictError("Restores in this cluster require approval. Request approval instead.");
-    if (!isNeeded && isRequest)
+    if (!isApprovalNeeded && isRequest)
       throw createConflictError(
         "Restores in this cluster don't require approval. Start the restore directly.",
       );
@@ -68,8 +68,8 @@ export function createPreparations(deps: Deps) {
     };
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
     const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
-    const wanted = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
-    const created = await newRows.create(wanted, by, tx);
+    const newRow = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
+    const created = await newRows.create(newRow, by, tx);
     if (isRequest) jobs.typedSecrets.set(created.id, secrets);
     return { id: created.id, start: jobs.createStarter(created, secrets) };
   }
@@ -103,9 +103,9 @@ export function createPreparations(deps: Deps) {
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       };
-      const whyNot = findRollbackObstacle(restore, await findSafetySnapshot(restore), parts);
-      if (whyNot !== null || safetySnapshotId === null || clusterId === null)
-        throw createConflictError(whyNot ?? "This restore can't be rolled back.");
+      const obstacle = findRollbackObstacle(restore, await findSafetySnapshot(restore), parts);
+      if (obstacle !== null || safetySnapshotId === null || clusterId === null)
+        throw createConflictError(obstacle ?? "This restore can't be rolled back.");
       if (!(await mayRollBackWithoutApproval(restore, clusterId)))
         throw createConflictError(
           "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.",
@@ -147,12 +147,12 @@ export function createPreparations(deps: Deps) {
     ): Promise<Prepared> {
       jobs.assertNotStopping();
       const restore = await row(id);
-      const whyNot = findComparisonObstacle(restore, {
+      const obstacle = findComparisonObstacle(restore, {
         sentLater: await store.sentLater(restore, tx),
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       });
-      if (whyNot !== null) throw createConflictError(whyNot);
+      if (obstacle !== null) throw createConflictError(obstacle);
       await newRows.assertNoOtherWriter(restore.clusterId ?? "", restore.datacenter, tx);
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
       if (!(await store.updateIf(id, restore.state, data, tx)))

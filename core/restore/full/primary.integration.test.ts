@@ -64,7 +64,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
       title: "ACLs and config entries belong to dc1",
     });
     expect(found.impact?.replicated).toBe(0);
-    // The primary datacenter has no such line.
+    // The primary datacenter has no such check.
     expect(line(await fixture.preflight(), "primary")).toBeUndefined();
   });
 

@@ -40,7 +40,7 @@ const examineUntil = (title: string): Promise<Preflight> =>
     return serversIn(found) === title ? found : null;
   });
 
-/** Restores with everything ticked that this preflight showed. */
+/** Restores, and accepts all warnings of this preflight. */
 async function restore(found: Preflight): Promise<RestoreDetail> {
   const { id } = await snapkeep.execute("restores.start", {
     snapshotId,

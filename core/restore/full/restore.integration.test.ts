@@ -25,7 +25,7 @@ beforeAll(async () => {
 afterAll(() => fixture?.close());
 beforeEach(() => fixture.proxy.clear());
 
-/** A name of its own: where a test runs once more, the cluster of its first run is still there. */
+/** A unique name, because the cluster of the first run still exists if a test is repeated. */
 const named = (name: string) => `${name}-${randomUUID().slice(0, 8)}`;
 
 describe("a restore that works", () => {

@@ -97,7 +97,7 @@ export function toDetail(
   const { openRepairs, copyRole, hasVault } = parts;
   return {
     ...listRow,
-    steps: parts.steps.flatMap(toStep),
+    steps: parts.steps.map(toStep).filter((step) => step !== null),
     log: parts.log.lines.map(({ at, text }) => ({ at: at.toISOString(), text })),
     logTotal: parts.log.total,
     safetySnapshot: toSafety(parts.safety),
@@ -212,7 +212,7 @@ export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: nu
 }
 
 /** How long a restore can be rolled back directly. After that, a preflight must show the changes first. */
-const returnForMs = 24 * 3_600_000;
+const rollbackForMs = 24 * 3_600_000;
 
 /** Why a direct rollback isn't possible, or null. */
 export function findRollbackObstacle(
@@ -232,7 +232,7 @@ export function findRollbackObstacle(
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;
-  if (computeMsSinceSent(row, nowMs) <= returnForMs) return null;
+  if (computeMsSinceSent(row, nowMs) <= rollbackForMs) return null;
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
 }
 
@@ -244,7 +244,7 @@ function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval
       : row.state === "declined" || row.state === "expired"
         ? row.state
         : "approved";
-  const whyNot =
+  const obstacle =
     row.state === "waiting"
       ? explainApprovalRefusal(row, viewer)
       : "This request is no longer waiting for approval.";
@@ -253,8 +253,8 @@ function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval
     expiresAt: toIsoOrNull(row.approvalExpiresAt),
     byName: row.approvedByName,
     at: toIsoOrNull(row.approvedAt),
-    mayApprove: whyNot === null,
-    whyNot,
+    mayApprove: obstacle === null,
+    whyNot: obstacle,
   };
 }
 

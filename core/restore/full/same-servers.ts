@@ -41,7 +41,11 @@ async function readSafetyServers(
   return readSnapshotServers(snapshots, (await store.find(id))?.safetySnapshotId ?? null);
 }
 
-async function areOthers(deps: SameServersDeps, row: RestoreRecord, answering: Servers): Promise<boolean> {
+async function areOtherServers(
+  deps: SameServersDeps,
+  row: RestoreRecord,
+  answering: Servers,
+): Promise<boolean> {
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
   for (const servers of [await readCheckedServers(deps, row), await readSafetyServers(deps, row)])
     if (await areOtherThanChecked(deps.health, { ...dc, servers }, answering)) return true;
@@ -59,7 +63,7 @@ export async function assertSameServers(
   row: RestoreRecord,
   servers: Servers,
 ): Promise<void> {
-  if (await areOthers(deps, row, servers)) throw createOtherServersError(row);
+  if (await areOtherServers(deps, row, servers)) throw createOtherServersError(row);
 }
 
 /** An archive names its servers even if the token can't list them. @throws AppError `conflict`. */
@@ -75,7 +79,7 @@ export async function areOtherServersAnswering(
   address?: string,
 ): Promise<boolean> {
   const client = await deps.clusters.client(row.clusterId ?? "");
-  return areOthers(
+  return areOtherServers(
     deps,
     row,
     await readAnsweringServers({ client, datacenter: row.datacenter, token, address }),

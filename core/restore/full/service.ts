@@ -40,8 +40,8 @@ export type RestoreServiceDeps = Omit<RestoreRunDeps, "saveAuthMethods" | "repai
   Pick<NewRowDeps, "runner" | "countWritingPartialRestores"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
-const logLines = 200;
-const lookEveryMs = 30_000;
+const logLinesMax = 200;
+const expiryCheckEveryMs = 30_000;
 /** How long the safety snapshot is protected if the outcome is unknown. */
 const unknownHoldsMs = 24 * 3_600_000;
 
@@ -67,7 +67,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   });
   const expiry = createRounds(approvals.expire, {
     name: "restore requests",
-    everyMs: lookEveryMs,
+    everyMs: expiryCheckEveryMs,
     firstAfterMs: 0,
     log,
     failure: "restore requests could not be checked",
@@ -79,10 +79,13 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       : null,
   );
   snapshots.addChangeGuard(async (snapshotId) => {
-    const [user] = await store.listNeedingSnapshot(snapshotId, new Date(clock.nowMs() - unknownHoldsMs));
-    if (user === undefined) return null;
-    const what = user.snapshotId === snapshotId ? "the source" : "the safety snapshot";
-    return `This snapshot is ${what} of restore ${user.id}, which hasn't finished yet.`;
+    const [dependentRestore] = await store.listNeedingSnapshot(
+      snapshotId,
+      new Date(clock.nowMs() - unknownHoldsMs),
+    );
+    if (dependentRestore === undefined) return null;
+    const roleText = dependentRestore.snapshotId === snapshotId ? "the source" : "the safety snapshot";
+    return `This snapshot is ${roleText} of restore ${dependentRestore.id}, which hasn't finished yet.`;
   });
 
   async function row(id: string): Promise<RestoreRecord> {
@@ -128,7 +131,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         reach,
         isRolledBack: (await store.rolledBack([id])).has(id),
         steps: await store.steps(id),
-        log: await store.log(id, logLines),
+        log: await store.log(id, logLinesMax),
         samples: await store.samples(id),
         safety: await findSafetySnapshot(restore),
         returns: await store.listRollbacks(id),

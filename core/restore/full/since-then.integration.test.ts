@@ -55,7 +55,7 @@ const goBack = (id: string) =>
   snapkeep.execute("restores.returnToSafety", { id, confirmDatacenter: "dc1", reason: "back again" });
 const checkAgain = (id: string) => snapkeep.execute("restores.checkAgain", { id });
 
-describe("a cluster that leads to another Consul since", () => {
+describe("a cluster whose addresses now lead to another Consul", () => {
   it("can't be rolled back, and the other Consul isn't changed", async () => {
     const { id } = await restore();
     await writeKey(other.target(), "of-the-other", "stays");
@@ -96,7 +96,7 @@ describe("a clock that was set back", () => {
     const { id } = await snapkeep.execute("restores.request", await fixture.input({ clusterId }));
     aheadMs = -2 * approvalValidMs;
     expect(await refusal(snapkeep.execute("restores.approve", { id }))).toMatch(/^conflict: /);
-    // Requests are looked at as soon as Snapkeep starts.
+    // Requests are checked for expiry as soon as Snapkeep starts.
     const { dataFolder } = snapkeep;
     await snapkeep.stop();
     snapkeep = await startRuntime({ ...options, dataFolder });

@@ -79,17 +79,15 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
   },
 };
 
-export function toStep(event: EventRecord): RestoreStepView[] {
+export function toStep(event: EventRecord): RestoreStepView | null {
   const { step, state } = event;
-  if (step === "") return [];
-  return [
-    {
-      step,
-      state,
-      title: titles[step][state],
-      text: event.text,
-      at: event.at.toISOString(),
-      tookMs: event.tookMs,
-    },
-  ];
+  if (step === "") return null;
+  return {
+    step,
+    state,
+    title: titles[step][state],
+    text: event.text,
+    at: event.at.toISOString(),
+    tookMs: event.tookMs,
+  };
 }

@@ -1,11 +1,11 @@
 import { type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { PreflightRecord, RestoreRecord } from "./store.ts";
 
-type Own = Pick<
+type SubjectRow = Pick<
   RestoreRecord | PreflightRecord,
   "id" | "clusterId" | "clusterName" | "datacenter" | "snapshotId" | "correlationId"
 >;
-type Act = {
+type SystemAction = {
   action: "restore.run" | "restore.check" | "restore.request" | "restore.preflight";
   /** The part of Snapkeep that acts: `restart`, `expiry`. */
   by: string;
@@ -13,9 +13,12 @@ type Act = {
 };
 
 /** The audit subject of a restore or preflight that Snapkeep itself continues or ends. */
-export function createRestoreSubject(row: Own & { reason?: string }, act: Act): AuditSubject {
+export function createRestoreSubject(
+  row: SubjectRow & { reason?: string },
+  systemAction: SystemAction,
+): AuditSubject {
   const { id, clusterId, clusterName, datacenter, snapshotId, correlationId, reason = null } = row;
   const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
   const target = { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
-  return createSystemSubject({ target, reason, correlationId, ...act });
+  return createSystemSubject({ target, reason, correlationId, ...systemAction });
 }

@@ -45,7 +45,7 @@ async function restoreSlowly(fixture: Awaited<ReturnType<typeof openFixture>>) {
 }
 
 describe.skipIf(!isAtLeast(version, 2, 0))("a restore that a time limit of Consul 2.0 or later cuts", () => {
-  it("in the archive is settled by comparing, and names read_timeout", async () => {
+  it("during the upload is decided by a comparison, and names read_timeout", async () => {
     const fixture = await openFixture("read_timeout");
     const row = await restoreSlowly(fixture);
     expect(row).toMatchObject({ state: "failed", verdict: "safety" });
@@ -58,7 +58,7 @@ describe.skipIf(!isAtLeast(version, 2, 0))("a restore that a time limit of Consu
     expect(await fixture.kept()).toBe("written later");
   });
 
-  it("in the answer is settled by comparing, and names write_timeout", async () => {
+  it("during the response is decided by a comparison, and names write_timeout", async () => {
     const fixture = await openFixture("write_timeout");
     const row = await restoreSlowly(fixture);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: null });

@@ -28,10 +28,11 @@ export async function maySkipSafety(
   dc: Target,
   lines: readonly PreflightLine[],
 ): Promise<WithoutSafety> {
-  const unread = lines.find(({ name, result }) => name === "impact" && result !== "pass");
-  if (unread !== undefined) return { allowed: true, why: `${unread.title}.` };
-  const failed = await findRestoreWithFailedSafety(deps, dc);
-  if (failed !== null) return { allowed: true, why: `The safety snapshot of restore ${failed} failed.` };
+  const failedImpactCheck = lines.find(({ name, result }) => name === "impact" && result !== "pass");
+  if (failedImpactCheck !== undefined) return { allowed: true, why: `${failedImpactCheck.title}.` };
+  const failedRestoreId = await findRestoreWithFailedSafety(deps, dc);
+  if (failedRestoreId !== null)
+    return { allowed: true, why: `The safety snapshot of restore ${failedRestoreId} failed.` };
   return {
     allowed: false,
     why: `you can only skip it after a safety snapshot of ${dc.datacenter} has failed.`,

@@ -1,6 +1,6 @@
 import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
 
-/** The record types that `take` needs. */
+/** The record types that `addRecord` needs. */
 export const archivedKinds = ["node", "service", "session", "acl-policy", "acl-role", "acl-token"] as const;
 
 export type ArchivedNode = {
@@ -30,7 +30,7 @@ export function createArchived() {
   const bound: BoundRecord[] = [];
   const servers = new Set<ArchivedNode>();
 
-  function bind(kind: BoundRecord["kind"], name: FieldValue | undefined, lists: string[][]): void {
+  function addBoundRecords(kind: BoundRecord["kind"], name: FieldValue | undefined, lists: string[][]): void {
     for (const datacenters of lists)
       if (datacenters.length > 0) bound.push({ kind, name: toText(name), datacenters });
   }
@@ -53,9 +53,10 @@ export function createArchived() {
       if (node !== undefined && toMap(fields.Service).Address === node.address) node.hasServiceAddress = true;
       if (node !== undefined && toMap(fields.Service).Service === "consul") servers.add(node);
       if (kind === "session" && ["", "0s"].includes(toText(fields.TTL))) sessions.set(toText(fields.ID), []);
-      if (kind === "acl-policy") bind("policy", fields.Name, [toList(fields.Datacenters).map(toText)]);
-      if (kind === "acl-role") bind("role", fields.Name, getIdentityDatacenters(fields));
-      if (kind === "acl-token") bind("token", fields.AccessorID, getIdentityDatacenters(fields));
+      if (kind === "acl-policy")
+        addBoundRecords("policy", fields.Name, [toList(fields.Datacenters).map(toText)]);
+      if (kind === "acl-role") addBoundRecords("role", fields.Name, getIdentityDatacenters(fields));
+      if (kind === "acl-token") addBoundRecords("token", fields.AccessorID, getIdentityDatacenters(fields));
     },
     lock({ key, session }: { key: Uint8Array; session: string }): void {
       sessions.get(session)?.push(Buffer.from(key).toString("utf8"));

@@ -16,7 +16,7 @@ export const formatDatacenterQuery = ({ datacenter }: Where): string =>
   `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
-const fromLeader = (where: Where, path: string): string =>
+const toConsistentPath = (where: Where, path: string): string =>
   `${path}?${formatDatacenterQuery(where)}&consistent`;
 
 /**
@@ -40,7 +40,7 @@ export type CatalogNode = z.output<typeof catalogNode>;
 
 /** The nodes that the token can read. */
 export const readCatalog = (where: Where): Promise<CatalogNode[]> =>
-  readList(where.client, fromLeader(where, "/v1/catalog/nodes"), catalogNode, where.token);
+  readList(where.client, toConsistentPath(where, "/v1/catalog/nodes"), catalogNode, where.token);
 
 const servicesSchema = z.object({
   Services: z.record(z.string(), z.object({ Address: z.string() })).nullish(),
@@ -49,7 +49,7 @@ const servicesSchema = z.object({
 /** The addresses that the services of a node have instead of the node's. */
 export async function readServiceAddresses(where: Where, node: string): Promise<string[]> {
   const path = `/v1/catalog/node/${encodeURIComponent(node)}`;
-  const json = await where.client.getJson(fromLeader(where, path), { token: where.token });
+  const json = await where.client.getJson(toConsistentPath(where, path), { token: where.token });
   const catalogEntry = parseAs(servicesSchema.nullable(), json, path);
   return Object.values(catalogEntry?.Services ?? {}).map(({ Address }) => Address);
 }
@@ -58,4 +58,4 @@ const session = z.object({ ID: z.string(), Name: z.string(), Node: z.string(), B
 
 /** The sessions that the token can read. */
 export const readSessions = (where: Where): Promise<z.output<typeof session>[]> =>
-  readList(where.client, fromLeader(where, "/v1/session/list"), session, where.token);
+  readList(where.client, toConsistentPath(where, "/v1/session/list"), session, where.token);

@@ -43,10 +43,10 @@ export function findWorstNodeProblem({
   };
 }
 
-/** The same for a headline. null also if snapshots fail for a rejected token, and nothing about the nodes is as urgent. */
+/** The same for a datacenter's status. null also if snapshots fail for a rejected token, and nothing about the nodes is as urgent. */
 export function findLeadingNodeProblem(
   open: NodeCounts & { isTokenRejected: boolean },
 ): ReturnType<typeof findWorstNodeProblem> {
-  const trouble = findWorstNodeProblem(open);
-  return open.isTokenRejected && !trouble?.isCritical ? null : trouble;
+  const problem = findWorstNodeProblem(open);
+  return open.isTokenRejected && !problem?.isCritical ? null : problem;
 }

@@ -32,10 +32,17 @@ export function matchReplacedNodes(
   { nodes }: Pick<Archived, "nodes">,
 ): ReplacedNode[] {
   const replaced = live.flatMap(({ name, id, address }) => {
-    const old = nodes.get(name.toLowerCase());
-    if (old === undefined || id === "" || old.id === id) return [];
+    const archivedNode = nodes.get(name.toLowerCase());
+    if (archivedNode === undefined || id === "" || archivedNode.id === id) return [];
     return [
-      { name, oldId: old.id, oldAddress: old.address, id, address, hasServiceAddress: old.hasServiceAddress },
+      {
+        name,
+        oldId: archivedNode.id,
+        oldAddress: archivedNode.address,
+        id,
+        address,
+        hasServiceAddress: archivedNode.hasServiceAddress,
+      },
     ];
   });
   return replaced.sort((a, b) => compareNames(a.name, b.name));

@@ -41,9 +41,12 @@ export async function findStaleNodes(
   if (catalog.length === 0) return null;
   const stale = matchStaleNodes(catalog, members, replaced);
   // The leader can't mark such a member as failed, because its name is reserved. So the old host stays healthy.
-  const failed = (members ?? []).flatMap((member) => (member.isAlive ? [] : [{ ...member, isAlive: true }]));
+  const failed = (members ?? [])
+    .filter(({ isAlive }) => !isAlive)
+    .map((member) => ({ ...member, isAlive: true }));
   const unsynced = matchStaleNodes(catalog, failed, []).map(({ live }) => live.name);
-  const absent = members !== null && replaced.length > 0 ? await findAbsent(where, catalog, members) : [];
+  const absent =
+    members !== null && replaced.length > 0 ? await findAbsentNodes(where, catalog, members) : [];
   unsynced.push(...absent);
   const names = new Set([...stale.map(({ live }) => live.name), ...unsynced]);
   for (const { name, oldAddress, address, hasServiceAddress } of replaced) {
@@ -57,7 +60,7 @@ export async function findStaleNodes(
  * Nodes that count as healthy although no member has their name. The leader removes them within a minute, but an agent
  * that joins before that finds its name reserved.
  */
-async function findAbsent(
+async function findAbsentNodes(
   where: Where,
   catalog: readonly CatalogNode[],
   members: readonly Member[],

@@ -26,7 +26,9 @@ export function findStrandedClients(
   const names = new Set(members.map(({ name }) => name.toLowerCase()));
   const addresses = agentNodes
     .map((name) => name.toLowerCase())
-    .flatMap((name) => (names.has(name) ? [] : (nodes.get(name) ?? [])))
+    .filter((name) => !names.has(name))
+    .map((name) => nodes.get(name))
+    .filter((node) => node !== undefined)
     // The addresses end up in a shell command, and the catalog accepts any text.
     .filter((node) => !servers.has(node) && isIP(node.address) !== 0)
     .map(({ address }) => address);

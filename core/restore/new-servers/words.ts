@@ -30,11 +30,13 @@ export function createDatacenterNameWarning(
   bound: readonly BoundRecord[],
   { from, to }: { from: string | null; to: string },
 ): Warning | null {
-  const lost = bound.filter(
+  const unusableRecords = bound.filter(
     ({ datacenters }) => from !== null && datacenters.includes(from) && !datacenters.includes(to),
   );
   const groups = kinds.map(([singular, plural]) => {
-    const names = [...new Set(lost.filter(({ kind }) => kind === singular).map(({ name }) => name))];
+    const names = [
+      ...new Set(unusableRecords.filter(({ kind }) => kind === singular).map(({ name }) => name)),
+    ];
     return { names, text: `${pluralize(names.length, singular, plural)} (${formatShortList(names)})` };
   });
   const affected = groups.filter(({ names }) => names.length > 0);

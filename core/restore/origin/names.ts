@@ -4,12 +4,12 @@ import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import type { Origin } from "./contract.ts";
 
 /** What follows "data from" if a snapshot isn't the target's own, such as `production/dc1`. */
-export function describeOriginSource({ kind, source }: Origin, labelOf: LabelOf): string {
+export function describeOriginSource({ kind, source }: Origin, formatLabel: LabelOf): string {
   if (kind === "unknown") return "a file of unknown origin";
   if (source === null) return "another datacenter";
   const { clusterName, datacenter } = source;
   if (datacenter === null) return clusterName === "" ? "another datacenter" : clusterName;
-  return labelOf({ ...source, datacenter });
+  return formatLabel({ ...source, datacenter });
 }
 
 /** Whether a restore with this origin copies another connected datacenter. Ask before the source is hidden from a user. */

@@ -19,27 +19,27 @@ export function redactHiddenDatacenter(
   return mayBeHidden || isHidden(origin, reach) ? null : snapshotDatacenter;
 }
 
-const hiddenWords = {
+const hiddenSourceTexts = {
   detail: "Your roles don't cover the datacenter that the snapshot is from.",
   accept: "I want to restore data from another datacenter",
 };
 
-const hiddenNameWords = {
+const hiddenNameTexts = {
   title: "Some ACL records are limited to another datacenter",
   detail: "Their permissions don't apply in the target.",
   todo: "Add the target to these records afterwards.",
 };
 
-/** Replaces the words of the warnings that name a hidden source. */
+/** Replaces the texts of the warnings that name a hidden source. */
 export function redactHiddenSourceWarnings<Warning extends { name: string; detail: string; accept: string }>(
   warnings: readonly Warning[],
   origin: Origin | null,
   reach: Reach,
-  words = hiddenWords,
+  texts = hiddenSourceTexts,
 ): Warning[] {
   if (!isHidden(origin, reach)) return [...warnings];
   return warnings.map((warning) => {
-    if (warning.name === "datacenter_name") return { ...warning, ...hiddenNameWords };
-    return ["same_cluster", "origin"].includes(warning.name) ? { ...warning, ...words } : warning;
+    if (warning.name === "datacenter_name") return { ...warning, ...hiddenNameTexts };
+    return ["same_cluster", "origin"].includes(warning.name) ? { ...warning, ...texts } : warning;
   });
 }

@@ -10,9 +10,9 @@ export function checkAccepted(
   warnings: readonly PlanWarning[],
   { accepted, strict }: { accepted: readonly string[]; strict: boolean },
 ): string {
-  const open = warnings.filter(({ name }) => !accepted.includes(name));
-  if (open.length === 0) return "";
-  const names = open.map(({ name, title }) => `"${name}" (${title})`).join("; ");
+  const unacceptedWarnings = warnings.filter(({ name }) => !accepted.includes(name));
+  if (unacceptedWarnings.length === 0) return "";
+  const names = unacceptedWarnings.map(({ name, title }) => `"${name}" (${title})`).join("; ");
   if (strict) throw createConflictError(`Accept these warnings of the plan first: ${names}.`);
   return `Warnings that weren't accepted: ${names}.`;
 }

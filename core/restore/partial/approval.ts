@@ -21,9 +21,9 @@ export function createApprovalCheck(deps: {
 
   /** The number of keys in the datacenter's latest snapshot. */
   async function readLatestKeyCount(clusterId: string, datacenter: string): Promise<number | null> {
-    const newest = await snapshots.newestVerified(clusterId, datacenter);
-    if (newest === null) return null;
-    return (await snapshots.get(newest)).records.find(({ name }) => name === "KVS")?.count ?? 0;
+    const latestId = await snapshots.newestVerified(clusterId, datacenter);
+    if (latestId === null) return null;
+    return (await snapshots.get(latestId)).records.find(({ name }) => name === "KVS")?.count ?? 0;
   }
 
   /**
@@ -49,13 +49,16 @@ export function createApprovalCheck(deps: {
     const since = new Date(clock.nowMs() - dayMs);
     const applied = await store.appliedBy({ clusterId, datacenter, userId, since });
     const findApproval = await audit.approvals.ofPartialRestores(applied.map(({ id }) => id));
-    const others = applied.filter(({ id }) => findApproval(id) === null);
-    for (const other of others) assertReadable(other);
-    const before = others.reduce((sum, other) => sum + (parseFacts(other).keys?.written ?? 0), 0);
+    const unapprovedRestores = applied.filter(({ id }) => findApproval(id) === null);
+    for (const other of unapprovedRestores) assertReadable(other);
+    const earlierKeyCount = unapprovedRestores.reduce(
+      (sum, other) => sum + (parseFacts(other).keys?.written ?? 0),
+      0,
+    );
     const keyCount = Math.min(keys.all, (await readLatestKeyCount(clusterId, datacenter)) ?? keys.all);
-    if (keys.written + before <= keyCount * shareWithoutApproval) return null;
+    if (keys.written + earlierKeyCount <= keyCount * shareWithoutApproval) return null;
     const together =
-      before === 0 ? "" : `, together with what ${userName} restored there in the last 24 hours`;
+      earlierKeyCount === 0 ? "" : `, together with what ${userName} restored there in the last 24 hours`;
     const percent = shareWithoutApproval * 100;
     return `changes more than ${percent}% of the keys in ${datacenter}${together}`;
   }

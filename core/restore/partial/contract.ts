@@ -86,7 +86,7 @@ export const partialRestoreItem = z.object({
   /** The size of the value in the datacenter and in the snapshot; for other kinds, that of the record as JSON. */
   liveBytes: z.number().nullable(),
   snapshotBytes: z.number().nullable(),
-  /** The pattern that keeps the value closed on screens. */
+  /** The pattern that redacts the value on pages. */
   closed: z.string().nullable(),
   /** The differences: value, flags, or field names for other kinds. */
   parts: z.array(z.string()),

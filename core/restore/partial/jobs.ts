@@ -27,7 +27,7 @@ import { findFirstRefusal, type Journal } from "./plan-files/results.ts";
 import { updateOlderPlan } from "./planning/older-plan.ts";
 import { createPlan } from "./planning/plan.ts";
 import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson } from "./rows.ts";
-import type { Choice } from "./selection/selection.ts";
+import { type Choice, isDirectSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { applyPlan } from "./writing/apply.ts";
 import { createPlanClient } from "./writing/planned-servers.ts";
@@ -48,7 +48,7 @@ type Deps = OriginDeps & {
 };
 type PartialRestoreJob = Job<PartialRestoreProgress>;
 /** A running operation with its typed token, which stays in memory. */
-type Act = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
+type PlanAction = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
 /** The jobs of this process that plan, apply or undo a partial restore. */
 export function createPartialRestoreJobs(deps: Deps) {
@@ -67,8 +67,8 @@ export function createPartialRestoreJobs(deps: Deps) {
   const interruptedDeps = { ...deps, readingFor };
 
   /** If the run fails, its results show how far it came. */
-  function begin(act: Act, run: (job: PartialRestoreJob) => Promise<void>): Promise<void> {
-    const { id } = act.row;
+  function begin(action: PlanAction, run: (job: PartialRestoreJob) => Promise<void>): Promise<void> {
+    const { id } = action.row;
     const progress = { progress: null, waitingText: null, counts: null };
     const resume = async (job: PartialRestoreJob): Promise<void> => {
       const row = await store.find(id);
@@ -77,7 +77,7 @@ export function createPartialRestoreJobs(deps: Deps) {
       await job.end(
         await resolveInterruptedPartialRestore(
           interruptedDeps,
-          { ...act, row },
+          { ...action, row },
           { isStop: false, stopping: job.stopping },
         ),
       );
@@ -86,7 +86,7 @@ export function createPartialRestoreJobs(deps: Deps) {
   }
 
   async function runPlanningJob(
-    { row, token, subject }: Act,
+    { row, token, subject }: PlanAction,
     choose: () => Promise<Choice>,
     job: PartialRestoreJob,
   ): Promise<void> {
@@ -141,17 +141,17 @@ export function createPartialRestoreJobs(deps: Deps) {
     await job.end(end);
   }
 
-  async function write(act: Act, isUndo: boolean, job: PartialRestoreJob): Promise<void> {
-    const { row, token, subject } = act;
+  async function applyOrUndo(action: PlanAction, isUndo: boolean, job: PartialRestoreJob): Promise<void> {
+    const { row, token, subject } = action;
     const { progress, stopping } = job;
     let facts = parseFacts(row);
     const isStopping = () => stopping.aborted;
     progress.counts = facts.counts;
     progress.progress = 0;
-    let latest: Journal["results"] | null = null;
-    const count = async ({ results }: Journal) => {
-      progress.counts = countResults(facts.counts, results.of.values());
-      latest = results;
+    let latestResults: Journal["results"] | null = null;
+    const updateProgressCounts = async ({ results }: Journal) => {
+      progress.counts = countResults(facts.counts, results.byItem.values());
+      latestResults = results;
     };
     const sendChanges = async (): Promise<RunEnd> => {
       // Sent requests aren't aborted, so that their responses arrive.
@@ -159,11 +159,9 @@ export function createPartialRestoreJobs(deps: Deps) {
       const client = await createPlanClient(deps, row, { token, isUndo });
       const reading = await readingFor(row, { client, token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
-        const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
-        const selections = parseSelections(row).flatMap((selection) =>
-          "differences" in selection ? [] : [selection],
-        );
-        facts = await updateOlderPlan(older, selections, facts);
+        const olderPlanDeps = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
+        const selections = parseSelections(row).filter(isDirectSelection);
+        facts = await updateOlderPlan(olderPlanDeps, selections, facts);
         await store.update(row.id, { countsJson: toFactsJson(facts) });
       }
       const total = isUndo ? facts.counts.applied : countWrites(facts.counts);
@@ -171,8 +169,14 @@ export function createPartialRestoreJobs(deps: Deps) {
         progress.progress = total === 0 ? null : Math.min(1, done / total);
       };
       const run = { files, id: row.id, reading, isStopping, onProgress };
-      const ended = isUndo ? await undoPlan(run, count) : await applyPlan(run, count);
-      return { ...ended, stopped: isStopping(), firstRefusal: latest && findFirstRefusal(latest) };
+      const ended = isUndo
+        ? await undoPlan(run, updateProgressCounts)
+        : await applyPlan(run, updateProgressCounts);
+      return {
+        ...ended,
+        stopped: isStopping(),
+        firstRefusal: latestResults && findFirstRefusal(latestResults),
+      };
     };
     const runEnd = await sendChanges().catch(async (error: unknown): Promise<RunEnd> => {
       const { code, message, userMessage } = toAppError(error);
@@ -192,9 +196,10 @@ export function createPartialRestoreJobs(deps: Deps) {
   return {
     get: jobs.get,
     assertNotStopping: jobs.assertNotStopping,
-    plan: (act: Act, choose: () => Promise<Choice>) => begin(act, (job) => runPlanningJob(act, choose, job)),
-    apply: (act: Act) => begin(act, (job) => write(act, false, job)),
-    undo: (act: Act) => begin(act, (job) => write(act, true, job)),
+    plan: (action: PlanAction, choose: () => Promise<Choice>) =>
+      begin(action, (job) => runPlanningJob(action, choose, job)),
+    apply: (action: PlanAction) => begin(action, (job) => applyOrUndo(action, false, job)),
+    undo: (action: PlanAction) => begin(action, (job) => applyOrUndo(action, true, job)),
 
     /**
      * Runs once at start: finishes the partial restores of an earlier process. For requests without a response, it
@@ -205,8 +210,8 @@ export function createPartialRestoreJobs(deps: Deps) {
       const interrupted = await store.inStates(activeStates);
       const options = { isStop: true, stopping: new AbortController().signal };
       for (const row of interrupted) {
-        const act = { row, token: undefined, subject: createInterruptedPlanSubject(row) };
-        await jobs.saveEnd(await resolveInterruptedPartialRestore(interruptedDeps, act, options));
+        const action = { row, token: undefined, subject: createInterruptedPlanSubject(row) };
+        await jobs.saveEnd(await resolveInterruptedPartialRestore(interruptedDeps, action, options));
       }
       return interrupted.length;
     },

@@ -54,7 +54,7 @@ export const warnedNamesMax = 200;
 export const valuesKeptDays = 30;
 /** How long the values of an unapplied plan are kept. */
 export const planKeptDays = 1;
-/** A plan beyond this many keys is refused: a restore is the right thing then. */
+/** A plan beyond this many keys is refused: it needs a full restore. */
 export const plannedKeysMax = 200_000;
 export const plannedBytesMax = 512 * 1024 * 1024;
 

@@ -202,8 +202,8 @@ export function createPartialRestoreOperations(deps: {
         if (clusterId === null || !plan.canApply)
           throw createConflictError("This plan can no longer be applied. Create a new one.");
         checkAccepted(plan.warnings, input);
-        const written = countWrites(counts);
-        const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
+        const writeCount = countWrites(counts);
+        const changes = writeCount === 1 ? "1 key or record" : `${writeCount} keys and records`;
         // The approver may only see this sentence.
         const acls = hasAclSelection(plan.selections) ? ", including ACL records" : "";
         const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
@@ -213,7 +213,7 @@ export function createPartialRestoreOperations(deps: {
             ? snapshotId
             : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTime(takenAt)} UTC`;
         const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
-        const waiting = await approvals.hold(context, {
+        const approvalRequestId = await approvals.hold(context, {
           operation: "recoveries.apply",
           input,
           clusterId,
@@ -221,8 +221,8 @@ export function createPartialRestoreOperations(deps: {
           text: plan.approvalText === null ? null : text,
           state: input.id,
         });
-        if (waiting === null) throw createConflictError("This partial restore needs no approval.");
-        return { id: waiting, waiting: true };
+        if (approvalRequestId === null) throw createConflictError("This partial restore needs no approval.");
+        return { id: approvalRequestId, waiting: true };
       },
     }),
     "recoveries.undo": defineOperation({

@@ -11,7 +11,13 @@ export type RequestDeps = {
 type Request = ApprovalRequest & { byUserId: string | null };
 type RequestOfPlan = (plan: PartialRestore) => Request | null;
 
-const closed = { id: null, byUserId: null, accepted: null, isOwn: false, whyText: null } as const;
+const closedRequestFields = {
+  id: null,
+  byUserId: null,
+  accepted: null,
+  isOwn: false,
+  whyText: null,
+} as const;
 
 /** Reads the request for approval of each plan. Only call it for plans that the caller can read. */
 export async function readRequests(
@@ -53,7 +59,7 @@ function toEndedRequest(plan: PartialRestore, request: LoggedRequest | undefined
   const { byName, at, reason, decline } = request;
   if (decline === null && plan.canApply) return null;
   return {
-    ...closed,
+    ...closedRequestFields,
     state: decline === null ? "expired" : "declined",
     byName,
     at: at.toISOString(),
@@ -68,7 +74,7 @@ function toApprovedRequest(plan: PartialRestore, requests: readonly LoggedReques
   if (requestedBy === undefined || appliedAt === null) return null;
   const request = requests.findLast((logged) => logged.byName === requestedBy && logged.reason === reason);
   return {
-    ...closed,
+    ...closedRequestFields,
     state: "approved",
     byName: requestedBy,
     at: request?.at.toISOString() ?? null,

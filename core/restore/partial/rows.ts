@@ -98,7 +98,7 @@ export type PartialRestoreProgress = {
 
 export function toPartialRestore(
   row: PartialRestoreRecord,
-  live: PartialRestoreProgress | null,
+  jobProgress: PartialRestoreProgress | null,
   nowMs: number,
   reach: Reach = null,
 ): PartialRestore {
@@ -112,7 +112,7 @@ export function toPartialRestore(
     snapshotDatacenter,
     origin,
   } = parseFacts(row);
-  const counts = live?.counts ?? stored;
+  const counts = jobProgress?.counts ?? stored;
   const { state } = row;
   const isKept = computeValuesExpiryMs(row) > nowMs;
   const couldUndo = undoableStates.includes(state) && counts.applied + counts.unknown > 0;
@@ -123,8 +123,8 @@ export function toPartialRestore(
   return toJson(partialRestore, {
     ...row,
     state,
-    progress: live?.progress ?? null,
-    waitingText: live?.waitingText ?? null,
+    progress: jobProgress?.progress ?? null,
+    waitingText: jobProgress?.waitingText ?? null,
     snapshotTakenAt,
     snapshotDatacenter: redactHiddenDatacenter({ ...row, snapshotDatacenter }, origin, reach),
     selections: parseSelections(row),

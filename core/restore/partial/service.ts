@@ -95,13 +95,13 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   async function readUsers(rows: readonly PartialRestoreRecord[]) {
     const { approvals } = deps.audit;
     const appliedRows = rows.filter(({ appliedAt }) => appliedAt !== null);
-    const approvalOf = await approvals.ofPartialRestores(appliedRows.map(({ id }) => id));
+    const findApproval = await approvals.ofPartialRestores(appliedRows.map(({ id }) => id));
     const findUndos = await approvals.readUndos(
       rows.filter(({ undoneAt }) => undoneAt !== null).map(({ id }) => id),
     );
     return (partialRestore: PartialRestore): PartialRestore => ({
       ...partialRestore,
-      requestedBy: approvalOf(partialRestore.id)?.requestedBy,
+      requestedBy: findApproval(partialRestore.id)?.requestedBy,
       undos: listUndos(
         partialRestore.undoneAt === null ? null : new Date(partialRestore.undoneAt),
         findUndos(partialRestore.id),
@@ -124,10 +124,10 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     }
     const { canApply, canUndo } = toCurrentView(stored);
     const isUndo = to.state === "undoing";
-    const may = isUndo ? canUndo : canApply;
-    if (may) await (isUndo ? guard.assertMayUndo(stored, tx) : guard.assertMayApply(stored, tx));
+    const isAllowed = isUndo ? canUndo : canApply;
+    if (isAllowed) await (isUndo ? guard.assertMayUndo(stored, tx) : guard.assertMayApply(stored, tx));
     const data = { ...to, runner: deps.runner, heartbeatAt: new Date(clock.nowMs()) };
-    if (!may || !(await store.updateIf(id, from, data, tx)))
+    if (!isAllowed || !(await store.updateIf(id, from, data, tx)))
       throw toStateConflict(to.state, toCurrentView(stored));
     return stored;
   }
@@ -270,13 +270,13 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
 function toStateConflict(
   state: PartialRestoreState,
-  { withoutUndoText, state: now }: PartialRestore,
+  { withoutUndoText, state: currentState }: PartialRestore,
 ): AppError {
-  const words =
+  const text =
     state === "undoing"
       ? (withoutUndoText ?? "There is nothing to undo.")
-      : now === "planned"
+      : currentState === "planned"
         ? "This plan has expired. Create a new one."
         : "This plan was already used or isn't ready. Create a new one.";
-  return new AppError({ code: "conflict", userMessage: words });
+  return new AppError({ code: "conflict", userMessage: text });
 }

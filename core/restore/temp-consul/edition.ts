@@ -2,20 +2,20 @@ import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { isEnterprise } from "#core/kernel/consul-version.ts";
 import type { TempConsulResult } from "./contract.ts";
 
-type Verdict = Pick<TempConsulResult, "outcome" | "text" | "isProof">;
+type DrillResult = Pick<TempConsulResult, "outcome" | "text" | "isProof">;
 
 /**
- * Adds to a verdict that the program has another edition than the snapshot. Community Edition can't load Enterprise's
+ * Adds to a drill's result that the program has another edition than the snapshot. Community Edition can't load Enterprise's
  * records, so its failure proves nothing about such a snapshot.
  * @param edition of the snapshot; null if Consul never got it
  */
 export function withEdition(
-  verdict: Verdict,
+  result: DrillResult,
   edition: RestoreFacts["edition"] | null,
   version: string,
-): Verdict {
-  const { outcome, text, isProof } = verdict;
-  if (edition === null || (edition === "enterprise") === isEnterprise(version)) return verdict;
+): DrillResult {
+  const { outcome, text, isProof } = result;
+  if (edition === null || (edition === "enterprise") === isEnterprise(version)) return result;
   const mismatch =
     edition === "enterprise"
       ? "The snapshot is from Consul Enterprise, but the drill ran Community Edition."

@@ -5,12 +5,12 @@ export class DrillFailed extends Error {
   override readonly name = "DrillFailed";
 }
 
-const wordsCharsMax = 500;
+const textCharsMax = 500;
 
 /** Shortens a text to one line for screens. */
 export function shortenToOneLine(text: string): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, " ").trim();
-  return line.length > wordsCharsMax ? `${line.slice(0, wordsCharsMax)}…` : line;
+  return line.length > textCharsMax ? `${line.slice(0, textCharsMax)}…` : line;
 }
 
 export const isFullDisk = (text: string): boolean => /no space left on device|ENOSPC/i.test(text);

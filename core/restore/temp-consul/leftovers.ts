@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 export const getTempConsulConfigPath = (folder: string): string => path.join(folder, "agent.json");
 
-const goneTimeoutMs = 10_000;
+const exitTimeoutMs = 10_000;
 
 /**
  * Removes the leftovers of a killed process in the folder of drills: the folders, and each Consul that still runs in
@@ -26,7 +26,7 @@ export async function removeLeftovers(parent: string): Promise<number> {
 /** Kills every Consul with its configuration in this folder, and waits until it has ended. */
 export async function killLeftoverConsuls(folder: string): Promise<void> {
   const argument = `-config-file=${getTempConsulConfigPath(path.resolve(folder))}`;
-  const giveUpAtMs = performance.now() + goneTimeoutMs;
+  const giveUpAtMs = performance.now() + exitTimeoutMs;
   for (;;) {
     const pids = await findPidsByArgument(argument);
     if (pids.length === 0) return;

@@ -86,7 +86,7 @@ type RunState = {
 async function restoreAndCompare(options: RunOptions, runState: RunState): Promise<TempConsulReport> {
   const { binary, open, signal, inThread, onPhase } = options;
   const folder = path.resolve(options.parent, options.name);
-  const lap = createLaps();
+  const measureLapMs = createLaps();
   onPhase("starting");
   // The system's time, even if the caller uses another clock, because Consul expires tokens by it.
   const endsBeforeMs = Date.now() + options.timeLimitMs;
@@ -104,7 +104,7 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
     signal,
   });
   runState.tempConsul = tempConsul;
-  const startMs = lap();
+  const startMs = measureLapMs();
 
   onPhase("restoring");
   const liveIndex = await tempConsul.appliedIndex();
@@ -113,7 +113,7 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
   runState.edition = facts.edition;
   await putSnapshot(tempConsul, archive, binary.version);
   await tempConsul.ready();
-  const restoreMs = lap();
+  const restoreMs = measureLapMs();
 
   onPhase("comparing");
   const restoredFile = path.join(folder, "found.snap");
@@ -130,9 +130,9 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
     signal,
   });
   const sample = await readSample(tempConsul.api, facts.sample);
-  const compareMs = lap();
+  const compareMs = measureLapMs();
   return {
-    ...withoutIndex(identity),
+    ...omitFoundIndex(identity),
     sampledKeys: sample.read,
     sampledEqual: sample.equal,
     startMs,
@@ -141,7 +141,7 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
   };
 }
 
-function withoutIndex({ foundIndex: _, ...identity }: IdentityReport): Omit<IdentityReport, "foundIndex"> {
+function omitFoundIndex({ foundIndex: _, ...identity }: IdentityReport): Omit<IdentityReport, "foundIndex"> {
   return identity;
 }
 
@@ -235,8 +235,8 @@ function describeExpectedDifferences({ moved, migrated, kinds }: TempConsulRepor
 
 function describeExceededTimeLimit(limitMs: number): string {
   const [count, unit] = limitMs < 120_000 ? [limitMs / 1_000, "second"] : [limitMs / 60_000, "minute"];
-  const whole = Math.max(1, Math.round(count));
-  return `The drill exceeded the time limit of ${whole} ${unit}${whole === 1 ? "" : "s"} and was stopped.`;
+  const roundedCount = Math.max(1, Math.round(count));
+  return `The drill exceeded the time limit of ${roundedCount} ${unit}${roundedCount === 1 ? "" : "s"} and was stopped.`;
 }
 
 const deathNoticeMs = 3_000;

@@ -35,7 +35,7 @@ let withoutAcl: Buffer;
 let folder: string;
 let parent: string;
 
-/** An archive of a little of everything. */
+/** An archive with a few records of each type. */
 async function archiveOfWorld(acl: boolean): Promise<Buffer> {
   const server = await startConsulServer({ dev: true, datacenter: "east", ...(acl ? { acl: true } : {}) });
   try {
@@ -255,7 +255,7 @@ describe("an archive that Consul rejects", () => {
   });
 });
 
-describe("an end before the end", () => {
+describe("a drill that ends early", () => {
   it.each(["starting", "restoring", "comparing"] as const)("an abort while %s leaves nothing", async (at) => {
     const controller = new AbortController();
     const reason = new AppError({ code: "cancelled", userMessage: "Cancelled by ada." });

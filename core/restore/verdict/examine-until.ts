@@ -6,7 +6,7 @@ import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 const pausesMs = [250, 500, 1_000, 2_000, 5_000];
 const limitEveryMs = 250;
 /** Errors that a retry can't fix, such as a missing or damaged stored archive. An interrupted download is retried. */
-const lasting: ReadonlySet<ErrorCode> = new Set(["not_found", "archive_invalid", "conflict"]);
+const permanentErrorCodes: ReadonlySet<ErrorCode> = new Set(["not_found", "archive_invalid", "conflict"]);
 
 /** Why the datacenter could not be compared. */
 export type Unexamined = {
@@ -33,18 +33,18 @@ export type RetryLimits = {
  * @returns the last problem if the time was not enough.
  */
 export async function examineUntil<Result>(
-  look: (signal: AbortSignal) => Promise<Result>,
+  compare: (signal: AbortSignal) => Promise<Result>,
   limits: RetryLimits,
 ): Promise<Result | Unexamined> {
-  let last = "";
+  let lastProblem = "";
   let deniedSinceMs: number | null = null;
   for (let round = 0; ; round += 1) {
     const limit = createTimeLimitSignal(limits);
     try {
-      return await look(limit.signal);
+      return await compare(limit.signal);
     } catch (error) {
       limits.signal.throwIfAborted();
-      if (limit.isOver()) return createTimedOutResult(last);
+      if (limit.isOver()) return createTimedOutResult(lastProblem);
       const failure = toAppError(error);
       const { code, reason } = failure;
       const problem = code === "internal" ? failure.message : failure.userMessage;
@@ -52,9 +52,10 @@ export async function examineUntil<Result>(
       deniedSinceMs = code === "consul_denied" ? (deniedSinceMs ?? nowMs) : null;
       const isDenied = deniedSinceMs !== null && nowMs - deniedSinceMs > (await limits.deniedForMs());
       const pauseMs = pausesMs[Math.min(round, pausesMs.length - 1)] ?? 0;
-      if (isDenied || lasting.has(code) || nowMs + pauseMs > limits.untilMs) return { problem, code, reason };
-      if (problem !== last) await limits.onRetry(problem);
-      last = problem;
+      if (isDenied || permanentErrorCodes.has(code) || nowMs + pauseMs > limits.untilMs)
+        return { problem, code, reason };
+      if (problem !== lastProblem) await limits.onRetry(problem);
+      lastProblem = problem;
       await sleepOrThrowOnAbort(pauseMs, limits.signal, limits.sleep);
     } finally {
       limit.end();
@@ -62,8 +63,8 @@ export async function examineUntil<Result>(
   }
 }
 
-function createTimedOutResult(last: string): Unexamined {
-  const before = last === "" ? "" : ` Before that: ${ensureFullStop(last)}`;
+function createTimedOutResult(lastProblem: string): Unexamined {
+  const before = lastProblem === "" ? "" : ` Before that: ${ensureFullStop(lastProblem)}`;
   return {
     problem: `The comparison timed out before Consul sent a complete response.${before}`,
     code: "consul_unreachable",

@@ -18,7 +18,7 @@ const examineForMs = 10 * 60_000;
 const endsSoonMs = 60_000;
 
 /** A temporary snapshot of the target for one comparison. */
-type Fresh = {
+type TemporarySnapshot = {
   /** @throws AppError `consul_denied`: the next token is tried. */
   take: (token: string | undefined, signal: AbortSignal) => Promise<unknown>;
   open: () => Promise<AsyncIterable<Buffer>>;
@@ -27,7 +27,7 @@ type Fresh = {
 };
 
 export type Examined = Sides & {
-  fresh: Fresh;
+  fresh: TemporarySnapshot;
   /** Reads from Consul which datacenter replicates ACLs and config entries to the target. */
   readPrimary: () => Promise<Primary | null>;
   /** Tried in this order while Consul denies access. undefined is the configured token. */
@@ -125,20 +125,20 @@ async function takeWithFirstWorkingToken(
   { fresh, tokens, lastToken }: Examined,
   signal: AbortSignal,
 ): Promise<number> {
-  let denied: unknown = null;
+  let denialError: unknown = null;
   for (const [at, token] of tokens.entries()) {
     try {
       await fresh.take(token, signal);
       return at;
     } catch (error) {
       if (!isAppError(error) || error.code !== "consul_denied") throw error;
-      denied = error;
+      denialError = error;
     }
   }
-  const last = (await lastToken?.()) ?? null;
-  if (last !== null) return fresh.take(last, signal).then(() => tokens.length);
+  const previousToken = (await lastToken?.()) ?? null;
+  if (previousToken !== null) return fresh.take(previousToken, signal).then(() => tokens.length);
   throw (
-    denied ??
+    denialError ??
     new AppError({ code: "consul_denied", userMessage: "No ACL token is available for the comparison." })
   );
 }

@@ -3,7 +3,7 @@ import type { ExplainedStep } from "./contract.ts";
 /** A step as the command prints it. */
 export type NextStep = Omit<ExplainedStep, "manual">;
 
-/** In the order in which they are needed. If Snapkeep can't know whether one is, its title names the symptom. */
+/** In the order in which they are needed. If Snapkeep can't know whether a step is needed, its title names the symptom. */
 const steps = {
   copiedPeering: {
     title: "If the snapshot's cluster is still running, turn off peering here",
@@ -113,8 +113,8 @@ export type NextStepName = keyof typeof steps;
 export const nextStepNames = Object.keys(steps) as NextStepName[];
 
 /** The steps that are needed, once each and in their order. */
-export function toNextSteps(needed: Partial<Record<NextStepName, boolean>>): ExplainedStep[] {
-  return nextStepNames.filter((name) => needed[name]).map((name) => steps[name]);
+export function toNextSteps(neededSteps: Partial<Record<NextStepName, boolean>>): ExplainedStep[] {
+  return nextStepNames.filter((name) => neededSteps[name]).map((name) => steps[name]);
 }
 
 /**

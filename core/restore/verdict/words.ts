@@ -41,9 +41,9 @@ const hasChanged = ({ snapshot, safety }: Examination): boolean =>
   safety !== null && (!safety.matches || safety.writtenSince > snapshot.writtenSince);
 
 /** Describes what a comparison after a restore proves, in one sentence. */
-export function describeRestoreProof(examination: Examination, restored: Restored): Proof {
+export function describeRestoreProof(examination: Examination, attempt: Restored): Proof {
   const { verdict, snapshot: report } = examination;
-  const { datacenter, consulStatus, cutBy, hasSafety } = restored;
+  const { datacenter, consulStatus, cutBy, hasSafety } = attempt;
   const isAnswered = consulStatus === 200;
   const because = cutBy === null ? "" : ` (${cutBy})`;
   const answered = `${consulStatus === null ? "Consul's response was lost" : `Consul responded with ${consulStatus}`}${because}`;
@@ -51,7 +51,7 @@ export function describeRestoreProof(examination: Examination, restored: Restore
     end: "unproven",
     text: `${answered}${text} Check the datacenter before you do anything else.`,
   });
-  if (restored.mayServersDiffer)
+  if (attempt.mayServersDiffer)
     return {
       end: "unproven",
       text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${dataWords[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
@@ -84,11 +84,11 @@ export function describeRestoreProof(examination: Examination, restored: Restore
     case "safety":
       return toUnprovenResult(`, but ${datacenter} still had its previous data when it was compared.`);
     case "neither": {
-      const other = hasSafety
+      const previousDataText = hasSafety
         ? "and it doesn't match its previous data either"
         : "and there is no safety snapshot to compare with";
       return toUnprovenResult(
-        `. ${datacenter} doesn't match the restored data (${pluralize(report.unexplained, "record differs", "records differ")}), ${other}.`,
+        `. ${datacenter} doesn't match the restored data (${pluralize(report.unexplained, "record differs", "records differ")}), ${previousDataText}.`,
       );
     }
     default:
@@ -112,9 +112,9 @@ function describeMatchCounts(report: IdentityReport): string {
 /** Nothing is proven: the target could not be compared. */
 export function describeFailedComparison(
   { problem, code }: Unexamined,
-  restored: Pick<Restored, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
+  attempt: Pick<Restored, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
 ): string {
-  const { datacenter, isAnswered, before, mayServersDiffer } = restored;
+  const { datacenter, isAnswered, before, mayServersDiffer } = attempt;
   const opening = isAnswered ? "Consul responded with 200, but" : before;
   const denied =
     code === "consul_denied"

@@ -38,9 +38,12 @@ export function createDatacenterSearch(
   /** One match beyond the limit proves that there are more. */
   const isFull = (): boolean => seenIds.size > limit;
 
-  async function newMatches(snapshot: Good, prefixes: readonly Uint8Array[]): Promise<KeyPath[] | null> {
+  async function searchNewMatches(
+    snapshot: Good,
+    prefixes: readonly Uint8Array[],
+  ): Promise<KeyPath[] | null> {
     const matches = new Map<string, KeyPath>();
-    async function collect(index: ContentsIndex | null): Promise<boolean> {
+    async function collectMatches(index: ContentsIndex | null): Promise<boolean> {
       if (index === null) return false;
       for (const prefix of prefixes)
         for await (const match of searchKeyPaths(index, prefix, q)) {
@@ -49,20 +52,20 @@ export function createDatacenterSearch(
         }
       return true;
     }
-    hasSearchedNext = await collect(await open(snapshot)).catch(() => false);
+    hasSearchedNext = await collectMatches(await open(snapshot)).catch(() => false);
     if (!hasSearchedNext) return null;
     for (const keyId of matches.keys()) seenIds.add(keyId);
     return [...matches.values()];
   }
 
-  function matchesInLatest(): Promise<KeyPath[] | null> {
+  function searchLatestMatches(): Promise<KeyPath[] | null> {
     hasSearchedLatest = true;
     // Names that start with the text come first.
-    return newMatches(latest, [Buffer.from(q), new Uint8Array()]);
+    return searchNewMatches(latest, [Buffer.from(q), new Uint8Array()]);
   }
 
   /** @param holder the newest snapshot that has the match */
-  async function toRow(match: KeyPath, holder: Good, openIndex = open): Promise<FoundKey> {
+  async function buildFoundKey(match: KeyPath, holder: Good, openIndex = open): Promise<FoundKey> {
     const row = { ...dc, ...match, missing: null };
     const older = match.isFolder ? await listOlderSnapshots(deps.store, dc, holder) : [];
     const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => isOverlapping(match, keyPath)));
@@ -89,7 +92,7 @@ export function createDatacenterSearch(
     latest,
     isFull,
     async inLatest(): Promise<FoundKey[] | null> {
-      const matches = await matchesInLatest();
+      const matches = await searchLatestMatches();
       // The matches are mostly compared with the same snapshots.
       const indexes = new Map<string, Promise<ContentsIndex | null>>();
       function openOnce(snapshot: Good): Promise<ContentsIndex | null> {
@@ -97,25 +100,25 @@ export function createDatacenterSearch(
         indexes.set(snapshot.id, index);
         return index;
       }
-      return matches && Promise.all(matches.map((match) => toRow(match, latest, openOnce)));
+      return matches && Promise.all(matches.map((match) => buildFoundKey(match, latest, openOnce)));
     },
     /** The matches that this snapshot was the last to have. */
     async inOlder({ source, next, keyPaths }: Older): Promise<FoundKey[] | null> {
       const isUnreadNext = hasSearchedLatest && !hasSearchedNext;
       if (!hasSearchedLatest) {
         // An earlier request has returned these.
-        await matchesInLatest();
+        await searchLatestMatches();
         hasSearchedNext &&= next.id === latest.id;
       }
       const prefixes = (hasSearchedNext ? keyPaths : [rootFolder]).map(({ keyId }) => decodeKeyId(keyId));
       if (prefixes.length === 0 || isFull()) return [];
-      const matches = await newMatches(source, prefixes);
+      const matches = await searchNewMatches(source, prefixes);
       if (matches === null) return null;
       const rows: FoundKey[] = [];
       for (const match of matches) {
         const index = isUnreadNext ? null : await open(next);
         const wasReturned = index !== null && (await hasMatch(index, match).catch(() => false));
-        if (!wasReturned) rows.push(await toRow(match, source));
+        if (!wasReturned) rows.push(await buildFoundKey(match, source));
       }
       return rows;
     },

@@ -52,7 +52,7 @@ const describePermissionRefusal = ({ userMessage }: AppError): string =>
 const tooOldText =
   "Consul doesn't know a type of config entry that a snapshot has, so a deleted config entry only shows in the next snapshot. Check the Consul versions of the servers, and of the agent that Snapkeep connects to.";
 
-const fine = { keys: null, problem: null, notChecked: [] };
+const emptyResult = { keys: null, problem: null, notChecked: [] };
 
 /** The names that are newer than the latest snapshot. */
 export function selectLiveNames({ basis, listings, listedAfter }: Memory): LiveNames {
@@ -73,7 +73,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     for (const id of new Set([
       (base ?? latest).id,
       latest.id,
-      ...losses.flatMap((loss) => loss.snapshotId ?? []),
+      ...losses.map((loss) => loss.snapshotId).filter((snapshotId) => snapshotId !== null),
     ])) {
       const index = await openIndex(deps, id);
       if (index !== null) yield index;
@@ -93,12 +93,12 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     turn: Turn,
   ): Promise<Outcome> => {
     const latest = await store.takenUntil(dc, clock.seenMs());
-    if (latest === null) return { ...fine, state: "waiting" };
+    if (latest === null) return { ...emptyResult, state: "waiting" };
     if (memory.basis?.latestId !== latest.id) memory.basis = null;
     await search.catchUp(dc);
     if (!(await clusters.get(dc.clusterId)).liveCheck) {
       Object.assign(memory, createCheckMemory());
-      return { ...fine, state: "off" };
+      return { ...emptyResult, state: "off" };
     }
     if (memory.basis === null) {
       memory.judged = null;
@@ -118,14 +118,14 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     });
     memory.listings = listings;
     memory.listedAfter = latest.id;
-    const seen = [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join();
-    if (memory.judged !== seen && !isRestored())
-      memory.judged = (await search.live(dc, latest, memory.listings)).isSettled ? seen : null;
-    // The lists aren't searched if a snapshot has arrived while they were read. It has to stand in for them.
+    const listDigests = [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join();
+    if (memory.judged !== listDigests && !isRestored())
+      memory.judged = (await search.live(dc, latest, memory.listings)).isSettled ? listDigests : null;
+    // If a snapshot has arrived while the lists were read, it is searched instead of them.
     if (memory.judged === null) await search.catchUp(dc);
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
-    if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
+    if (notChecked.length === 0) return { ...emptyResult, keys, state: "checked" };
     if (refusal !== null)
       return { state: "partial", keys, problem: describePermissionRefusal(refusal), notChecked };
     const denied = notChecked.filter((kind) => !(isTooOld && kind === "config-entry"));

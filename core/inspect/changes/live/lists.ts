@@ -42,7 +42,7 @@ export async function findWanted(
   indexes: AsyncIterable<ContentsIndex>,
 ): Promise<{ wanted: Wanted; records: number }> {
   const paths = new Map<ListedKind, Set<string>>([["kv", new Set([lists.kv.path])]]);
-  const add = (kind: ListedKind, path: string) =>
+  const addPath = (kind: ListedKind, path: string) =>
     paths.set(kind, (paths.get(kind) ?? new Set<string>()).add(path));
   let tables: Map<string, number> | undefined;
   let records = 0;
@@ -52,9 +52,9 @@ export async function findWanted(
       index.kinds().reduce((sum, { count }) => sum + count, 0),
     );
     for (const kind of listedKinds)
-      if (kind !== "config-entry" && index.count(kind) > 0) add(kind, lists[kind].path);
+      if (kind !== "config-entry" && index.count(kind) > 0) addPath(kind, lists[kind].path);
     for await (const { identity } of readNamedRecords(index, "config-entry"))
-      add(
+      addPath(
         "config-entry",
         `${lists["config-entry"].path}${encodeURIComponent(identity.split("/")[0] ?? "")}?`,
       );
@@ -65,13 +65,13 @@ export async function findWanted(
   }
   const getMinimumIndex = (kind: ListedKind) =>
     Math.max(...lists[kind].tables.map((table) => tables?.get(table) ?? 0));
-  const wanted = new Map(
+  const listsToRead = new Map(
     [...paths].map(([kind, kindPaths]) => [
       kind,
       { paths: [...kindPaths], leastIndex: getMinimumIndex(kind) },
     ]),
   );
-  return { wanted, records };
+  return { wanted: listsToRead, records };
 }
 
 export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<NameSet> {
@@ -96,7 +96,7 @@ export async function readRecordNames(
 ): Promise<number> {
   let count = 0;
   // The services are one object with a field for each name.
-  for await (const item of splitJsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
+  for await (const item of splitJsonItems(kind === "service" ? wrapInJsonArray(body) : body, itemBytesMax)) {
     const fields: unknown = JSON.parse(item);
     if (!isFields(fields)) continue;
     const itemNames =
@@ -109,7 +109,7 @@ export async function readRecordNames(
   return count;
 }
 
-async function* asList(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* wrapInJsonArray(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   yield Buffer.from("[");
   yield* body;
   yield Buffer.from("]");

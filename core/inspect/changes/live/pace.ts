@@ -2,7 +2,7 @@ import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 
 /** When a datacenter is checked, in monotonic time. */
 export type Pace = {
-  /** The end of the last check, and of the pause that it has earned. */
+  /** When the last check ended, and when the pause after it ends. */
   checkedMs: number;
   pausedUntilMs: number;
   /** When the pauses of all checks so far would end if none had been skipped. */
@@ -31,9 +31,13 @@ export const firstPace: Pace = {
 };
 
 /** `records`: how many the datacenter or its snapshots have. */
-type Check = { tookMs: number; records: number; outcome: "done" | "failed" };
+type FinishedCheck = { tookMs: number; records: number; outcome: "done" | "failed" };
 
-export function updatePaceAfterCheck(pace: Pace, nowMs: number, { tookMs, records, outcome }: Check): Pace {
+export function updatePaceAfterCheck(
+  pace: Pace,
+  nowMs: number,
+  { tookMs, records, outcome }: FinishedCheck,
+): Pace {
   const pauseMs = Math.min(
     pausesPerCheck * Math.min(tookMs, calculateMaxWorkMs(records)),
     pauseMsMax[outcome],

@@ -31,7 +31,7 @@ export type Reading = {
 
 /** Its index moves with every write and deletion of a key, and Consul doesn't have to list anything for it. */
 const noSuchKey = `/v1/kv/snapkeep-live-check-${randomUUID()}?`;
-const leader = Number.POSITIVE_INFINITY;
+const leaderOnlyIndex = Number.POSITIVE_INFINITY;
 const isDenied = (error: unknown): boolean => isAppError(error) && error.code === "consul_denied";
 
 /**
@@ -55,15 +55,18 @@ export async function readNames(
   let isTooOld = false;
   for (const [kind, { paths, leastIndex }] of wanted) {
     if (!couldRead(kind)) continue;
-    const least = reading.asksLeader ? leader : Math.max(leastIndex, before.get(kind)?.index ?? 0);
-    const request = { datacenter, leastIndex: least, signal: reading.signal };
-    const read = kind === "kv" ? readKeys(reading, request) : readRecords(reading, kind, paths, request);
-    const listed = await read.catch((error: unknown) => {
+    const minimumIndex = reading.asksLeader
+      ? leaderOnlyIndex
+      : Math.max(leastIndex, before.get(kind)?.index ?? 0);
+    const request = { datacenter, leastIndex: minimumIndex, signal: reading.signal };
+    const pendingListing =
+      kind === "kv" ? fetchKeyListing(reading, request) : fetchRecordListing(reading, kind, paths, request);
+    const listing = await pendingListing.catch((error: unknown) => {
       if (hasConsulErrorText("unknownConfigKind", error)) isTooOld = true;
       else if (!isDenied(error)) throw error;
       return null;
     });
-    if (listed !== null) newListings.set(kind, listed);
+    if (listing !== null) newListings.set(kind, listing);
   }
   if ([...newListings].every(([kind, { digest }]) => before.get(kind)?.digest === digest))
     return { listings: newListings, isTooOld, refusal: null };
@@ -78,20 +81,20 @@ async function openList({ client, turn }: Reading, path: string, request: ListRe
   return { ...list, body: list.body && turn.receive(list.body) };
 }
 
-async function readKeys(reading: Reading, request: ListRequest): Promise<Listed | null> {
+async function fetchKeyListing(reading: Reading, request: ListRequest): Promise<Listed | null> {
   const { before, needsNames } = reading;
   const probe = await openList(reading, noSuchKey, request);
   if (probe.body !== null) throw createNotConsulError();
   const previousListing = before.get("kv");
   if (previousListing?.index === probe.index && (previousListing.names !== null || !needsNames))
     return previousListing;
-  const leastIndex = probe.isFromLeader ? leader : probe.index;
+  const leastIndex = probe.isFromLeader ? leaderOnlyIndex : probe.index;
   const { index, isFiltered, body } = await openList(reading, lists.kv.path, { ...request, leastIndex });
   const names = await readKeyNames(body);
-  return isFiltered ? null : toListed(index, names);
+  return isFiltered ? null : toNameListing(index, names);
 }
 
-async function readRecords(
+async function fetchRecordListing(
   reading: Reading,
   kind: Exclude<ListedKind, "kv">,
   paths: readonly string[],
@@ -107,13 +110,13 @@ async function readRecords(
     if (list.isFiltered) return null;
     index = list.index;
   }
-  return { ...toListed(index, names), count };
+  return { ...toNameListing(index, names), count };
 }
 
 const createNotConsulError = () =>
   new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
 
-const toListed = (index: number, names: NameSet): Listed => ({
+const toNameListing = (index: number, names: NameSet): Listed => ({
   index,
   count: names.size(),
   digest: names.digest(),

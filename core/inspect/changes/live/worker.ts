@@ -45,18 +45,18 @@ type CheckState = {
   running: Promise<void> | null;
 };
 
-const atOnce = 4;
+const parallelChecksMax = 4;
 /** For the names of all datacenters: four with a million keys each, or 500 with 10,000. */
 const namesBytesMax = 68 * 1024 * 1024;
 /** A result counts for this long after the next check was due. */
 const graceMs = 5 * minuteMs;
 
-/** Runs the live checks in the background, and stores what they find. All viewers share the results. */
+/** Runs the deletion checks in the background, and stores what they find. All viewers share the results. */
 export function createLiveChecks(deps: LiveDeps) {
   const { store, clock, log } = deps;
   const stopping = new AbortController();
   const check = createCheck(deps, stopping.signal);
-  const turns = createJobQueue(atOnce);
+  const turns = createJobQueue(parallelChecksMax);
   const states = new Map<string, CheckState>();
   let restoring: ReadonlySet<string> = new Set();
 
@@ -93,7 +93,7 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  async function run(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
+  async function runCheck(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
     const startedMs = clock.monotonicMs();
     const outcome = await checkOrFail(dc, checkState, occasion);
     const nowMs = clock.monotonicMs();
@@ -103,10 +103,14 @@ export function createLiveChecks(deps: LiveDeps) {
       outcome: outcome.state === "failed" ? "failed" : "done",
     });
     if (!stopping.signal.aborted)
-      await save(dc, outcome, Math.max(0, calculateNextCheckMs(checkState.pace) - clock.monotonicMs()));
+      await saveCheckResult(
+        dc,
+        outcome,
+        Math.max(0, calculateNextCheckMs(checkState.pace) - clock.monotonicMs()),
+      );
   }
 
-  async function save(dc: Datacenter, result: Outcome, nextInMs: number): Promise<void> {
+  async function saveCheckResult(dc: Datacenter, result: Outcome, nextInMs: number): Promise<void> {
     const nowMs = clock.nowMs();
     const isNews = await store.transaction(async (tx) => {
       const before = await store.check(dc, tx);
@@ -122,16 +126,16 @@ export function createLiveChecks(deps: LiveDeps) {
     if (isNews) deps.onNews();
   }
 
-  /** Keeps the names of open pages longest, and drops the largest sets first. Their index still spares a listing. */
+  /** Keeps the names of open pages longest, and drops the largest sets first. An unchanged index still avoids listing them again. */
   function dropNames(): void {
     const sumNameBytes = ({ memory }: CheckState) =>
       [...memory.listings.values()].reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
     const nowMs = clock.monotonicMs();
     const isWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
-    const idle = [...states.values()].filter(({ running }) => running === null);
-    let bytes = idle.reduce((sum, checkState) => sum + sumNameBytes(checkState), 0);
+    const idleStates = [...states.values()].filter(({ running }) => running === null);
+    let bytes = idleStates.reduce((sum, checkState) => sum + sumNameBytes(checkState), 0);
     if (bytes <= namesBytesMax) return;
-    for (const checkState of idle.sort(
+    for (const checkState of idleStates.sort(
       (a, b) => isWatched(a) - isWatched(b) || sumNameBytes(b) - sumNameBytes(a),
     )) {
       if (bytes <= namesBytesMax) return;
@@ -142,10 +146,10 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  function begin(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
+  function beginCheck(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
     if (checkState.news !== null) checkState.memory.basis = null;
     checkState.news = null;
-    checkState.running = run(dc, checkState, occasion)
+    checkState.running = runCheck(dc, checkState, occasion)
       .catch((error: unknown) => {
         checkState.memory.judged = null;
         log.warn({ err: error, ...dc }, "result of the live check could not be saved");
@@ -165,7 +169,7 @@ export function createLiveChecks(deps: LiveDeps) {
   }
 
   /** Open pages and restores come first, then the datacenters that have waited longest. */
-  function beginDue(): void {
+  function beginDueChecks(): void {
     if (stopping.signal.aborted) return;
     if (restoring.size > 0) onRestores();
     const nowMs = clock.monotonicMs();
@@ -176,26 +180,30 @@ export function createLiveChecks(deps: LiveDeps) {
       const checkState = getOrCreateState(key);
       const occasion =
         checkState.running !== null || restoring.has(key) ? null : findCheckOccasion(checkState, nowMs);
-      return occasion === null ? [] : [{ dc, one: checkState, occasion, rank: occasion === "due" ? 1 : 0 }];
+      return occasion === null ? [] : [{ dc, checkState, occasion, rank: occasion === "due" ? 1 : 0 }];
     });
-    due.sort((a, b) => a.rank - b.rank || Math.sign(a.one.pace.checkedMs - b.one.pace.checkedMs) || 0);
-    let left = due.length;
-    for (const { dc, one, occasion } of due) {
+    due.sort(
+      (a, b) => a.rank - b.rank || Math.sign(a.checkState.pace.checkedMs - b.checkState.pace.checkedMs) || 0,
+    );
+    let unstartedCount = due.length;
+    for (const { dc, checkState, occasion } of due) {
       if (!turns.isFree(toScopeKey(dc))) return;
-      left -= 1;
-      void begin(dc, one, occasion).then(() => left > 0 && beginDue());
+      unstartedCount -= 1;
+      void beginCheck(dc, checkState, occasion).then(() => unstartedCount > 0 && beginDueChecks());
     }
   }
 
-  /** A datacenter isn't checked while Snapkeep writes to it, and at once afterwards. */
-  async function noteRestores(): Promise<void> {
+  /** A datacenter isn't checked while Snapkeep writes to it, but is checked right afterwards. */
+  async function refreshRestoringDatacenters(): Promise<void> {
     restoring = await deps.restoringDatacenters();
     for (const key of restoring) getOrCreateState(key).news = "restored";
   }
   const onRestores = (): void =>
-    void noteRestores().catch((error: unknown) => log.warn({ err: error }, "restores could not be read"));
+    void refreshRestoringDatacenters().catch((error: unknown) =>
+      log.warn({ err: error }, "restores could not be read"),
+    );
 
-  const rounds = createRounds(beginDue, {
+  const rounds = createRounds(beginDueChecks, {
     name: "live checks",
     everyMs: deps.everyMs ?? 1_000,
     log,
@@ -217,12 +225,12 @@ export function createLiveChecks(deps: LiveDeps) {
     onRestores,
     /** Checks every datacenter now, whatever its pause. */
     async checkAll(): Promise<void> {
-      await noteRestores();
+      await refreshRestoringDatacenters();
       for (const dc of deps.datacenters()) {
         const checkState = getOrCreateState(toScopeKey(dc));
         while (checkState.running !== null) await checkState.running;
         if (!restoring.has(toScopeKey(dc)))
-          await begin(dc, checkState, checkState.news === "restored" ? checkState.news : "due");
+          await beginCheck(dc, checkState, checkState.news === "restored" ? checkState.news : "due");
       }
     },
     start(): void {

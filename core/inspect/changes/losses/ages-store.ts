@@ -71,7 +71,9 @@ export function createAgesStore({ prisma }: Database) {
       const rows = await prisma.snapshotAges.findMany({
         where: { ...buildTakenAfterFilter(dc, time), restoredJson: { not: null } },
       });
-      return rows.flatMap(({ restoredJson }) => storedRestored.readOr(restoredJson, null) ?? []);
+      return rows
+        .map(({ restoredJson }) => storedRestored.readOr(restoredJson, null))
+        .filter((restored) => restored !== null);
     },
     async put(
       { clusterId, datacenter }: Datacenter,
@@ -87,10 +89,10 @@ export function createAgesStore({ prisma }: Database) {
     },
     /** Forgets what the snapshots after a time have taught about some groups. */
     async forget(dc: Datacenter, time: Date, isForgotten: (group: string) => boolean): Promise<void> {
-      for (const past of await since(dc, time)) {
-        const agesJson = toJson(past, isForgotten);
-        if (agesJson !== toJson(past))
-          await prisma.snapshotAges.updateMany({ where: { id: past.id }, data: { agesJson } });
+      for (const pastLesson of await since(dc, time)) {
+        const agesJson = toJson(pastLesson, isForgotten);
+        if (agesJson !== toJson(pastLesson))
+          await prisma.snapshotAges.updateMany({ where: { id: pastLesson.id }, data: { agesJson } });
       }
     },
   };

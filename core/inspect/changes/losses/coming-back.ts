@@ -28,51 +28,51 @@ type MissingName = { identity: string; name: string };
 /** Half of the selections that a plan takes. */
 const tokensMax = 100;
 
-const hasAllOf = (snapshotId: string, { snapshot, earlierSnapshot, count }: Loss): boolean =>
+const hasAllLostRecords = (snapshotId: string, { snapshot, earlierSnapshot, count }: Loss): boolean =>
   snapshot.snapshotId === snapshotId ||
   (earlierSnapshot?.snapshotId === snapshotId && countOfParts(earlierSnapshot.parts) === count);
 
 /**
- * The records of a snapshot that the datacenter lacks, routine or not. Those of losses are counted first.
+ * The records of a snapshot that the datacenter lacks, recurring or not. Those of losses are counted first.
  * @param losses the most urgent first
- * @param keysOf the hashes of the keys that a loss has, if they are known
+ * @param readLostKeyHashes the hashes of the keys that a loss has, if they are known
  */
 export async function findComingBack(
   snapshotId: string,
   sides: Sides,
   losses: readonly Loss[],
-  keysOf: (lossId: string) => Promise<Buffer | undefined>,
+  readLostKeyHashes: (lossId: string) => Promise<Buffer | undefined>,
 ): Promise<ComingBack> {
   const { picked, latest, live } = sides;
-  const present = live.get("kv") ?? (await readIndexKeyNames(latest));
+  const presentNames = live.get("kv") ?? (await readIndexKeyNames(latest));
   // Each key and each record type counts once, in the first part that has it.
-  const counted = createNameSet();
-  const missing = findMissingKeys(picked, (key) => !isAmong(present, key) && !isAmong(counted, key));
-  const kindsLeft = new Set(lossKinds.filter((kind) => kind !== "kv"));
-  const of = (lossId: string | null, parts: readonly MissingPart[]) =>
+  const countedKeys = createNameSet();
+  const missing = findMissingKeys(picked, (key) => !isAmong(presentNames, key) && !isAmong(countedKeys, key));
+  const uncountedKinds = new Set(lossKinds.filter((kind) => kind !== "kv"));
+  const assignToLoss = (lossId: string | null, parts: readonly MissingPart[]) =>
     parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
-  const collectKeyPaths = (lost: readonly MissingPart[]) =>
-    lost.flatMap(({ place: keyPath }) => keyPath ?? []);
+  const collectKeyPaths = (lostParts: readonly MissingPart[]) =>
+    lostParts.map(({ place }) => place).filter((keyPath) => keyPath !== null);
   // The snapshot's own losses have the counts that all screens show, also while there are no live names.
-  const ownLosses = losses.filter((loss) => hasAllOf(snapshotId, loss));
-  const parts: ComingBack["parts"] = ownLosses.flatMap(({ id, parts: lost }) =>
-    lost.map((part) => ({ ...part, lossId: id })),
+  const ownLosses = losses.filter((loss) => hasAllLostRecords(snapshotId, loss));
+  const parts: ComingBack["parts"] = ownLosses.flatMap(({ id, parts: lostParts }) =>
+    lostParts.map((part) => ({ ...part, lossId: id })),
   );
   const ownPaths = collectKeyPaths(parts);
-  for (const { kind } of parts) if (kind !== "kv") kindsLeft.delete(kind);
-  for (const { id } of ownLosses) counted.addHashes((await keysOf(id)) ?? Buffer.alloc(0));
-  for (const { id, parts: lost } of losses.filter((loss) => !ownLosses.includes(loss))) {
-    const missingParts = await toKeyParts(missing, collectKeyPaths(lost), counted);
-    for (const { kind } of lost)
-      if (kind !== "kv" && kindsLeft.delete(kind))
+  for (const { kind } of parts) if (kind !== "kv") uncountedKinds.delete(kind);
+  for (const { id } of ownLosses) countedKeys.addHashes((await readLostKeyHashes(id)) ?? Buffer.alloc(0));
+  for (const { id, parts: lostParts } of losses.filter((loss) => !ownLosses.includes(loss))) {
+    const missingParts = await toKeyParts(missing, collectKeyPaths(lostParts), countedKeys);
+    for (const { kind } of lostParts)
+      if (kind !== "kv" && uncountedKinds.delete(kind))
         missingParts.push(...(await findMissingRecordParts(kind, sides)));
-    parts.push(...of(id, missingParts));
+    parts.push(...assignToLoss(id, missingParts));
   }
-  // What else those folders lack is routine or intended, so it gets no part.
-  for (const keyPath of ownPaths) await missing.count(keyPath, counted);
-  const others = await toKeyParts(missing, joinPaths(await missing.paths()), counted);
-  for (const kind of kindsLeft) others.push(...(await findMissingRecordParts(kind, sides)));
-  parts.push(...of(null, others));
+  // Other deletions in those folders are recurring or intended, so they get no part.
+  for (const keyPath of ownPaths) await missing.count(keyPath, countedKeys);
+  const otherParts = await toKeyParts(missing, joinPaths(await missing.paths()), countedKeys);
+  for (const kind of uncountedKinds) otherParts.push(...(await findMissingRecordParts(kind, sides)));
+  parts.push(...assignToLoss(null, otherParts));
   for (const [at, part] of parts.entries()) parts[at] = await withDescriptions(part, picked);
   const count = parts.reduce((sum, part) => sum + part.count, 0);
   const keys = live.get("kv");
@@ -81,14 +81,14 @@ export async function findComingBack(
 }
 
 /**
- * A management token or an issued one may have been revoked, so only a user selects it, and never a row. Such tokens get a
+ * A management token or an issued one may have been revoked, so a user has to select it individually. Such tokens get a
  * part without selections.
  */
 async function findMissingRecordParts(
   kind: RecordKind,
   { picked, latest, live }: Sides,
 ): Promise<MissingPart[]> {
-  const present = live.get(kind) ?? (await readRecordNameSet(latest, kind));
+  const presentNames = live.get(kind) ?? (await readRecordNameSet(latest, kind));
   const isManagement = kind === "acl-token" ? await readManagementLinks(picked, latest) : () => false;
   const selectable: MissingName[] = [];
   const withheld: MissingName[] = [];
@@ -96,7 +96,7 @@ async function findMissingRecordParts(
   for await (const record of readNamedRecords(picked, kind)) {
     const { identity, names, fields } = record;
     of += 1;
-    if (names.some((name) => present.has(Buffer.from(name)))) continue;
+    if (names.some((name) => presentNames.has(Buffer.from(name)))) continue;
     const isWithheld = findRecordOwner(record) === "issuer" || isManagement(fields);
     (isWithheld ? withheld : selectable).push({ identity, name: names.at(-1) ?? identity });
   }

@@ -10,9 +10,9 @@ import { countLostRecordsPresent } from "./records-in.ts";
 import type { LossStore } from "./store.ts";
 
 /** `unreadIds`: the snapshots that would be the better choice if they have the records, which is unknown so far. */
-type Finding = { snapshot: EarlierSnapshot | null; unreadIds: string[] };
+type EarlierSnapshotFinding = { snapshot: EarlierSnapshot | null; unreadIds: string[] };
 /** `parts` null: the index couldn't be read. */
-type Reading = { parts: EarlierSnapshot["parts"] | null; atMs: number };
+type SnapshotCounts = { parts: EarlierSnapshot["parts"] | null; atMs: number };
 type Candidates = Awaited<ReturnType<LossStore["allTaken"]>>;
 export type FindEarlierSnapshots = ReturnType<typeof createEarlierSnapshots>;
 
@@ -23,28 +23,38 @@ const retryAfterMs = 10 * minuteMs;
 /** For open losses whose own snapshot is gone, finds the latest earlier good one that has some of their records. */
 export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clock: Clock; log: Logger }) {
   const { store, clock, log } = deps;
-  const memories = new Map<string, { state: string; usedMs: number; readings: Map<string, Reading> }>();
+  const memories = new Map<
+    string,
+    { state: string; usedMs: number; readings: Map<string, SnapshotCounts> }
+  >();
 
-  /** By snapshot. They hold until the loss lacks other records. */
-  function getOrResetReadings({ id, parts, grewAt }: StoredLoss): Map<string, Reading> {
+  /** The results by snapshot ID. They are valid until the loss's records change. */
+  function getOrResetReadings({ id, parts, grewAt }: StoredLoss): Map<string, SnapshotCounts> {
     const state = JSON.stringify([parts, grewAt]);
     const memory = memories.get(id);
-    const readings = memory?.state === state ? memory.readings : new Map<string, Reading>();
+    const readings = memory?.state === state ? memory.readings : new Map<string, SnapshotCounts>();
     memories.set(id, { state, usedMs: clock.monotonicMs(), readings });
     return readings;
   }
 
-  const isDue = (reading: Reading | undefined): boolean =>
+  const isDue = (reading: SnapshotCounts | undefined): boolean =>
     reading === undefined || (reading.parts === null && clock.monotonicMs() - reading.atMs > retryAfterMs);
 
-  async function read(snapshotId: string, missing: Missing | null): Promise<Reading["parts"]> {
+  async function countRecordsInSnapshot(
+    snapshotId: string,
+    missing: Missing | null,
+  ): Promise<SnapshotCounts["parts"]> {
     const index = missing && (await openIndex(deps, snapshotId));
     return (
       missing && index && countLostRecordsPresent(createSnapshotInventory(index), missing).catch(() => null)
     );
   }
 
-  async function search(loss: StoredLoss, candidates: Candidates, budget: { ms: number }): Promise<Finding> {
+  async function searchCandidates(
+    loss: StoredLoss,
+    candidates: Candidates,
+    budget: { ms: number },
+  ): Promise<EarlierSnapshotFinding> {
     const readings = getOrResetReadings(loss);
     const unreadIds: string[] = [];
     let missing: Missing | null = null;
@@ -53,7 +63,7 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
       if (budget.ms > 0 && isDue(readings.get(id))) {
         const atMs = clock.monotonicMs();
         missing ??= (await store.findLostRecords(loss.id))?.missing ?? null;
-        readings.set(id, { parts: await read(id, missing), atMs });
+        readings.set(id, { parts: await countRecordsInSnapshot(id, missing), atMs });
         budget.ms -= clock.monotonicMs() - atMs;
       }
       const parts = readings.get(id)?.parts ?? null;
@@ -64,16 +74,16 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
     return { snapshot: null, unreadIds };
   }
 
-  /** @returns the findings by the ID of the loss. One that only counts have shown has no records to look for. */
-  return async (losses: readonly StoredLoss[]): Promise<Map<string, Finding>> => {
+  /** @returns the findings by the ID of the loss. A loss that is only known from counts has no records to look for. */
+  return async (losses: readonly StoredLoss[]): Promise<Map<string, EarlierSnapshotFinding>> => {
     for (const [id, { usedMs }] of memories) if (clock.monotonicMs() - usedMs > dayMs) memories.delete(id);
     const budget = { ms: readingMsPerCall };
-    const findings = new Map<string, Finding>();
+    const findings = new Map<string, EarlierSnapshotFinding>();
     const histories = new Map<string, Candidates>();
     for (const loss of losses.filter(({ parts }) => parts.length > 0)) {
       const candidates = histories.get(toScopeKey(loss)) ?? (await store.allTaken(loss));
       histories.set(toScopeKey(loss), candidates);
-      const finding = await search(loss, candidates, budget);
+      const finding = await searchCandidates(loss, candidates, budget);
       findings.set(loss.id, finding);
       // Pages and alerts must work on a full disk, too. The next call tries again.
       if (finding.snapshot !== null)

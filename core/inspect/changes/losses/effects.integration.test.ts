@@ -27,7 +27,7 @@ const dozen = Array.from({ length: 12 }, (_, at) => at);
 const raised = (severity: string) => [{ type: "alarm.raised", severity }];
 
 describe("a channel", () => {
-  it("gets a wipe after the second look, its reminder, and then that its records are back", async () => {
+  it("gets the alert of a wipe after the second look, a reminder, and a message when the records are back", async () => {
     const [usual, losses] = [await channel("usual"), await channel("losses", { only: ["loss"] })];
     await remove("");
     await check();
@@ -117,7 +117,7 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject(raised("critical"));
   });
 
-  it("gets the third deleted application of one big key, and the status offers to restore the first", async () => {
+  it("gets an alert for the third deleted application that is one big key, and the status offers to restore the first", async () => {
     const usual = await channel("usual");
     const write = (name: string) => call("PUT", `kv/config/${name}/data`, "x".repeat(1_000));
     for (const name of ["cart", "mail", "orders", "users"]) await write(name);
@@ -163,7 +163,7 @@ describe("a channel", () => {
     const full = await take(40 * dayMs);
     await call("DELETE", "config/service-defaults/fleet");
     for (const at of dozen) await call("PUT", "catalog/deregister", { Node: `n${at}` });
-    // Without its second look, the warning is sent as the live check has seen it.
+    // Without its second look, the warning is sent as the deletion check has seen it.
     await proxy.use({ kind: "answer-at-once", status: 500, text: "broken" }, { path: "/v1/snapshot" });
     await checkTwice();
     await snapkeep.runtime.checkRemovals();
@@ -185,7 +185,7 @@ describe("a channel", () => {
     expect(await usual()).toEqual([]);
   });
 
-  it("gets a notice only if it asks for it, reminders for a day, and no end because time has passed", async () => {
+  it("gets a notice only if it asks for notices, reminders for a day, and no resolution just because time has passed", async () => {
     const [usual, losses] = [
       await channel("usual"),
       await channel("losses", { only: ["loss"], repeatHours: 1 }),

@@ -16,6 +16,6 @@ export const withAclIds = (parts: readonly MissingPart[], missing: Missing | nul
 export const collectLinkableAclIds = (parts: readonly MissingPart[]): string[] =>
   parts
     .flatMap(({ selections }) => selections)
-    .flatMap((selection) =>
-      "identity" in selection && isLinkable(selection.kind) ? selection.identity : [],
-    );
+    .filter((selection) => "identity" in selection)
+    .filter(({ kind }) => isLinkable(kind))
+    .map(({ identity }) => identity);

@@ -1,4 +1,4 @@
-// The live check and a snapshot are two ways to see a datacenter. The judge gets both in the same form.
+// The deletion check and a snapshot are two ways to see a datacenter. The rule for losses gets both in the same form.
 
 import { createHash } from "node:crypto";
 import {
@@ -36,14 +36,14 @@ export type Inventory = {
 };
 export type Lists = ReadonlyMap<LossKind, { count: number; names: NameSet | null }>;
 
-/** null: it can't be read. One failed read isn't enough for that, because only large losses show without an index. */
+/** Returns null if it can't be read. It tries twice, because only large losses show without an index. */
 export function openIndex(
   { contents }: IndexDeps,
   id: string,
-  making: AbortSignal | null = null,
+  creationSignal: AbortSignal | null = null,
 ): Promise<ContentsIndex | null> {
   return contents
-    .openWhole(id, making)
+    .openWhole(id, creationSignal)
     .catch(() => contents.openWhole(id, null))
     .catch(() => null);
 }
@@ -81,15 +81,15 @@ export function createLiveInventory(lists: Lists, base: ContentsIndex): Inventor
       const list = lists.get(kind);
       if (list?.names == null) return null;
       const survivingNames = new Set<string>();
-      let gone = 0;
+      let deletedCount = 0;
       for await (const { names } of readNamedRecords(base, kind)) {
         const [name = ""] = names;
         if (list.names.has(Buffer.from(name))) survivingNames.add(name);
-        else gone += 1;
+        else deletedCount += 1;
       }
       const added = list.count - survivingNames.size;
       // Consul lists services without their instances, and a new one can have any number.
-      return kind === "service" && added > 0 ? null : base.count(kind) - gone + added;
+      return kind === "service" && added > 0 ? null : base.count(kind) - deletedCount + added;
     }),
     foreign: createSnapshotInventory(base).foreign,
     permissions: async () => null,

@@ -141,7 +141,7 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
   expect(await removal()).toBeNull();
 });
 
-it("raises none for records that are written again within minutes", async () => {
+it("raises no alert for records that are written again within minutes", async () => {
   await empty();
   await take(60 * minuteMs);
   await fill("config/", 30);
@@ -151,7 +151,7 @@ it("raises none for records that are written again within minutes", async () => 
   expect((await alerts()).open).toEqual([]);
 });
 
-it("sends the alert anyway when no second one can be taken", async () => {
+it("sends the alert anyway when no second snapshot can be taken", async () => {
   await empty();
   await take(60 * minuteMs);
   await proxy.use({ kind: "answer-at-once", status: 500, text: "broken" }, { path: "/v1/snapshot" });
@@ -185,7 +185,7 @@ it("uses the new counts after a confirmation, and keeps the last full snapshot f
   expect(await removal()).toMatchObject({ lost: [{ what: "keys", usual: 30, left: 0 }] });
 });
 
-it("sends none for the restore of an older, smaller snapshot, but for later removals", async () => {
+it("sends no alert for the restore of an older, smaller snapshot, but for later removals", async () => {
   await fill("more/", 400);
   for (let day = 0; day < 32; day += 8) await take(8 * dayMs);
   const { restore } = restoreWords(() => snapkeep, full);
@@ -257,7 +257,7 @@ it("stops a heartbeat for a day, and only if that monitors no other datacenter",
   expect((await snapkeep.execute("alerts.channels", {})).channels[1]?.last?.state).toBe("sent");
 });
 
-it("finds a drain that has become routine, and names the last full snapshot", async () => {
+it("finds a drain of recurring deletions, and names the last full snapshot", async () => {
   await snapkeep.execute("retention.save", { clusterId, last: 1 });
   // Each step removes eleven keys.
   for (const digit of "123456") {

@@ -25,7 +25,7 @@ export type Followed = StoredLoss & { missing: Missing | null };
 
 /** A deploy has this long to write again what it has deleted. */
 export const secondLookMs = 2 * minuteMs;
-/** How long a loss that isn't critical stays in the verdict. One of Friday evening is still there on Monday morning. */
+/** How long a loss that isn't critical stays in the status. A loss from Friday evening is still there on Monday morning. */
 export const newsMs = 3 * dayMs;
 export const keptMs = 30 * dayMs;
 
@@ -76,7 +76,7 @@ export const wasLargeAtTime = (
   atMs >= Math.min(startedAt.getTime(), missingInAt?.getTime() ?? Infinity) &&
   atMs < ((largeUntil ?? endedAt)?.getTime() ?? Infinity);
 
-/** A critical loss is news until it ends, and any other for three days. */
+/** The status shows a critical loss until it ends, and any other for three days. */
 export const isNews = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs: number): boolean =>
   currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < newsMs;
 
@@ -97,9 +97,9 @@ const toAreaKey = (part: MissingPart): string =>
   `${part.kind} ${/^[^/]*\//.exec(part.place?.text ?? "") ?? ""}`;
 
 /**
- * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the live check
- * can't list, or a folder goes on losing a few. What was sent takes in nothing of another folder or record type, which
- * no channel would get, and nothing worse, which needs its own second look.
+ * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the deletion check
+ * can't list, or a folder goes on losing a few. A confirmed loss doesn't grow by another folder or record type,
+ * because no channel would be told. Nor does it grow by something more severe, which needs its own second look.
  */
 export function isContinuedBy(loss: StoredLoss, next: StoredLoss): boolean {
   if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;

@@ -153,7 +153,7 @@ it("makes one loss of a folder that was emptied in steps, and another of a later
   expect((await check(3 * dayMs)).losses).toMatchObject([{ count: 20, leads: false }]);
 });
 
-it("learns what is routine, and still sees a larger removal there", async () => {
+it("learns which deletions are recurring, and still sees a larger removal there", async () => {
   const seen: number[][] = [];
   for (const count of [12, 12, 12, 12, 40]) {
     await fill("queue/jobs/", count);
@@ -165,7 +165,7 @@ it("learns what is routine, and still sees a larger removal there", async () => 
   expect(seen).toEqual([[12], [12], [12], [], [40]]);
 });
 
-it("ends a loss that is marked as intended, but not what goes later", async () => {
+it("ends a loss that is marked as intended, but not the loss of a later deletion", async () => {
   await save({ watchedFolders: ["payments/"] });
   await remove("payments/routes/eu/");
   const [loss] = (await check()).losses;

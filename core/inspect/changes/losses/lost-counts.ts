@@ -29,7 +29,10 @@ export function selectPartsByCountName(name: string, parts: readonly LostPart[])
 }
 
 export const toLostFolders = (lostCounts: readonly Lost[]): KeyPath[] =>
-  lostCounts.flatMap(({ name }) => parseCountedFolder(name) ?? []).map(toFolder);
+  lostCounts
+    .map(({ name }) => parseCountedFolder(name))
+    .filter((folder) => folder !== null)
+    .map(toFolder);
 
 export const isCountedIn = (lostCounts: readonly Lost[], { kind }: { kind: LossKind }): boolean =>
   lostCounts.some(({ name }) => name === toCountName(kind));

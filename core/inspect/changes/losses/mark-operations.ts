@@ -28,28 +28,28 @@ export const createMarkOperations = (deps: Deps) => ({
  * @param kind what errors call the loss
  */
 export function markAsIntended({ store, approvals, clock }: Deps, name: string, kind: string) {
-  async function find(id: string, tx?: Tx): Promise<StoredLoss> {
+  async function requireLoss(id: string, tx?: Tx): Promise<StoredLoss> {
     const loss = await store.find(id, tx);
     if (loss === null) throw createNotFoundError(kind);
     return loss;
   }
 
   async function run(context: ActContext, input: Input) {
-    const loss = await find(input.id, context.tx);
+    const loss = await requireLoss(input.id, context.tx);
     const { clusterId, datacenter, markedBy, parts } = loss;
     if (markedBy !== null) throw createConflictError(`${markedBy} has already confirmed this.`);
     if (loss.endedAt !== null)
       throw createConflictError("The records are back. There is nothing to confirm.");
     if (input.count !== undefined && countOfParts(parts) > input.count)
       throw createConflictError(`The loss has grown to ${formatLossCounts(parts)}. Review it again.`);
-    const waiting = await approvals.hold(context, {
+    const approvalRequestId = await approvals.hold(context, {
       operation: name,
       input,
       clusterId,
       datacenter,
       ...describeIntendedMark(loss),
     });
-    if (waiting !== null) return { id: waiting, waiting: true };
+    if (approvalRequestId !== null) return { id: approvalRequestId, waiting: true };
     await store.mark(loss, { markedBy: context.caller.name, reason: input.reason }, clock, context.tx);
     return { id: input.id };
   }
@@ -60,7 +60,7 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     audit: "change",
     seenWith: "snapshot.read",
     reason: ({ reason }: Input) => reason,
-    target: async (_: ActContext, { id }: Input) => ({ kind, ...toAuditTarget(await find(id)) }),
+    target: async (_: ActContext, { id }: Input) => ({ kind, ...toAuditTarget(await requireLoss(id)) }),
     run,
   } as const;
 }

@@ -51,13 +51,13 @@ export function toRecordSelections(
 }
 
 /** Whether a folder or key includes another one. Parts without keys include each other. */
-function includes(outer: KeyPath | null, inner: KeyPath | null): boolean {
+function includesKeyPath(outer: KeyPath | null, inner: KeyPath | null): boolean {
   if (outer === null || inner === null) return outer === inner;
   return outer.isFolder ? inner.text.startsWith(outer.text) : outer.keyId === inner.keyId;
 }
 
 export const isPathOverlap = (a: KeyPath | null, b: KeyPath | null): boolean =>
-  includes(a, b) || includes(b, a);
+  includesKeyPath(a, b) || includesKeyPath(b, a);
 
 export const toFolder = (text: string): KeyPath => ({ ...toKeyName(Buffer.from(text)), isFolder: true });
 
@@ -81,6 +81,6 @@ export function joinPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
     return [{ keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false }];
   });
   return joined.filter(
-    (keyPath) => !joined.some((other) => other.keyId !== keyPath.keyId && includes(other, keyPath)),
+    (keyPath) => !joined.some((other) => other.keyId !== keyPath.keyId && includesKeyPath(other, keyPath)),
   );
 }

@@ -18,9 +18,9 @@ const missingRecord = z.object({
   isNeeded: z.boolean(),
   /** It is an item of the config entry with this identity. */
   isItem: z.literal(true).exactOptional(),
-  /** It is young or routine, so it makes no warning. */
+  /** It is young, or its deletion is recurring, so it causes no warning. */
   isExcused: z.boolean().exactOptional(),
-  /** The digest of a token's permissions. It is needed until another token has them. */
+  /** The digest of a token's permissions. The token is essential until another token has them. */
   permissions: z.string().exactOptional(),
 });
 export type MissingRecord = z.infer<typeof missingRecord>;
@@ -49,14 +49,14 @@ const recordSet = z.object({
   shortfalls: z.array(shortfall),
 });
 const missingSet = recordSet.extend({
-  /** What has come back since the latest snapshot. No comparison with that snapshot would miss it if it went again. */
+  /** What has come back since the latest snapshot. If it is deleted again, a comparison with that snapshot won't show it. */
   back: recordSet.exactOptional(),
   /** What was missing before the restore in `restoredBy`. */
   beforeRestore: recordSet.exactOptional(),
 });
 export type Missing = z.infer<typeof missingSet>;
 
-const toStored = ({
+const toStoredRecordSet = ({
   keys,
   watchedKeys,
   excusedKeys,
@@ -72,11 +72,11 @@ const toStored = ({
   bigKeys: bigKeys.toString("base64"),
   records: records.map((record) => missingRecord.parse(record)),
   shortfalls,
-  back: back && toStored(back),
-  beforeRestore: beforeRestore && toStored(beforeRestore),
+  back: back && toStoredRecordSet(back),
+  beforeRestore: beforeRestore && toStoredRecordSet(beforeRestore),
 });
 
-export const toMissingJson = (missing: Missing): string => JSON.stringify(toStored(missing));
+export const toMissingJson = (missing: Missing): string => JSON.stringify(toStoredRecordSet(missing));
 
 export const storedMissing = defineStoredJson("the records of a loss", missingSet);
 
@@ -85,7 +85,7 @@ export const countMissingItems = ({ keys, records, shortfalls }: Missing): numbe
 
 /** The items of a missing config entry aren't shown or counted beside it. */
 export function selectShownRecords(records: readonly MissingRecord[]): MissingRecord[] {
-  const entries = new Set(records.flatMap(({ isItem, identity }) => (isItem ? [] : identity)));
+  const entries = new Set(records.filter(({ isItem }) => !isItem).map(({ identity }) => identity));
   return records.filter(({ isItem, identity }) => !isItem || !entries.has(identity));
 }
 
@@ -113,7 +113,7 @@ export function toNameSet(hashes: Buffer): NameSet {
   return names;
 }
 
-/** The keys and records that aren't in a part of them. */
+/** The keys and records of `missing` that aren't in `part`. */
 export function without(missing: Missing, part: Missing): Missing {
   const keys = toNameSet(part.keys);
   const records = new Set(part.records.map(toMissingRecordKey));
@@ -134,9 +134,9 @@ export async function checkRecordPresence(
   { kind, names, isNeeded, isItem }: MissingRecord,
   inventory: Inventory,
 ) {
-  const present = await inventory.names(isItem ? "config-entry" : kind);
-  if (present === null) return "unseen";
-  const nameIndex = names.findIndex((name) => present.has(Buffer.from(name)));
+  const presentNames = await inventory.names(isItem ? "config-entry" : kind);
+  if (presentNames === null) return "unseen";
+  const nameIndex = names.findIndex((name) => presentNames.has(Buffer.from(name)));
   if (nameIndex < 0) return "missing";
   if (nameIndex === 0 || !isLinkable(kind) || !isNeeded) return "present";
   // It was created again with a new ID. That doesn't help the tokens that link to the old one.
@@ -152,10 +152,10 @@ export async function findStillMissing(
 ): Promise<{ left: Missing; seen: Missing }> {
   const left = mergeMissing([]);
   const seen = mergeMissing([]);
-  const present = missing.keys.length === 0 ? null : await inventory.names("kv");
+  const presentNames = missing.keys.length === 0 ? null : await inventory.names("kv");
   for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
-    left[list] = present?.lacking(missing[list]) ?? missing[list];
-    if (present !== null) seen[list] = left[list];
+    left[list] = presentNames?.lacking(missing[list]) ?? missing[list];
+    if (presentNames !== null) seen[list] = left[list];
   }
   for (const stored of missing.records) {
     const isReplaced =
@@ -167,17 +167,17 @@ export async function findStillMissing(
   }
   for (const storedShortfall of missing.shortfalls) {
     const totalCount = await inventory.turnover(storedShortfall.kind);
-    const now =
+    const currentCount =
       totalCount !== null && storedShortfall.isOwn
         ? totalCount - (await inventory.foreign(storedShortfall.kind))
         : totalCount;
-    if (now !== null && isFull(now, storedShortfall.of)) continue;
+    if (currentCount !== null && isFull(currentCount, storedShortfall.of)) continue;
     const shortfall = {
       ...storedShortfall,
-      count: Math.min(storedShortfall.count, storedShortfall.of - (now ?? 0)),
+      count: Math.min(storedShortfall.count, storedShortfall.of - (currentCount ?? 0)),
     };
     left.shortfalls.push(shortfall);
-    if (now !== null) seen.shortfalls.push(shortfall);
+    if (currentCount !== null) seen.shortfalls.push(shortfall);
   }
   return { left, seen };
 }

@@ -14,13 +14,13 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
       auditAction: "loss.list",
       target: () => ({ kind: "loss", id: null, label: "losses" }),
       async run({ reach }, { clusterId, datacenter }) {
-        const wanted = (await losses.all()).filter(
+        const datacenters = (await losses.all()).filter(
           (loss) =>
             loss.clusterId === (clusterId ?? loss.clusterId) &&
             loss.datacenter === (datacenter ?? loss.datacenter) &&
             isPartlyInReach(reach, loss),
         );
-        return { datacenters: wanted };
+        return { datacenters };
       },
     }),
   };

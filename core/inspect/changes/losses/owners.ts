@@ -5,11 +5,12 @@ import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents
 import { lossKinds } from "../names.ts";
 import { toCountName } from "./lost-counts.ts";
 
-const ofPeer = /^\[(?:[^\]]* )?peer=/;
+const peerIdentityPattern = /^\[(?:[^\]]* )?peer=/;
 
 /** @param primary null if Snapkeep doesn't check it. Then only this datacenter can show the loss. */
 export const isForeign = (record: IndexedRecord, primary: Primary | null): boolean =>
-  ofPeer.test(record.identity) || (primary !== null && explainReplicated(record, record, primary) !== null);
+  peerIdentityPattern.test(record.identity) ||
+  (primary !== null && explainReplicated(record, record, primary) !== null);
 
 /** How many of the records that `countRecords` counts under a name belong to others. */
 export async function countForeign(
@@ -26,7 +27,7 @@ export async function countForeign(
   return count;
 }
 
-/** Spares each live check the decoding of a large catalog. */
+/** A quick search in the text, so that each deletion check doesn't have to decode a large catalog. */
 async function hasPeerMention(index: ContentsIndex, kind: "node" | "service"): Promise<boolean> {
   for await (const lines of index.lines(kind)) if (lines.some((line) => line.includes("peer="))) return true;
   return false;

@@ -9,16 +9,16 @@ export async function countLostRecordsPresent(
   snapshot: Inventory,
   { keys, records, shortfalls }: Missing,
 ): Promise<EarlierSnapshot["parts"]> {
-  const lacking = keys.length === 0 ? keys : ((await snapshot.names("kv"))?.lacking(keys) ?? keys);
-  const counts = new Map<LossKind, number>([["kv", (keys.length - lacking.length) / hashBytes]]);
-  async function count(kind: LossKind, name = "", listedAs = kind): Promise<void> {
+  const absentKeys = keys.length === 0 ? keys : ((await snapshot.names("kv"))?.lacking(keys) ?? keys);
+  const counts = new Map<LossKind, number>([["kv", (keys.length - absentKeys.length) / hashBytes]]);
+  async function countIfPresent(kind: LossKind, name = "", listedAs = kind): Promise<void> {
     if ((await snapshot.names(listedAs))?.has(Buffer.from(name)))
       counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
-  // A record's other names can belong to a namesake, which the plan wouldn't restore.
+  // A record's other names can belong to another record with the same name, which the plan wouldn't restore.
   for (const { kind, names, isItem } of selectShownRecords(records))
-    await (isItem ? count(kind, names.at(-1), "config-entry") : count(kind, names[0]));
+    await (isItem ? countIfPresent(kind, names.at(-1), "config-entry") : countIfPresent(kind, names[0]));
   for (const { kind, names, isOfAgents } of shortfalls)
-    if (!isOfAgents) for (const name of names) await count(kind, name);
-  return [...counts].flatMap(([kind, count]) => (count === 0 ? [] : { kind, count }));
+    if (!isOfAgents) for (const name of names) await countIfPresent(kind, name);
+  return [...counts].filter(([, count]) => count !== 0).map(([kind, count]) => ({ kind, count }));
 }

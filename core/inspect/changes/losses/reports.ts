@@ -43,7 +43,7 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
     return losses.map((loss) => ({ ...loss, isRestorable: isRestorable(loss) }));
   }
 
-  async function openLosses(...query: Parameters<LossStore["open"]>): Promise<ShownLoss[]> {
+  async function listOpenLosses(...query: Parameters<LossStore["open"]>): Promise<ShownLoss[]> {
     const losses = await loadShownLosses(await store.open(...query));
     const findings = await findEarlierSnapshots(losses.filter(({ isRestorable }) => !isRestorable));
     return losses.map((loss) => ({ ...loss, earlierSnapshot: findings.get(loss.id)?.snapshot ?? undefined }));
@@ -52,34 +52,34 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
   function toState(
     { clusterId, datacenter }: Datacenter,
     check: LiveCheck,
-    open: readonly ShownLoss[],
+    shownLosses: readonly ShownLoss[],
   ): LossState {
-    const [large = null] = open.filter(isLarge).map((loss) => ({
+    const [large = null] = shownLosses.filter(isLarge).map((loss) => ({
       id: loss.id,
       words: describeLostCounts(loss.lostCounts),
       snapshot: toRestorableSnapshot(loss),
     }));
-    return { clusterId, datacenter, check, losses: toLosses(open, clock.nowMs()), large };
+    return { clusterId, datacenter, check, losses: toLosses(shownLosses, clock.nowMs()), large };
   }
 
   return {
     async of(dc: Datacenter): Promise<LossState> {
       const check = toDeletionCheck(await store.check(dc), await clusters.get(dc.clusterId));
-      return toState(dc, check, await openLosses(dc));
+      return toState(dc, check, await listOpenLosses(dc));
     },
 
-    /** @param least leaves out small losses with `notice`. A fleet can have thousands of them. */
-    async all(least: "small" | "notice" = "small"): Promise<LossState[]> {
+    /** @param minimumLevel leaves out small losses with `notice`. A fleet can have thousands of them. */
+    async all(minimumLevel: "small" | "notice" = "small"): Promise<LossState[]> {
       const clustersById = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
       const checks = await store.checks();
-      const open = groupBy(await openLosses({}, least), toScopeKey);
+      const lossesByDatacenter = groupBy(await listOpenLosses({}, minimumLevel), toScopeKey);
       return (await datacenters()).flatMap((dc) => {
         const cluster = clustersById.get(dc.clusterId);
         if (cluster === undefined) return [];
         return toState(
           dc,
           toDeletionCheck(checks.get(toScopeKey(dc)) ?? null, cluster),
-          open.get(toScopeKey(dc)) ?? [],
+          lossesByDatacenter.get(toScopeKey(dc)) ?? [],
         );
       });
     },
@@ -92,7 +92,7 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
     listUrgent: (dc: Datacenter) => store.urgent(new Date(0), dc),
 
     /** The open losses that can have an alert. */
-    alerting: (): Promise<ShownLoss[]> => openLosses({}, "notice"),
+    alerting: (): Promise<ShownLoss[]> => listOpenLosses({}, "notice"),
     async ofAlert(key: string): Promise<ShownLoss | null> {
       const loss = await store.ofAlert(key);
       return loss && ((await loadShownLosses([loss]))[0] ?? null);

@@ -14,8 +14,8 @@ export const storedCheck = defineStoredJson("the result of a live check", datedC
 export type Taken = { id: string; takenAt: Date; seenAt: Date };
 
 /** Imported and stale snapshots can have records that the datacenter lost long ago, or never had. */
-const taken = { state: "verified", NOT: { mode: "file" } } as const;
-const good = { state: { in: ["verified", "stale"] } } as const;
+const takenBySnapkeep = { state: "verified", NOT: { mode: "file" } } as const;
+const goodArchive = { state: { in: ["verified", "stale"] } } as const;
 const select = { id: true, takenAt: true, seenAt: true } as const;
 /** Only a history that was never searched has more. Large losses in the rest still show in the counts. */
 const unsearchedMax = 100;
@@ -23,7 +23,7 @@ const betweenMax = 2_000;
 const idsAtOnce = 500;
 
 const toDatacenterKey = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
-const toTaken = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null }): Taken => ({
+const toSearchableSnapshot = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null }): Taken => ({
   ...row,
   seenAt: row.seenAt ?? row.takenAt,
 });
@@ -67,14 +67,14 @@ export function createSearchStore({ prisma }: Database) {
       const rows = await prisma.snapshot.findMany({
         where: {
           ...toDatacenterKey(dc),
-          ...taken,
+          ...takenBySnapkeep,
           seenAt: { gt: new Date(isAhead ? 0 : searchedMs), lte: new Date(seenMs) },
         },
         orderBy: { seenAt: "desc" },
         take: isAhead ? 1 : unsearchedMax,
         select,
       });
-      return rows.reverse().map(toTaken);
+      return rows.reverse().map(toSearchableSnapshot);
     },
     /** By `toScopeKey`: the `seenAt` of the last snapshot that was searched in each datacenter. */
     async searchedUntil(): Promise<Map<string, string>> {
@@ -91,14 +91,14 @@ export function createSearchStore({ prisma }: Database) {
 
     /** The latest snapshot that Snapkeep took up to a running time. */
     async takenUntil(dc: Datacenter, seenMs: number): Promise<Taken | null> {
-      const where = { ...toDatacenterKey(dc), ...taken, seenAt: { lte: new Date(seenMs) } };
+      const where = { ...toDatacenterKey(dc), ...takenBySnapkeep, seenAt: { lte: new Date(seenMs) } };
       const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
-      return row && toTaken(row);
+      return row && toSearchableSnapshot(row);
     },
     /** The snapshots that Snapkeep took between two times, oldest first. */
     takenBetween: (dc: Datacenter, since: Date, until: Date) =>
       prisma.snapshot.findMany({
-        where: { ...toDatacenterKey(dc), ...taken, takenAt: { gte: since, lte: until } },
+        where: { ...toDatacenterKey(dc), ...takenBySnapkeep, takenAt: { gte: since, lte: until } },
         orderBy: { takenAt: "asc" },
         take: betweenMax,
         select,
@@ -106,28 +106,28 @@ export function createSearchStore({ prisma }: Database) {
     /** All snapshots that Snapkeep took of a datacenter, newest first. */
     allTaken: (dc: Datacenter) =>
       prisma.snapshot.findMany({
-        where: { ...toDatacenterKey(dc), ...taken },
+        where: { ...toDatacenterKey(dc), ...takenBySnapkeep },
         orderBy: { takenAt: "desc" },
         select,
       }),
     /** A snapshot of any origin, if its archive is good. */
     async good(id: string): Promise<Taken | null> {
-      const row = await prisma.snapshot.findFirst({ where: { id, ...good }, select });
-      return row && toTaken(row);
+      const row = await prisma.snapshot.findFirst({ where: { id, ...goodArchive }, select });
+      return row && toSearchableSnapshot(row);
     },
     /** @returns whether the snapshot of one of these losses is good. */
     async restorable(losses: readonly { snapshotId: string | null }[]) {
-      const ids = [...new Set(losses.flatMap(({ snapshotId }) => snapshotId ?? []))];
+      const ids = [...new Set(losses.map(({ snapshotId }) => snapshotId).filter((id) => id !== null))];
       const goodSnapshotIds = new Set<string | null>();
       for (let from = 0; from < ids.length; from += idsAtOnce) {
-        const where = { id: { in: ids.slice(from, from + idsAtOnce) }, ...good };
+        const where = { id: { in: ids.slice(from, from + idsAtOnce) }, ...goodArchive };
         for (const { id } of await prisma.snapshot.findMany({ where, select: { id: true } }))
           goodSnapshotIds.add(id);
       }
       return ({ snapshotId }: { snapshotId: string | null }): boolean => goodSnapshotIds.has(snapshotId);
     },
 
-    /** The summaries that say what is routine, newest first. The first one of a large loss or a restore doesn't. */
+    /** The summaries that show which deletions are recurring, newest first, without the first one of a large loss or a restore. */
     async history(dc: Datacenter, since: Date, until?: Date): Promise<(Summary & { id: string })[]> {
       const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
       const rows = await prisma.snapshotChange.findMany({

@@ -29,13 +29,13 @@ export type LossPeriod = { from: Date; until: Date | null };
 export type LossFilter = { [name in keyof Datacenter]?: string | undefined } & { reach?: Reach };
 
 const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
-/** The exact records can take megabytes, and only the judge needs them. */
-const listed = { orderBy: newestFirst, omit: { missingJson: true } } as const;
-const large = { fallsJson: { not: "[]" } };
-const stillLarge = { ...large, endedAt: null, largeUntil: null };
-const marked = { markedBy: { not: null } };
+/** The exact records can take megabytes, so lists leave them out. */
+const listOptions = { orderBy: newestFirst, omit: { missingJson: true } } as const;
+const largeFilter = { fallsJson: { not: "[]" } };
+const stillLargeFilter = { ...largeFilter, endedAt: null, largeUntil: null };
+const markedFilter = { markedBy: { not: null } };
 const markedWithAcls = {
-  ...marked,
+  ...markedFilter,
   OR: ["acl-policy", "acl-role"].map((kind) => ({ partsJson: { contains: `"${kind}"` } })),
 };
 const toSeriousOpenFilter = (at: Date) => ({
@@ -54,7 +54,7 @@ const toScopeFilter = ({ clusterId, datacenter, reach = null }: LossFilter) => (
 });
 
 /** The key of an alert ends with the ID of its loss, unless the loss has kept an earlier key. */
-const withAlert = (alertKey: string) => ({
+const toAlertKeyFilter = (alertKey: string) => ({
   OR: [{ id: alertKey.slice(alertKey.lastIndexOf("/") + 1) }, { alertKey }],
 });
 
@@ -82,7 +82,7 @@ const toLoss = ({
   counts: storedCounts.readOr(countsJson, {}),
 });
 
-const toFollowed = ({ missingJson, ...row }: LossRecord): Followed => ({
+const toTrackedLoss = ({ missingJson, ...row }: LossRecord): Followed => ({
   ...toLoss(row),
   missing: storedMissing.readOr(missingJson, null),
 });
@@ -130,13 +130,13 @@ export function createLossStore(db: Database) {
     earlierOffers: createEarlierStore(db),
     transaction,
     /** Newest first, like all lists. */
-    async open(filter: LossFilter = {}, least: LossLevel = "small") {
+    async open(filter: LossFilter = {}, minimumLevel: LossLevel = "small") {
       const where = {
         ...toScopeFilter(filter),
         endedAt: null,
-        level: { in: lossLevels.slice(rankLossLevel(least)) },
+        level: { in: lossLevels.slice(rankLossLevel(minimumLevel)) },
       };
-      return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
+      return (await prisma.loss.findMany({ where, ...listOptions })).map(toLoss);
     },
     /** The losses that channels get or have got, if they are open or their records have come back since a time. */
     async urgent(backSince: Date, filter: LossFilter = {}) {
@@ -150,7 +150,7 @@ export function createLossStore(db: Database) {
         },
         { OR: [{ endedAt: null }, { endedAt: { gte: backSince }, markedBy: null }] },
       ];
-      return (await prisma.loss.findMany({ where: { AND }, ...listed })).map(toLoss);
+      return (await prisma.loss.findMany({ where: { AND }, ...listOptions })).map(toLoss);
     },
     /** The losses of a period whose records were back before any snapshot lacked them. */
     async backBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
@@ -162,25 +162,28 @@ export function createLossStore(db: Database) {
         markedBy: null,
         missingInId: null,
       };
-      return (await prisma.loss.findMany({ where, take, ...listed })).map(toLoss);
+      return (await prisma.loss.findMany({ where, take, ...listOptions })).map(toLoss);
     },
     openLarge: async (filter: LossFilter = {}) =>
-      (await prisma.loss.findMany({ where: { ...toScopeFilter(filter), ...stillLarge }, ...listed })).map(
-        toLoss,
-      ),
+      (
+        await prisma.loss.findMany({
+          where: { ...toScopeFilter(filter), ...stillLargeFilter },
+          ...listOptions,
+        })
+      ).map(toLoss),
     async largePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
-      const where = { AND: [toScopeFilter(filter), large, toCursorFilter("startedAt", after)] };
-      return (await prisma.loss.findMany({ where, take: limit + 1, ...listed })).map(toLoss);
+      const where = { AND: [toScopeFilter(filter), largeFilter, toCursorFilter("startedAt", after)] };
+      return (await prisma.loss.findMany({ where, take: limit + 1, ...listOptions })).map(toLoss);
     },
     async find(id: string, tx: Tx = prisma): Promise<StoredLoss | null> {
-      const row = await tx.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] }, ...listed });
+      const row = await tx.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] }, ...listOptions });
       return row && toLoss(row);
     },
     /** What the plan of a partial restore needs. `missing` is null if the exact records aren't known. */
     async findLostRecords(id: string) {
       const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] } });
       if (row === null) return null;
-      const loss = toFollowed(row);
+      const loss = toTrackedLoss(row);
       const { clusterId, datacenter, snapshotId, endedAt, markedBy, missing } = loss;
       return {
         clusterId,
@@ -194,32 +197,32 @@ export function createLossStore(db: Database) {
       };
     },
     async ofAlert(alertKey: string): Promise<StoredLoss | null> {
-      const row = await prisma.loss.findFirst({ where: withAlert(alertKey), ...listed });
+      const row = await prisma.loss.findFirst({ where: toAlertKeyFilter(alertKey), ...listOptions });
       return row && toLoss(row);
     },
     /** Lets the three days of a warning begin again. */
     async postpone(alertKey: string, alertedAt: Date): Promise<void> {
-      const where = { ...withAlert(alertKey), endedAt: null, alertedAt: { not: null } };
+      const where = { ...toAlertKeyFilter(alertKey), endedAt: null, alertedAt: { not: null } };
       await prisma.loss.updateMany({ where, data: { alertedAt } });
     },
     /** The losses that were large since a time, unless a user has marked that as intended. */
     async largeSince(dc: Datacenter, since: Date) {
       const OR = [
-        stillLarge,
+        stillLargeFilter,
         { largeUntil: { gte: since } },
         { largeUntil: null, markedBy: null, endedAt: { gte: since } },
       ];
-      return (await prisma.loss.findMany({ where: { ...toScopeFilter(dc), ...large, OR }, ...listed })).map(
-        toLoss,
-      );
+      return (
+        await prisma.loss.findMany({ where: { ...toScopeFilter(dc), ...largeFilter, OR }, ...listOptions })
+      ).map(toLoss);
     },
     /** The losses that explain lower counts. */
     async lowering(dc: Datacenter, since: Date) {
       const where = {
         ...toScopeFilter(dc),
-        OR: [stillLarge, { ...marked, largeUntil: null, endedAt: { gte: since } }],
+        OR: [stillLargeFilter, { ...markedFilter, largeUntil: null, endedAt: { gte: since } }],
       };
-      return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
+      return (await prisma.loss.findMany({ where, ...listOptions })).map(toLoss);
     },
     /** The losses that keep their snapshot. */
     holding: (filter: LossFilter, seenAfter: Date) =>
@@ -236,26 +239,26 @@ export function createLossStore(db: Database) {
 
     /**
      * Open losses, marked ones whose records the latest snapshot still has, and those that a full restore may have reopened.
-     * @param rolledBack the ID of the restore that it has rolled back
+     * @param rolledBackRestoreId the ID of the restore that it has rolled back
      * @param takenAt the time of its snapshot
      */
-    async followed(dc: Datacenter, rolledBack?: string | null, takenAt?: Date): Promise<Followed[]> {
+    async followed(dc: Datacenter, rolledBackRestoreId?: string | null, takenAt?: Date): Promise<Followed[]> {
       const reopened = [
-        ...(rolledBack ? [{ restoredBy: rolledBack, markedBy: null }] : []),
+        ...(rolledBackRestoreId ? [{ restoredBy: rolledBackRestoreId, markedBy: null }] : []),
         ...(takenAt ? [{ ...toSeriousOpenFilter(takenAt), markedBy: null }] : []),
       ];
       const where = {
         ...toScopeFilter(dc),
-        OR: [{ endedAt: null }, { ...marked, missingInId: null }, ...reopened],
+        OR: [{ endedAt: null }, { ...markedFilter, missingInId: null }, ...reopened],
       };
-      return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toFollowed);
+      return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toTrackedLoss);
     },
     /** Rewrites each open loss that a version without ages has stored. */
     async upgradeOpen(change: (loss: Followed) => Followed): Promise<void> {
       for (;;) {
         const row = await prisma.loss.findFirst({ where: { endedAt: null, currentLevel: null } });
         if (row === null) return;
-        const { currentLevel, alertedAt, missing } = change(toFollowed(row));
+        const { currentLevel, alertedAt, missing } = change(toTrackedLoss(row));
         const data = { currentLevel, alertedAt, missingJson: missing && toMissingJson(missing) };
         await prisma.loss.updateMany({ where: { id: row.id }, data });
       }
@@ -264,20 +267,22 @@ export function createLossStore(db: Database) {
     async save(before: readonly Followed[], after: readonly Followed[], tx: Tx = prisma): Promise<void> {
       const previousById = new Map(before.map((loss) => [loss.id, loss]));
       for (const loss of after) {
-        const old = previousById.get(loss.id);
-        const exact =
-          old?.missing === loss.missing ? {} : { missingJson: loss.missing && toMissingJson(loss.missing) };
-        const data = { ...toRow(loss), ...exact };
-        if (old === undefined) await tx.loss.create({ data });
-        else if (JSON.stringify(data) !== JSON.stringify(toRow(old))) {
+        const previous = previousById.get(loss.id);
+        const missingColumn =
+          previous?.missing === loss.missing
+            ? {}
+            : { missingJson: loss.missing && toMissingJson(loss.missing) };
+        const data = { ...toRow(loss), ...missingColumn };
+        if (previous === undefined) await tx.loss.create({ data });
+        else if (JSON.stringify(data) !== JSON.stringify(toRow(previous))) {
           // `postpone` may have changed it since it was read.
           const { alertedAt, ...rest } = data;
-          const where = { id: loss.id, markedBy: old.markedBy };
-          await tx.loss.updateMany({ where, data: alertedAt === old.alertedAt ? rest : data });
+          const where = { id: loss.id, markedBy: previous.markedBy };
+          await tx.loss.updateMany({ where, data: alertedAt === previous.alertedAt ? rest : data });
         }
       }
     },
-    /** Lets a loss be sent without a second look. */
+    /** Confirms a loss without a second look, so that its alert is sent. */
     async confirm(id: string, alertedAt: Date): Promise<void> {
       await prisma.loss.updateMany({
         where: { id, isSeenTwice: false, endedAt: null },
@@ -292,10 +297,10 @@ export function createLossStore(db: Database) {
     ): Promise<void> {
       const { id, clusterId, datacenter } = loss;
       const end = toLossEndFields(loss, { at: new Date(clock.nowMs()), seenAt: new Date(clock.seenMs()) });
-      const exact = loss.missingInId === null ? {} : { missingJson: null };
+      const missingColumn = loss.missingInId === null ? {} : { missingJson: null };
       const stored = await tx.loss.findUnique({ where: { id }, select: { missingJson: true } });
       const parts = withAclIds(loss.parts, storedMissing.readOr(stored?.missingJson ?? null, null));
-      const data = { ...by, ...end, ...exact, partsJson: JSON.stringify(parts) };
+      const data = { ...by, ...end, ...missingColumn, partsJson: JSON.stringify(parts) };
       await tx.loss.update({ where: { id }, data, select: { id: true } });
       await tx.snapshotChange.updateMany({
         where: { clusterId, datacenter, removalId: id },

@@ -60,7 +60,7 @@ async function buildKeyParts(
   if (count === 0) return [];
   if (count === countOfParts(before)) return [...before];
   if (index === null) {
-    const folder = findCommonFolder(before.flatMap((part) => part.place ?? []));
+    const folder = findCommonFolder(before.map((part) => part.place).filter((keyPath) => keyPath !== null));
     const of = before.reduce((sum, part) => sum + part.of, 0);
     return [
       {
@@ -83,8 +83,8 @@ function buildRecordPart(
   records: readonly MissingRecord[],
   shortfalls: readonly Shortfall[],
 ): Omit<MissingPart, "of"> {
-  const whole = records.flatMap(({ isItem, identity }) => (isItem ? [] : identity));
-  const entries = [...new Set(records.flatMap(({ isItem, identity }) => (isItem ? identity : [])))];
+  const wholeRecordIds = records.filter(({ isItem }) => !isItem).map(({ identity }) => identity);
+  const entryIds = [...new Set(records.filter(({ isItem }) => isItem).map(({ identity }) => identity))];
   const names = [
     ...records.flatMap((record) => record.names.slice(-1)),
     ...shortfalls.flatMap((shortfall) => shortfall.names),
@@ -92,16 +92,17 @@ function buildRecordPart(
   const selections: MissingPart["selections"] =
     kind === "acl-token" && shortfalls.length > 0
       ? [{ kind, onlyMissing: true }]
-      : toRecordSelections(kind, whole);
+      : toRecordSelections(kind, wholeRecordIds);
   const items = { kind: "config-entry", onlyMissing: false } as const;
   selections.push(
-    ...(entries.length > entriesMax ? [items] : entries.map((identity) => ({ ...items, identity }))),
+    ...(entryIds.length > entriesMax ? [items] : entryIds.map((identity) => ({ ...items, identity }))),
   );
   return {
     kind,
     place: null,
     count:
-      (kind === "config-entry" ? whole.length + entries.length : records.length) + countOfParts(shortfalls),
+      (kind === "config-entry" ? wholeRecordIds.length + entryIds.length : records.length) +
+      countOfParts(shortfalls),
     names: names.slice(0, namesShown),
     ...(shortfalls.some(({ isOfAgents }) => isOfAgents) && { isOfAgents: true }),
     selections,

@@ -5,7 +5,7 @@ import { shortenTokenDescription } from "#core/engine/archive/names.ts";
 import type { MissingPart } from "../contract.ts";
 
 /**
- * Adds whose the tokens of a part are.
+ * Adds the description of each token in a part.
  * @param index of the snapshot that has them. If it can't be read, the parts from before have the descriptions.
  */
 export async function withDescriptions<Part extends MissingPart>(

@@ -33,23 +33,23 @@ export const storedReport = defineStoredJson(
 
 /** Pieces of one snapshot that were seen within this time were shown as one loss. */
 const togetherMs = 10 * minuteMs;
-const neverNeeded: readonly string[] = ["kv", "node", "service", "acl-token"];
+const neverEssentialKinds: readonly string[] = ["kv", "node", "service", "acl-token"];
 
 type Deps = { store: LossStore; clusters: Pick<ClusterService, "list">; clock: SeenClock };
 
 export async function upgradeLosses(deps: Deps): Promise<void> {
-  await moveToRows(deps);
-  await deps.store.upgradeOpen((loss) => withoutNews(loss, deps.clock));
+  await moveFormerLossesToRows(deps);
+  await deps.store.upgradeOpen((loss) => suppressUpgradeAlert(loss, deps.clock));
 }
 
 /** The upgrade sends nothing: a notice stays one at any age, and the three days of a warning begin now. */
-function withoutNews(loss: Followed, clock: SeenClock): Followed {
+function suppressUpgradeAlert(loss: Followed, clock: SeenClock): Followed {
   if (isNotice(loss.level)) return { ...loss, missing: loss.missing && markAllExcused(loss.missing) };
   return { ...loss, alertedAt: loss.isSeenTwice ? new Date(clock.nowMs()) : null };
 }
 
 /** 1.0 stored all losses of a datacenter in one text. Each keeps its ID, its snapshot, and the key of its open alert. */
-async function moveToRows(deps: Deps): Promise<void> {
+async function moveFormerLossesToRows(deps: Deps): Promise<void> {
   const { store, clock } = deps;
   if ((await store.formerReports()).length === 0) return;
   const clusters = await deps.clusters.list();
@@ -65,16 +65,17 @@ async function moveToRows(deps: Deps): Promise<void> {
         toLoss(group, { cluster, datacenter: report.datacenter, removals, clock }),
       );
       // A datacenter had one alert for the most urgent loss, beside that of an open removal.
-      const [urgent] = losses
+      const [mostUrgentLoss] = losses
         .filter(({ endedAt, alertKey, level }) => endedAt === null && alertKey === null && level !== "small")
         .sort(
           (a, b) =>
             rankLossLevel(b.level) - rankLossLevel(a.level) || b.startedAt.getTime() - a.startedAt.getTime(),
         );
-      if (urgent !== undefined) urgent.alertKey = `${report.clusterId}/${report.datacenter}/loss`;
+      if (mostUrgentLoss !== undefined)
+        mostUrgentLoss.alertKey = `${report.clusterId}/${report.datacenter}/loss`;
       await store.save(
         removals,
-        losses.map((loss) => withoutNews(loss, clock)),
+        losses.map((loss) => suppressUpgradeAlert(loss, clock)),
         tx,
       );
     }
@@ -125,6 +126,6 @@ function judgeFormerLevel(pieces: readonly Piece[], { watchedFolders }: ClusterV
   const isWatched = (piece: Piece) =>
     watchedFolders.some((folder) => isPathOverlap(toFolder(folder), piece.place));
   if (pieces.some((piece) => piece.isLarge || isWatched(piece))) return "critical";
-  if (pieces.some(({ kind }) => !neverNeeded.includes(kind))) return "warning";
+  if (pieces.some(({ kind }) => !neverEssentialKinds.includes(kind))) return "warning";
   return countOfParts(pieces) >= fewerLeast ? "notice" : "small";
 }

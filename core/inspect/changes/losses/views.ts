@@ -14,10 +14,11 @@ export const toSnapshotMoment = (snapshotId: string | null, at: Date | null) =>
 export const toRestorableSnapshot = (loss: ShownLoss) =>
   loss.isRestorable ? toSnapshotMoment(loss.snapshotId, loss.snapshotAt) : null;
 
-/** The most urgent first. A loss that only counts have shown has no parts, and is left out. */
+/** The most urgent first. A loss that is only known from counts has no parts, and is left out. */
 export function toLosses(newestFirst: readonly ShownLoss[], nowMs: number): Loss[] {
   return newestFirst
-    .flatMap((loss) => toLoss(loss, nowMs) ?? [])
+    .map((loss) => toLoss(loss, nowMs))
+    .filter((loss) => loss !== null)
     .sort(
       (a, b) => Number(b.leads) - Number(a.leads) || rankLossLevel(b.severity) - rankLossLevel(a.severity),
     );
@@ -37,7 +38,7 @@ const withLossId = (parts: readonly MissingPart[], lossId: string): MissingPart[
   }));
 
 const findCommonFolderName = (parts: readonly MissingPart[]): string | null =>
-  findCommonFolder(parts.flatMap((part) => part.place ?? [])).text || null;
+  findCommonFolder(parts.map((part) => part.place).filter((keyPath) => keyPath !== null)).text || null;
 
 function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
   const { currentLevel: level, startedAt } = loss;

@@ -17,11 +17,11 @@ const nouns: Record<string, string> = {
  * `1,204 of 1,204 keys and 24 of 28 nodes`. Never contains names of keys, because it is sent to notification channels.
  */
 export function describeLostCounts(lost: readonly Lost[]): string {
-  const words = lost.map(({ name, usual, left, ofPeers = 0 }) => {
+  const phrases = lost.map(({ name, usual, left, ofPeers = 0 }) => {
     const noun = nouns[name] ?? "keys in a watched folder";
     return `${formatCount(usual - left)} of ${formatCount(usual - ofPeers)} ${noun}`;
   });
-  return formatAndList(words);
+  return formatAndList(phrases);
 }
 
 /** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */

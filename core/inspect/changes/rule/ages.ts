@@ -1,4 +1,4 @@
-// Says which deleted records are young or routine, and what their deletion teaches.
+// Says which deleted records are young or recurring, and what their deletion teaches.
 import { dayMs } from "#core/kernel/durations.ts";
 import type { LossKind } from "../names.ts";
 import { memoize } from "../remembered.ts";
@@ -7,11 +7,11 @@ import { fewerLeast } from "./counts.ts";
 
 /** A record is young unless its name existed this long ago. */
 export const youngMs = 7 * dayMs;
-/** How long a deletion teaches what is routine, and how long a restored record is protected. */
+/** How long a deletion's lesson counts, and how long a restored record is protected. */
 export const learnedMs = 30 * dayMs;
 const cleanupMs = dayMs;
-const deletionsLeast = 3;
-/** How much older, and how much larger, than the earlier ones a routine deletion can be. */
+const deletionsMin = 3;
+/** How much older, and how much larger, than the earlier ones a recurring deletion can be. */
 const factor = 3;
 /** Bounds what is stored for one snapshot. */
 const groupsMax = 100;
@@ -48,7 +48,7 @@ export type AgeFacts = {
   lessons: readonly (Lesson & { atMs: number })[];
   /** The records that are new since the snapshot before. */
   added: Batches<Named>;
-  /** The answer to the last live check since that snapshot. */
+  /** The `cleaned` counts that the last deletion check since that snapshot returned. */
   cleaned: ByGroup;
   /** Whether a folder still has keys. */
   survives: (folder: string) => boolean;
@@ -66,35 +66,36 @@ const isFolder = (group: string): boolean => group.endsWith("/");
  * that live for five days excuse keys of up to 15 days, and not the application beside them. In a folder without such a
  * history, keys are excused if as many were added, as in a deploy from `shop/blue/` to `shop/green/`.
  *
- * Routine is turnover: a deletion only teaches for a month if its group has gained half as many records as it has lost.
- * Three retired applications therefore don't excuse a fourth. They do for a day, so that a cleanup doesn't flood.
+ * Recurring deletions need turnover: a lesson only counts for a month if its group has gained half as many records as it has lost.
+ * Three retired applications therefore don't excuse a fourth. They do for a day, so that a cleanup raises few alerts.
  *
- * Routine has a size, too. Where obsolete flags go in twos, 40 keys of the same age aren't excused. The live check
+ * They also have a usual size. If obsolete flags are deleted two at a time, 40 keys of the same age aren't excused. The deletion check
  * sees all steps of a cleanup since the snapshot at once, so `cleaned` counts those that it has excused already.
  */
 export async function judgeAges(
   deleted: Batches<Aged>,
   { atMs, lessons, added, cleaned, survives }: AgeFacts,
 ) {
-  const isRecent = (past: { atMs: number }) => atMs - past.atMs <= cleanupMs;
-  const usualAgeOf = memoize((group: string) => {
-    const taught = lessons.map(
-      (past) => past.ages?.[group] ?? (isRecent(past) ? past.cleanupAges?.[group] : undefined),
+  const isRecent = (pastLesson: { atMs: number }) => atMs - pastLesson.atMs <= cleanupMs;
+  const getUsualAge = memoize((group: string) => {
+    const pastAges = lessons.map(
+      (pastLesson) =>
+        pastLesson.ages?.[group] ?? (isRecent(pastLesson) ? pastLesson.cleanupAges?.[group] : undefined),
     );
-    return sortLargestFirst(taught)[deletionsLeast - 1] ?? null;
+    return sortLargestFirst(pastAges)[deletionsMin - 1] ?? null;
   });
   const findSurvivingGroup = (record: Named): string =>
     listCandidateGroups(record).find((group) => !isFolder(group) || survives(group)) ?? "";
   const isInOwnFolder = ({ name }: Named, group: string) =>
     isFolder(group) && group === toTwoLevelFolder(name);
   const isProtected = (record: Aged, group: string): boolean =>
-    record.wasRestored && !(isInOwnFolder(record, group) && usualAgeOf(group + restoredMark) !== null);
+    record.wasRestored && !(isInOwnFolder(record, group) && getUsualAge(group + restoredMark) !== null);
 
-  const oldest = newTally();
-  const sizes = newTally();
-  const restored = newTally();
-  const gained = newTally();
-  const lost = newTally();
+  const oldestAges = createTally();
+  const sizes = createTally();
+  const restored = createTally();
+  const gained = createTally();
+  const lost = createTally();
   for await (const batch of added) countInGroups(gained, batch);
   for await (const batch of deleted) {
     countInGroups(lost, batch);
@@ -102,16 +103,16 @@ export async function judgeAges(
       const group = findSurvivingGroup(record);
       if (record.wasRestored && isInOwnFolder(record, group)) incrementTally(restored, group);
       if (isProtected(record, group)) continue;
-      if (record.age !== null) oldest.set(group, Math.max(oldest.get(group) ?? 0, record.age));
+      if (record.age !== null) oldestAges.set(group, Math.max(oldestAges.get(group) ?? 0, record.age));
       if (!record.isYoung) incrementTally(sizes, group);
     }
   }
 
   const sumWithLessons = (part: "gained" | "lost", now: Tally, group: string) =>
-    lessons.reduce((sum, past) => sum + (past[part]?.[group] ?? 0), now.get(group) ?? 0);
+    lessons.reduce((sum, pastLesson) => sum + (pastLesson[part]?.[group] ?? 0), now.get(group) ?? 0);
   const ages: ByGroup = {};
   const cleanupAges: ByGroup = {};
-  const bySize = [...oldest].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
+  const bySize = [...oldestAges].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
   for (const [group, age] of bySize.slice(0, groupsMax)) {
     const hasTurnover = 2 * sumWithLessons("gained", gained, group) >= sumWithLessons("lost", lost, group);
     (hasTurnover ? ages : cleanupAges)[group] = age;
@@ -120,13 +121,13 @@ export async function judgeAges(
     if (count >= fewerLeast) ages[group + restoredMark] = 0;
 
   const isTooLarge = memoize((group: string) => {
-    const earlier = sortLargestFirst(lessons.map((past) => past.sizes?.[group]));
+    const earlier = sortLargestFirst(lessons.map((pastLesson) => pastLesson.sizes?.[group]));
     const size = (sizes.get(group) ?? 0) - (cleaned[group] ?? 0);
-    return earlier.length >= deletionsLeast && size > factor * (earlier[0] ?? 0);
+    return earlier.length >= deletionsMin && size > factor * (earlier[0] ?? 0);
   });
   const isCleanup = (group: string) =>
-    lessons.filter((past) => isRecent(past) && past.sizes?.[group]).length >= deletionsLeast &&
-    !isTooLarge(group);
+    lessons.filter((pastLesson) => isRecent(pastLesson) && pastLesson.sizes?.[group]).length >=
+      deletionsMin && !isTooLarge(group);
 
   return {
     lesson: {
@@ -145,7 +146,7 @@ export async function judgeAges(
       if (isProtected(record, group)) return false;
       if (record.isYoung) return true;
       if (isTooLarge(group)) return false;
-      const usualAge = usualAgeOf(group);
+      const usualAge = getUsualAge(group);
       if (usualAge === null) return isFolder(group) && (gained.get(group) ?? 0) >= (sizes.get(group) ?? 0);
       return record.age !== null && record.age <= factor * usualAge;
     },
@@ -153,7 +154,7 @@ export async function judgeAges(
 }
 
 type Tally = Map<string, number>;
-const newTally = (): Tally => new Map();
+const createTally = (): Tally => new Map();
 const incrementTally = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
 
 function countInGroups(tally: Tally, records: readonly Named[]): void {

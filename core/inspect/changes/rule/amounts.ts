@@ -10,7 +10,7 @@ export type Summary = Pick<SnapshotChange, "takenAt"> & {
   removedFrom: readonly PathChange[];
 };
 
-/** The part of a summary's removals, or of its additions and changes, that isn't routine. */
+/** The part of a summary's removals, or of its additions and changes, that isn't recurring. */
 export type Unusual = {
   keyPaths: PathChange[];
   /** By record type, with the keys of `keyPaths` as `kv`. */
@@ -22,9 +22,9 @@ export type Unusual = {
 
 /** How far back the rule looks. */
 export const routineMs = 7 * dayMs;
-const timesLeast = 3;
+const occurrencesMin = 3;
 
-/** From how many records of a type on a change stands out. */
+/** The number of records of a type at which a change stands out. */
 const getStandoutThreshold = (kind: LossKind): number =>
   kind === "acl-policy" || kind === "acl-role" || kind === "config-entry" ? 1 : 10;
 
@@ -36,41 +36,45 @@ const isLeading = (parts: readonly { kind: LossKind; count: number }[]): boolean
 export const toTwoLevelFolder = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)?.[0] ?? "";
 
 /**
- * Tells routine from losses. A removal is routine if the same folder or record type lost at least half as many in three
+ * Tells recurring removals from losses. A removal is recurring if the same folder or record type lost at least half as many in three
  * summaries of the seven days before. Additions and changes are judged in the same way. Summaries leave out locks.
  * @param history the summaries of one datacenter in any order. It can include the judged one and later ones.
  */
 export const createRoutine = (history: readonly Summary[]) => ({
   /** The removals that are losses. */
-  lostIn: createJudge(history, "removedFrom", (counts) => counts.removed),
-  /** The additions and changes that aren't routine. */
-  readRestoredItems: createJudge(history, "mostlyIn", (counts) => counts.added + counts.changed),
+  lostIn: createUnusualChangeFinder(history, "removedFrom", (counts) => counts.removed),
+  /** The additions and changes that aren't recurring. */
+  readRestoredItems: createUnusualChangeFinder(
+    history,
+    "mostlyIn",
+    (counts) => counts.added + counts.changed,
+  ),
 });
 
 type Counts = Pick<PathChange, "added" | "changed" | "removed">;
 /** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
 type Amount = { name: string; group: string; count: number };
-type Seen = Amount & { atMs: number };
+type TimedAmount = Amount & { atMs: number };
 
-function createJudge(
+function createUnusualChangeFinder(
   history: readonly Summary[],
   list: "removedFrom" | "mostlyIn",
-  countOf: (counts: Counts) => number,
+  getCount: (counts: Counts) => number,
 ): (summary: Summary) => Unusual {
   const countByFolder = (summary: Summary): Amount[] => {
     const counts = new Map<string, number>();
     for (const keyPath of summary[list]) {
       const name = toTwoLevelFolder(keyPath.text);
-      counts.set(name, (counts.get(name) ?? 0) + countOf(keyPath));
+      counts.set(name, (counts.get(name) ?? 0) + getCount(keyPath));
     }
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
   const countByRecordType = (summary: Summary) =>
     summary.kinds.flatMap((counts) => {
       const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
-      return kind === undefined ? [] : [{ kind, name: kind, group: kind, count: countOf(counts) }];
+      return kind === undefined ? [] : [{ kind, name: kind, group: kind, count: getCount(counts) }];
     });
-  let groups: Map<string, Seen[]> | undefined;
+  let groups: Map<string, TimedAmount[]> | undefined;
 
   return (summary) => {
     groups ??= groupBy(
@@ -88,17 +92,17 @@ function createJudge(
     );
     const atMs = Date.parse(summary.takenAt);
     const isUnusual = (amount: Amount) =>
-      amount.count > 0 && !isRoutine(amount, atMs, groups?.get(amount.group) ?? []);
+      amount.count > 0 && !isRecurring(amount, atMs, groups?.get(amount.group) ?? []);
     const folders = countByFolder(summary).filter(isUnusual);
     const keys = folders.reduce((sum, { count }) => sum + count, 0);
-    const others = countByRecordType(summary).filter(isUnusual);
+    const unusualTypes = countByRecordType(summary).filter(isUnusual);
     const kinds = [
       ...(keys > 0 ? [{ kind: "kv" as const, count: keys }] : []),
-      ...others.map(({ kind, count }) => ({ kind, count })),
+      ...unusualTypes.map(({ kind, count }) => ({ kind, count })),
     ];
     const keyPaths = summary[list].filter(
       (keyPath) =>
-        countOf(keyPath) > 0 && folders.some(({ name }) => name === toTwoLevelFolder(keyPath.text)),
+        getCount(keyPath) > 0 && folders.some(({ name }) => name === toTwoLevelFolder(keyPath.text)),
     );
     return {
       keyPaths,
@@ -111,10 +115,10 @@ function createJudge(
 
 /**
  * Folders such as `builds/1041/` are removed only once, so other folders of the same first level count, too. Each of
- * them counts once, so that one busy folder doesn't make the loss of its neighbour routine.
+ * them counts once, so that one busy folder doesn't make the loss of its neighbour recurring.
  * @param earlier of the same group, newest first
  */
-function isRoutine({ name, group, count }: Amount, atMs: number, earlier: readonly Seen[]): boolean {
+function isRecurring({ name, group, count }: Amount, atMs: number, earlier: readonly TimedAmount[]): boolean {
   const times = new Set<number>();
   const neighbours = new Set<string>();
   for (const earlierAmount of earlier) {
@@ -122,7 +126,7 @@ function isRoutine({ name, group, count }: Amount, atMs: number, earlier: readon
     if (earlierAmount.atMs >= atMs || earlierAmount.count * 2 < count || neighbours.has(earlierAmount.name))
       continue;
     if (earlierAmount.name !== name && earlierAmount.name !== group) neighbours.add(earlierAmount.name);
-    if (times.add(earlierAmount.atMs).size >= timesLeast) return true;
+    if (times.add(earlierAmount.atMs).size >= occurrencesMin) return true;
   }
   return false;
 }

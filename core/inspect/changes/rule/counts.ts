@@ -42,17 +42,20 @@ export const scaling: readonly string[] = ["nodes", "services"];
 export function findLost(now: RecordCounts, { usual, recent, last }: References, percent: number): Lost[] {
   if (percent === 0) return [];
   return Object.entries(now).flatMap(([name, left]) => {
-    const isWiped = (had: number) =>
-      !scaling.includes(name) && left * 100 <= had * Math.min(percent, wipedPercent);
-    const getFormerCountIfLost = (had: number | undefined, isLost: (had: number) => boolean): number =>
-      had !== undefined && had - left >= fewerLeast && isLost(had) ? had : 0;
+    const isWiped = (formerCount: number) =>
+      !scaling.includes(name) && left * 100 <= formerCount * Math.min(percent, wipedPercent);
+    const getFormerCountIfLost = (
+      formerCount: number | undefined,
+      isLost: (formerCount: number) => boolean,
+    ): number =>
+      formerCount !== undefined && formerCount - left >= fewerLeast && isLost(formerCount) ? formerCount : 0;
     // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
-    const had =
+    const formerCount =
       Math.max(
         getFormerCountIfLost(recent?.[name], isWiped),
-        getFormerCountIfLost(usual[name], (had) => left * 100 < had * percent),
+        getFormerCountIfLost(usual[name], (formerCount) => left * 100 < formerCount * percent),
       ) || getFormerCountIfLost(last?.[name], () => left === 0 && name in usual);
-    return had === 0 ? [] : [{ name, usual: had, left }];
+    return formerCount === 0 ? [] : [{ name, usual: formerCount, left }];
   });
 }
 
@@ -106,14 +109,20 @@ export type Explanation = {
 
 /** The counts of a snapshot without the records that were removed for a known reason since then. */
 export function withoutExplained({ atMs, counts }: Counted, explanations: readonly Explanation[]): Counted {
-  const wanted = { ...counts };
-  const later = explanations.filter(({ fromMs = 0, untilMs }) => fromMs <= atMs && atMs <= untilMs);
-  for (const { left, removed, least } of later.sort((a, b) => a.untilMs - b.untilMs))
-    for (const [name, count] of Object.entries(wanted)) {
-      const rest = count - (removed?.[name.startsWith("folder:") ? "keys" : name] ?? 0);
-      wanted[name] = Math.min(count, left?.[name] ?? count, Math.max(rest, least?.[name] ?? 0));
+  const loweredCounts = { ...counts };
+  const laterExplanations = explanations.filter(
+    ({ fromMs = 0, untilMs }) => fromMs <= atMs && atMs <= untilMs,
+  );
+  for (const { left, removed, least } of laterExplanations.sort((a, b) => a.untilMs - b.untilMs))
+    for (const [name, count] of Object.entries(loweredCounts)) {
+      const remainingCount = count - (removed?.[name.startsWith("folder:") ? "keys" : name] ?? 0);
+      loweredCounts[name] = Math.min(
+        count,
+        left?.[name] ?? count,
+        Math.max(remainingCount, least?.[name] ?? 0),
+      );
     }
-  return { atMs, counts: wanted };
+  return { atMs, counts: loweredCounts };
 }
 
 /**
@@ -156,8 +165,8 @@ function findRecentCounts(nowMs: number, history: readonly Counted[]): Counted {
 }
 
 /** Whether at least ten records are gone, and less than a share of them is left. */
-export const isLargeFall = (had: number, left: number, percent = 50): boolean =>
-  had - left >= fewerLeast && left * 100 < had * percent;
+export const isLargeFall = (formerCount: number, left: number, percent = 50): boolean =>
+  formerCount - left >= fewerLeast && left * 100 < formerCount * percent;
 
 /** The same for the records that a datacenter owns. */
 export const isLargeOwnFall = ({ usual, left, ofPeers = 0 }: Lost, percent: number): boolean =>

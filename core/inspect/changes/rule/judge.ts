@@ -53,7 +53,7 @@ export const hasAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded |
  * count has fallen far (`counts.ts`), or if it is watched. So the 20 keys of a preview are no loss where previews go every
  * day, but 500 young keys in the same folder are. They only make a notice, because they have an excuse.
  *
- * A lost record takes its whole with it: the outermost folder with no key left, or its deleted config entry. So
+ * A loss also includes the rest of a lost record's deleted config entry, or of its outermost folder with no key left. So
  * `config/payments/` includes the keys of this week, while the preview beside it and Vault's revoked leases stay out.
  * What another loss has stays out, too, because a user may have marked that as intended.
  *
@@ -70,24 +70,24 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
   const amounts = [...shortfalls, ...byKind.map(([kind, { length }]) => ({ kind, count: length }))];
   const isUnusual = createUnusualLossTest(summaries, deletion, amounts);
   // 1.1 stored no lessons. For a week after the upgrade, its amounts still excuse keys and tokens.
-  const untaught = summaries.filter(
+  const summariesBeforeLessons = summaries.filter(
     ({ takenAt }) => firstLessonAt === null || new Date(takenAt) < firstLessonAt,
   );
-  const wasUnusual = createUnusualLossTest(untaught, deletion, amounts);
+  const wasUnusual = createUnusualLossTest(summariesBeforeLessons, deletion, amounts);
   const wasUsual = (deleted: Deleted) =>
     ["kv", "acl-token"].includes(deleted.kind) &&
     !deleted.isClaimed &&
     !deleted.wasRestored &&
     !wasUnusual(deleted);
   const isCounted = createKeyPathMatcher(toLostFolders(falls.lostCounts));
-  const tests: Tests = {
+  const lossTests: Tests = {
     isExcused: (deleted) => isExcused(deleted) || wasUsual(deleted),
     isTooMany: (record) =>
       isUnusual(record) || (record.kind === "kv" ? isCounted(record) : isCountedIn(falls.lostCounts, record)),
   };
 
-  const { unexcusedKeys, ...lostKeys } = await judgeKeys(deletion, tests);
-  const { unexcusedRecords, lostRecords } = judgeRecords(records, tests);
+  const { unexcusedKeys, ...lostKeys } = await judgeKeys(deletion, lossTests);
+  const { unexcusedRecords, lostRecords } = judgeRecords(records, lossTests);
   const withExcuses = (missing: Omit<Missing, "excusedKeys">): Missing => ({
     ...missing,
     excusedKeys: unexcusedKeys.lacking(missing.keys),
@@ -96,7 +96,7 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
       isExcused: !unexcusedRecords.has(toMissingRecordKey(record)),
     })),
   });
-  const lostShortfalls = shortfalls.filter(({ kind }) => tests.isTooMany({ kind, name: "" }));
+  const lostShortfalls = shortfalls.filter(({ kind }) => lossTests.isTooMany({ kind, name: "" }));
   const missing = withExcuses({ ...lostKeys, records: lostRecords, shortfalls: lostShortfalls });
   const keyParts = keyPaths.map((place) => ({ kind: "kv" as const, place, count: place.removed }));
   const lostCounts = selectExplainedFalls([...keyParts, ...amounts], falls);
@@ -141,22 +141,24 @@ function findEmptiedFolder({ name }: Named, survives: Deletion["survives"]): str
   return null;
 }
 
-/** A needed record that isn't young is lost even if it is routine. So is any item of a surviving config entry. */
+/** An essential record that isn't young is lost even if it is recurring. So is any item of a surviving config entry. */
 function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany }: Tests) {
   const unexcused = new Set(records.filter((deleted) => hasAge(deleted.record) && !isExcused(deleted)));
   const isLost = (deleted: DeletedRecord) =>
     unexcused.has(deleted) ||
     (deleted.record.isNeeded && !deleted.isYoung) ||
     (!deleted.record.isItem && isTooMany(deleted));
-  const wholes = groupBy(
+  const recordsByIdentity = groupBy(
     records,
     ({ kind, record }) => `${record.isItem ? "config-entry" : kind} ${record.identity}`,
   );
   return {
     unexcusedRecords: new Set([...unexcused].map(({ record }) => toMissingRecordKey(record))),
-    lostRecords: [...wholes.values()]
-      .filter((whole) => whole.some(isLost) || whole.every(({ record }) => record.isItem))
-      .flatMap((whole) => whole.flatMap(({ record, isClaimed }) => (isClaimed ? [] : record))),
+    lostRecords: [...recordsByIdentity.values()]
+      .filter((sameRecords) => sameRecords.some(isLost) || sameRecords.every(({ record }) => record.isItem))
+      .flat()
+      .filter(({ isClaimed }) => !isClaimed)
+      .map(({ record }) => record),
   };
 }
 

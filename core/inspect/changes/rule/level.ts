@@ -10,14 +10,14 @@ import {
 import type { LossLevel } from "../names.ts";
 import { fewerLeast } from "./counts.ts";
 
-/** One or two big keys go in ordinary life, with each retired host, certificate or application. */
-const bigKeysLeast = 3;
+/** It is normal to delete one or two big keys with each retired host, certificate or application. */
+const bigKeysMin = 3;
 
 const pickHighestLevel = (...levels: LossLevel[]): LossLevel =>
   levels.reduce((a, b) => (rankLossLevel(b) > rankLossLevel(a) ? b : a));
 
 /**
- * How severe a loss is by what it lacks. Ten keys, three big keys or one needed record without an excuse are a warning.
+ * How severe a loss is by what it lacks. Ten keys, three big keys or one essential record without an excuse are a warning.
  * Excuses only lower `currentLevel`, which is shown and sent. `level` decides what is kept: a young config entry is a
  * notice, but its snapshot stays as long as that of an old one.
  */
@@ -26,19 +26,22 @@ export function judgeLossLevels(
   hasFallen: boolean,
 ): { currentLevel: LossLevel; level: LossLevel } {
   const { keys, watchedKeys, excusedKeys, bigKeys, records } = missing;
-  const needed = records.filter(({ isNeeded }) => isNeeded);
+  const essentialRecords = records.filter(({ isNeeded }) => isNeeded);
   const unexcusedKeys = (keys.length - excusedKeys.length) / hashBytes;
   const unexcusedBigKeys = toNameSet(excusedKeys).lacking(bigKeys).length / hashBytes;
   const currentLevel = pickHighestLevel(
     hasFallen || watchedKeys.length > 0 ? "critical" : "small",
-    unexcusedKeys >= fewerLeast || needed.some(({ isExcused }) => !isExcused) ? "warning" : "small",
-    unexcusedBigKeys >= bigKeysLeast ? "warning" : "small",
+    unexcusedKeys >= fewerLeast || essentialRecords.some(({ isExcused }) => !isExcused) ? "warning" : "small",
+    unexcusedBigKeys >= bigKeysMin ? "warning" : "small",
     unexcusedBigKeys > 0 ? "notice" : "small",
     countMissingItems({ ...missing, records: selectShownRecords(records) }) >= fewerLeast
       ? "notice"
       : "small",
   );
-  return { currentLevel, level: pickHighestLevel(currentLevel, needed.length > 0 ? "warning" : "small") };
+  return {
+    currentLevel,
+    level: pickHighestLevel(currentLevel, essentialRecords.length > 0 ? "warning" : "small"),
+  };
 }
 
 /** Sets the levels of a loss again. One that gets worse needs a second look, unless channels have it already. */

@@ -16,7 +16,7 @@ import type { Observation } from "./observation.ts";
 /** `createIndex` is 0 if it is unknown. Consul has none for the items of a config entry. */
 export type AbsentRecord = MissingRecord & { createIndex: number };
 
-/** Besides keys, these types are missed one by one. */
+/** Besides keys, losses track the records of these types individually. */
 export const namedKinds = lossKinds.filter((kind) => kind !== "kv" && kind !== "node" && kind !== "service");
 
 export async function findAbsentRecords(
@@ -26,8 +26,8 @@ export async function findAbsentRecords(
   const before = createSnapshotInventory(index);
 
   async function listAbsentByType(kind: RecordKind): Promise<AbsentRecord[]> {
-    const present = await inventory.names(kind);
-    if (present === null) return [];
+    const presentNames = await inventory.names(kind);
+    if (presentNames === null) return [];
     const absent: AbsentRecord[] = [];
     for await (const record of readNamedRecords(index, kind)) {
       if (findRecordOwner(record) === "issuer" || isForeign(record, primary)) continue;
@@ -35,17 +35,17 @@ export async function findAbsentRecords(
       const candidates = (kind === "config-entry" ? extractEntryItems(fields) : []).map(
         (item): AbsentRecord => ({ ...item, identity, isNeeded: true, isItem: true, createIndex: 0 }),
       );
-      if (!present.has(Buffer.from(names[0] ?? ""))) {
-        const whole = { kind, identity, names, createIndex: toRecordVersion(fields).created };
-        candidates.push({ ...whole, ...(await judgeIfEssential(whole, before, inventory)) });
+      if (!presentNames.has(Buffer.from(names[0] ?? ""))) {
+        const wholeRecord = { kind, identity, names, createIndex: toRecordVersion(fields).created };
+        candidates.push({ ...wholeRecord, ...(await judgeIfEssential(wholeRecord, before, inventory)) });
       }
       for (const candidate of candidates)
         if ((await checkRecordPresence(candidate, inventory)) !== "present") absent.push(candidate);
     }
     if (kind !== "acl-token" || absent.length === 0) return absent;
     // Other programs issue tokens, too. If half of them were replaced, that is turnover.
-    const fewer = (await countManualTokens(before)) - (await countManualTokens(inventory));
-    return 2 * fewer > absent.length ? absent : absent.filter(({ isNeeded }) => isNeeded);
+    const netDecrease = (await countManualTokens(before)) - (await countManualTokens(inventory));
+    return 2 * netDecrease > absent.length ? absent : absent.filter(({ isNeeded }) => isNeeded);
   }
 
   const absentByType: AbsentRecord[][] = [];

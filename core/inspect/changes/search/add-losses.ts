@@ -37,36 +37,37 @@ export async function addLosses(
     return { losses: [...knownLosses], lesson: {}, restoreId: null };
   const { lostCounts, restoreId } = await findLostCounts(observation, usualCounts);
   const falls = { lostCounts, percent, before: base?.counts ?? {} };
-  const last = cleanups.get(toScopeKey(observation));
-  const cleaned = last && last.baseId === base?.id ? last.cleaned : {};
-  const answer = deletion && (await judgeDeletion({ ...deletion, cleaned }, falls));
-  cleanups.set(toScopeKey(observation), { baseId: base?.id, cleaned: answer?.cleaned ?? {} });
+  const lastCleanup = cleanups.get(toScopeKey(observation));
+  const cleaned = lastCleanup && lastCleanup.baseId === base?.id ? lastCleanup.cleaned : {};
+  const judgement = deletion && (await judgeDeletion({ ...deletion, cleaned }, falls));
+  cleanups.set(toScopeKey(observation), { baseId: base?.id, cleaned: judgement?.cleaned ?? {} });
 
-  // Only a snapshot shows whether the keys that the live check has missed were replaced.
+  // Only a snapshot shows whether the keys that the deletion check found missing were replaced.
   let losses = knownLosses.map((loss) => {
     const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
-    if (answer === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
-    return withLevels({ ...loss, missing: answer.withExcuses(loss.missing) }, at);
+    if (judgement === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
+    return withLevels({ ...loss, missing: judgement.withExcuses(loss.missing) }, at);
   });
-  if (answer?.loss) {
-    const parts = await toParts(answer.loss.missing, base?.index ?? null);
-    losses = await add(
-      { ...createEmptyLoss(observation, base), ...answer.loss, parts, counts },
+  if (judgement?.loss) {
+    const parts = await toParts(judgement.loss.missing, base?.index ?? null);
+    losses = await insertOrMergeLoss(
+      { ...createEmptyLoss(observation, base), ...judgement.loss, parts, counts },
       losses,
       observation,
     );
   }
-  // The live check can't count everything, so a snapshot can show that its loss is large.
-  let unclaimed = withoutNames(lostCounts, answer?.loss?.lostCounts ?? []);
+  // The deletion check can't count everything, so a snapshot can show that its loss is large.
+  let unclaimedCounts = withoutNames(lostCounts, judgement?.loss?.lostCounts ?? []);
   losses = losses.map((loss) => {
-    const claimedCounts = findClaimedCounts(loss, { ...falls, lostCounts: unclaimed }, observation);
-    unclaimed = withoutNames(unclaimed, claimedCounts);
+    const claimedCounts = findClaimedCounts(loss, { ...falls, lostCounts: unclaimedCounts }, observation);
+    unclaimedCounts = withoutNames(unclaimedCounts, claimedCounts);
     return claimedCounts.length === 0
       ? loss
       : markGrown({ ...loss, lostCounts: [...loss.lostCounts, ...claimedCounts] }, observation);
   });
-  if (unclaimed.length > 0) losses.unshift(await buildDrainLoss(unclaimed, observation, usualCounts));
-  return { losses, lesson: answer?.lesson ?? {}, restoreId };
+  if (unclaimedCounts.length > 0)
+    losses.unshift(await buildDrainLoss(unclaimedCounts, observation, usualCounts));
+  return { losses, lesson: judgement?.lesson ?? {}, restoreId };
 }
 
 const withoutNames = (lostCounts: readonly Lost[], others: readonly Lost[]): Lost[] =>
@@ -91,25 +92,28 @@ const createEmptyLoss = (
 });
 
 /** Puts a new loss first, or joins it to the one that it continues. */
-async function add(
+async function insertOrMergeLoss(
   next: Followed,
   losses: readonly Followed[],
   observation: Observation,
 ): Promise<Followed[]> {
-  const running = losses.find((loss) => loss.missing !== null && isContinuedBy(loss, next));
-  if (running === undefined) return [next, ...losses];
+  const continuedLoss = losses.find((loss) => loss.missing !== null && isContinuedBy(loss, next));
+  if (continuedLoss === undefined) return [next, ...losses];
   const missing = {
-    ...running.missing,
-    ...mergeMissing([running, next].flatMap((sourceLoss) => sourceLoss.missing ?? [])),
+    ...continuedLoss.missing,
+    ...mergeMissing([continuedLoss.missing, next.missing].filter((records) => records !== null)),
   };
   const lostCounts = [
-    ...running.lostCounts.map((lost) => ({ ...lost, left: observation.counts[lost.name] ?? lost.left })),
-    ...withoutNames(next.lostCounts, running.lostCounts),
+    ...continuedLoss.lostCounts.map((lost) => ({
+      ...lost,
+      left: observation.counts[lost.name] ?? lost.left,
+    })),
+    ...withoutNames(next.lostCounts, continuedLoss.lostCounts),
   ];
   const parts = await toParts(missing, observation.base?.index ?? null);
   return [
-    markGrown({ ...running, missing, lostCounts, parts }, observation),
-    ...losses.filter((loss) => loss !== running),
+    markGrown({ ...continuedLoss, missing, lostCounts, parts }, observation),
+    ...losses.filter((loss) => loss !== continuedLoss),
   ];
 }
 
@@ -119,9 +123,15 @@ async function buildDrainLoss(
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<Followed> {
-  const full = await usualCounts.findBefore(observation, lostCounts, observation.at);
+  const lastFullSnapshot = await usualCounts.findBefore(observation, lostCounts, observation.at);
   const loss = markGrown(
-    { ...createEmptyLoss(observation, full && { id: full.id, takenAt: new Date(full.atMs) }), lostCounts },
+    {
+      ...createEmptyLoss(
+        observation,
+        lastFullSnapshot && { id: lastFullSnapshot.id, takenAt: new Date(lastFullSnapshot.atMs) },
+      ),
+      lostCounts,
+    },
     observation,
   );
   const index = await observation.open(loss.snapshotId);

@@ -40,7 +40,7 @@ async function runPreviews(hasEntries = false): Promise<void> {
   }
 }
 
-it("sends an old folder among previews, also after its restore has made it new", async () => {
+it("alerts on an old folder among previews, also after a restore has recreated its keys", async () => {
   const usual = await channel("usual");
   await runPreviews();
   expect([await usual(), await counts()]).toEqual([[], [20, 20, 20]]);
@@ -87,7 +87,7 @@ it("sends three alerts for a day-long cleanup, and an accident in the same folde
   await take();
   await take(31 * dayMs);
   const usual = await channel("usual", { repeatHours: 0 });
-  // No schedule takes a snapshot, so the live check sees ever more missing keys.
+  // No schedule takes a snapshot, so the deletion check sees ever more missing keys.
   for (const number of applications) {
     await remove(`payments/retired-${number}/`);
     if ((await newest(55 * minuteMs))[0]?.severity === "warning") await secondLook();
@@ -107,7 +107,7 @@ it("learns from the ages that 1.2.0 has stored without turnover and sizes", asyn
   expect(await newest()).toMatchObject([{ count: 20, severity: "notice" }]);
 });
 
-it("doesn't send keys that were replaced, and keeps their loss", async () => {
+it("sends no alert for keys that were replaced, and keeps their loss", async () => {
   const usual = await channel("usual");
   await remove("payments/limits/");
   await fill("payments/quotas/", 20);
@@ -117,7 +117,7 @@ it("doesn't send keys that were replaced, and keeps their loss", async () => {
   expect(await usual()).toEqual([]);
 });
 
-it("holds the snapshot of a young config entry as firmly as that of an old one", async () => {
+it("keeps the snapshot of a young config entry as long as that of an old one", async () => {
   await call("PUT", "config", { Kind: "service-defaults", Name: "young" });
   await take();
   await call("DELETE", "config/service-defaults/young");
@@ -140,7 +140,7 @@ describe("a token", () => {
     expect(await restore(losses[0])).toBe(21);
   });
 
-  it("is needed while no other has its permissions", async () => {
+  it("is essential while no other token has its permissions", async () => {
     const [rotated, only] = [await create("rotated"), await create("only")];
     await take(8 * dayMs);
     await create("rotated");
@@ -164,7 +164,7 @@ describe("after the upgrade from 1.1", () => {
     await startAgain();
   }
 
-  it("summaries without ages say for a week what is routine", async () => {
+  it("summaries without ages say for a week which deletions are recurring", async () => {
     await runPreviews();
     await upgrade("notice");
     await remove("payments/limits/");

@@ -91,7 +91,7 @@ it("says the same if the earlier snapshot is known to be missing", async () => {
   expect(await uncheckedRows()).toHaveLength(1);
 });
 
-it("waits ten minutes for a slow destination, but the live check doesn't", async () => {
+it("waits ten minutes for a slow destination, but the deletion check doesn't", async () => {
   const copy = await loseArchives();
   const bytes = readFileSync(copy);
   // Opening a pipe blocks until it has a writer.

@@ -33,7 +33,7 @@ export function createBaseDownloads(
   const downloads = new Map<string, Download>();
   let resumed: Promise<unknown> = Promise.resolve();
 
-  async function run(dc: Datacenter, download: Download): Promise<void> {
+  async function downloadAndResume(dc: Datacenter, download: Download): Promise<void> {
     const { snapshotId } = download;
     await Promise.race([
       contents.openWhole(snapshotId, stopping),
@@ -56,8 +56,8 @@ export function createBaseDownloads(
     lacksIndex,
     /** Creates the index if this snapshot has none. @returns whether the search has to wait for a download */
     async isAwaited(dc: Datacenter, snapshotId: string): Promise<boolean> {
-      const started = downloads.get(toScopeKey(dc));
-      if (started?.snapshotId === snapshotId) return clock.monotonicMs() < started.untilMs;
+      const runningDownload = downloads.get(toScopeKey(dc));
+      if (runningDownload?.snapshotId === snapshotId) return clock.monotonicMs() < runningDownload.untilMs;
       if (!(await lacksIndex(snapshotId))) return false;
       if (!isRemoteOnly(await snapshots.get(snapshotId))) {
         // The copy job downloads a datacenter's latest archive, too, but creates no index.
@@ -66,7 +66,7 @@ export function createBaseDownloads(
       }
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
       downloads.set(toScopeKey(dc), download);
-      void run(dc, download);
+      void downloadAndResume(dc, download);
       return true;
     },
     /** Resolves when the searches that downloads have resumed are done. */

@@ -7,34 +7,40 @@ import type { Observation } from "./observation.ts";
 export async function examine(observation: Observation, deps: AddLossesDeps): Promise<Followed[]> {
   const { store } = deps;
   const { snapshot, restore, base } = observation;
-  const stored = await store.followed(observation, restore?.returnOf, restore ? base?.takenAt : undefined);
-  const followed: Followed[] = [];
-  for (const loss of stored) followed.push(await follow(loss, observation));
+  const storedLosses = await store.followed(
+    observation,
+    restore?.returnOf,
+    restore ? base?.takenAt : undefined,
+  );
+  const updatedLosses: Followed[] = [];
+  for (const loss of storedLosses) updatedLosses.push(await follow(loss, observation));
   // The usual counts depend on which losses have ended.
-  await store.save(stored, followed);
+  await store.save(storedLosses, updatedLosses);
 
-  const knownLosses = followed.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
+  const knownLosses = updatedLosses.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
   const additions = await addLosses(observation, knownLosses, deps);
-  const losses = additions.losses.map((loss) => noteSnapshot(confirm(loss, observation), observation));
+  const losses = additions.losses.map((loss) =>
+    recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
+  );
   await store.save(knownLosses, losses);
 
-  const open = losses.filter(({ endedAt }) => endedAt === null);
-  if (snapshot === null) return open;
-  await store.noteShown(snapshot.id, open.find(isLarge)?.id ?? additions.restoreId);
+  const openLosses = losses.filter(({ endedAt }) => endedAt === null);
+  if (snapshot === null) return openLosses;
+  await store.noteShown(snapshot.id, openLosses.find(isLarge)?.id ?? additions.restoreId);
   const isWipe = losses.some((loss) => isLarge(loss) && loss.missingInId === snapshot.id);
   await store.ages.put(observation, snapshot, isWipe ? {} : additions.lesson);
-  return open;
+  return openLosses;
 }
 
 /** The second look at a warning or a critical loss has to be a snapshot, because only that shows tokens. */
-function confirm(loss: Followed, { snapshot, at }: Observation): Followed {
+function confirmAtSecondLook(loss: Followed, { snapshot, at }: Observation): Followed {
   if (loss.isSeenTwice || loss.endedAt !== null || !isLater(at, loss.startedAt)) return loss;
   if (isNotice(loss.currentLevel)) return { ...loss, isSeenTwice: true };
   return snapshot === null ? loss : { ...loss, isSeenTwice: true, alertedAt: at };
 }
 
-/** From its first snapshot on, nothing can find the records of a marked loss again, so it can forget them. */
-function noteSnapshot(loss: Followed, { snapshot, at, seenAt }: Observation): Followed {
+/** Stores the first snapshot without the records. An ended loss then drops them, because no later comparison reports them. */
+function recordFirstLackingSnapshot(loss: Followed, { snapshot, at, seenAt }: Observation): Followed {
   if (snapshot === null || loss.missingInId !== null || seenAt < loss.seenAt) return loss;
   return {
     ...loss,

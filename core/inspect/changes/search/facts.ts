@@ -24,7 +24,7 @@ import type { Observation } from "./observation.ts";
 import { createItemIndexes, readWeekAgo } from "./past-names.ts";
 import { readRestored } from "./restored.ts";
 
-/** @returns null if there is nothing to judge. A snapshot is always judged, because it teaches what is routine. */
+/** @returns null if there is nothing to judge. A snapshot is always judged, because it teaches which deletions are recurring. */
 export async function readDeletion(
   observation: Observation,
   losses: readonly Followed[],
@@ -46,8 +46,8 @@ export async function readDeletion(
       ? absent.keyPaths
       : await absent.keys.where((key) => !isAmong(claimedKeys, key)).paths();
   const shortfalls = absent.shortfalls.flatMap(({ count, of, ...shortfall }) => {
-    const counted = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
-    return count > counted ? { ...shortfall, count: count - counted, of: of - counted } : [];
+    const claimedCount = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
+    return count > claimedCount ? { ...shortfall, count: count - claimedCount, of: of - claimedCount } : [];
   });
   const hasNewRecords = absent.records.some((record) => !claimedRecords.has(toMissingRecordKey(record)));
   if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
@@ -67,14 +67,14 @@ export async function readDeletion(
     wasRestored: restored.hasKey(key),
     isClaimed: isAmong(claimedKeys, key),
   });
-  const itemIndexOf = createItemIndexes(observation, store);
+  const findItemCreateIndex = createItemIndexes(observation, store);
   const records: DeletedRecord[] = [];
   for (const record of absent.records)
     records.push({
       record,
       kind: record.kind,
       name: record.identity,
-      age: toIndexAge(record.isItem ? await itemIndexOf(record) : record.createIndex),
+      age: toIndexAge(record.isItem ? await findItemCreateIndex(record) : record.createIndex),
       isYoung: weekAgo.lacksRecord(record),
       wasRestored: restored.hasRecord(record),
       isClaimed: claimedRecords.has(toMissingRecordKey(record)),
@@ -97,7 +97,7 @@ export async function readDeletion(
   };
 }
 
-/** The live check only has hashes, so it can't tell in which folder a new key is. Its second look can. */
+/** The deletion check only has hashes, so it can't tell in which folder a new key is. Its second look can. */
 async function* streamAddedRecords(
   base: ContentsIndex,
   { snapshot, primary }: Observation,
@@ -119,13 +119,13 @@ async function readSurvivingFolders(
   base: ContentsIndex,
   { snapshot, inventory }: Observation,
 ) {
-  const present = (await inventory.names("kv")) ?? createNameSet();
+  const presentKeys = (await inventory.names("kv")) ?? createNameSet();
   const folders = createNameSet();
   const firstLevels = keyPaths.map(({ text, isUtf8 }) =>
     isUtf8 ? text.slice(0, text.indexOf("/") + 1) : "",
   );
   for (const firstLevel of new Set(firstLevels))
     for await (const keys of listKeys(snapshot?.index ?? base, toFolder(firstLevel)))
-      for (const key of keys) if (!key.isLock && isAmong(present, key)) addFolders(folders, key);
+      for (const key of keys) if (!key.isLock && isAmong(presentKeys, key)) addFolders(folders, key);
   return (folder: string): boolean => folders.has(Buffer.from(folder, "latin1"));
 }

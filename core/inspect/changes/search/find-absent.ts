@@ -17,7 +17,7 @@ import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
 import { findShortfalls } from "./shortfalls.ts";
 
-/** Everything of its own that a datacenter had in a snapshot and lacks later, routine or not. */
+/** Everything of its own that a datacenter had in a snapshot and lacks later, recurring or not. */
 export type Absent = {
   keys: MissingKeyFinder;
   /** The folders or keys that cover those keys. */
@@ -44,8 +44,8 @@ export async function findAbsent(
   later: Pick<Observation, "inventory" | "primary" | "deleted">,
 ): Promise<Absent> {
   const { inventory, deleted } = later;
-  const present = await inventory.names("kv");
-  const keys = findMissingKeys(index, (key) => present !== null && !isAmong(present, key))
+  const presentKeys = await inventory.names("kv");
+  const keys = findMissingKeys(index, (key) => presentKeys !== null && !isAmong(presentKeys, key))
     .where((key) => deleted === null || !isAmong(deleted.keys, key))
     .where((key) => !vaultLeader.test(toRawKeyName(key)));
   const records = await findAbsentRecords(index, later);
@@ -63,7 +63,10 @@ export async function findAbsentWithinLoss(
   { parts, lostCounts }: Pick<StoredLoss, "parts" | "lostCounts">,
   watchedFolders: readonly string[],
 ): Promise<Missing> {
-  const keyPaths = parts.length > 0 ? parts.flatMap((part) => part.place ?? []) : toLostFolders(lostCounts);
+  const keyPaths =
+    parts.length > 0
+      ? parts.map((part) => part.place).filter((keyPath) => keyPath !== null)
+      : toLostFolders(lostCounts);
   const isWithin = (record: { kind: LossKind }) =>
     isCountedIn(lostCounts, record) || parts.some(({ kind }) => kind === record.kind);
   const keys = await absent.keys.hashes(keyPaths);

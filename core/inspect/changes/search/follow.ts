@@ -23,24 +23,24 @@ import { findAbsent, findAbsentWithinLoss } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 import { findRemovedAgain } from "./removed-again.ts";
 
-/** Takes the records that are back out of a loss, and ends it with the last one. It never gets other records here. */
+/** Takes the records that are back out of a loss, and ends it with the last one. It never adds records of other deletions. */
 export async function follow(stored: Followed, observation: Observation): Promise<Followed> {
   const { snapshot, seenAt } = observation;
-  // A snapshot takes time, so it can be older than what the live check has seen.
+  // A snapshot takes time, so it can be older than what the deletion check has seen.
   if (snapshot !== null && stored.isSeenTwice && stored.missingInId === null && seenAt < stored.seenAt)
     return stored;
   const loss = await reopenAfterRestore(stored, observation);
   if (loss.endedAt !== null && loss.markedBy === null) return stored;
-  const before = loss.missing ?? (await findExactly(loss, observation));
+  const before = loss.missing ?? (await findExactMissingRecords(loss, observation));
   if (before === null || (countMissingItems(before) === 0 && loss.parts.length === 0))
-    return followCounts(loss, observation);
+    return updateLossFromCounts(loss, observation);
 
-  const left = await refreshMissing(before, loss, observation);
-  if (loss.endedAt !== null) return { ...loss, missing: left };
+  const stillMissing = await refreshMissing(before, loss, observation);
+  if (loss.endedAt !== null) return { ...loss, missing: stillMissing };
   // A snapshot that began with the rollback can still have the records.
-  if (stored.endedAt !== null && countMissingItems(left) === 0) return stored;
-  const next = noteRestore({ ...loss, missing: left }, before, observation);
-  if (countMissingItems(left) === 0)
+  if (stored.endedAt !== null && countMissingItems(stillMissing) === 0) return stored;
+  const next = rememberMissingBeforeRestore({ ...loss, missing: stillMissing }, before, observation);
+  if (countMissingItems(stillMissing) === 0)
     return {
       ...next,
       ...toLossEndFields(loss, observation),
@@ -49,12 +49,12 @@ export async function follow(stored: Followed, observation: Observation): Promis
   next.lostCounts = refreshLostCounts(loss, observation);
   // Parts that were unreadable are empty, and are described again.
   const described =
-    left === loss.missing && loss.parts.length > 0 ? next : await withParts(next, observation);
+    stillMissing === loss.missing && loss.parts.length > 0 ? next : await refreshLossParts(next, observation);
   const hasRecovered =
     filterLargeFalls(next, observation).length < filterLargeFalls(loss, observation).length;
   const mayChangeLevel =
-    !loss.isSeenTwice || hasRecovered || toLevelSignature(left) !== toLevelSignature(before);
-  return mayChangeLevel ? withLevels(resize(described, observation), observation.at) : described;
+    !loss.isSeenTwice || hasRecovered || toLevelSignature(stillMissing) !== toLevelSignature(before);
+  return mayChangeLevel ? withLevels(updateLargeState(described, observation), observation.at) : described;
 }
 
 /** Changes with everything that the level of a loss depends on. */
@@ -77,16 +77,18 @@ async function refreshMissing(
   { inventory, snapshot, base }: Observation,
 ): Promise<Missing> {
   const { back = mergeMissing([]), ...rest } = before;
-  const still = (await findStillMissing(before, inventory)).left;
-  const again = (await findStillMissing(back, inventory)).seen;
+  const neverReturned = (await findStillMissing(before, inventory)).left;
+  const deletedAgain = (await findStillMissing(back, inventory)).seen;
   const isInSnapshot = snapshot !== null || base?.id === loss.snapshotId;
   if (
-    toLevelSignature(still) === toLevelSignature(before) &&
-    countMissingItems(isInSnapshot ? back : again) === 0
+    toLevelSignature(neverReturned) === toLevelSignature(before) &&
+    countMissingItems(isInSnapshot ? back : deletedAgain) === 0
   )
     return before;
-  const left = { ...rest, ...mergeMissing([still, again]) };
-  return isInSnapshot ? left : { ...left, back: without(mergeMissing([before, back]), left) };
+  const stillMissing = { ...rest, ...mergeMissing([neverReturned, deletedAgain]) };
+  return isInSnapshot
+    ? stillMissing
+    : { ...stillMissing, back: without(mergeMissing([before, back]), stillMissing) };
 }
 
 const refreshLostCounts = ({ lostCounts }: Followed, { counts }: Observation): Lost[] =>
@@ -95,20 +97,20 @@ const refreshLostCounts = ({ lostCounts }: Followed, { counts }: Observation): L
 const filterLargeFalls = ({ lostCounts }: Followed, { percent }: Observation): Lost[] =>
   lostCounts.filter((lost) => isLargeOwnFall(lost, percent));
 
-async function withParts(loss: Followed, observation: Observation): Promise<Followed> {
+async function refreshLossParts(loss: Followed, observation: Observation): Promise<Followed> {
   const { missing } = loss;
   if (missing === null) return loss;
   const index = await observation.open(loss.snapshotId);
-  const exact = index && (await toParts(missing, index).catch(() => null));
+  const exactParts = index && (await toParts(missing, index).catch(() => null));
   return {
     ...loss,
-    parts: exact ?? (await toParts(missing, null, loss.parts)),
+    parts: exactParts ?? (await toParts(missing, null, loss.parts)),
     originalParts: getLargestLossParts(loss),
   };
 }
 
 /** Until its second look, a loss is only as large as the counts say. After that, other keys don't make up for its own. */
-function resize(loss: Followed, observation: Observation): Followed {
+function updateLargeState(loss: Followed, observation: Observation): Followed {
   const { percent, at } = observation;
   if (!loss.isSeenTwice) return { ...loss, lostCounts: filterLargeFalls(loss, observation) };
   if (!wasLarge(loss)) return loss;
@@ -123,7 +125,7 @@ function resize(loss: Followed, observation: Observation): Followed {
 }
 
 /** Remembers what was missing before a full restore, for its rollback. */
-function noteRestore(
+function rememberMissingBeforeRestore(
   loss: Followed & { missing: Missing },
   before: Missing,
   { restore }: Observation,
@@ -145,23 +147,34 @@ function noteRestore(
 async function reopenAfterRestore(loss: Followed, observation: Observation): Promise<Followed> {
   const { markedBy, restoredBy, missing } = loss;
   if (markedBy === null && restoredBy !== null && restoredBy === observation.restore?.returnOf)
-    return reopen(loss, missing?.beforeRestore ?? null, observation);
+    return reopenLoss(loss, missing?.beforeRestore ?? null, observation);
   const removed = await findRemovedAgain(loss, observation);
   if (removed === null) return loss;
-  return reopen(loss, { ...missing, ...mergeMissing([missing ?? mergeMissing([]), removed]) }, observation);
+  return reopenLoss(
+    loss,
+    { ...missing, ...mergeMissing([missing ?? mergeMissing([]), removed]) },
+    observation,
+  );
 }
 
-/** A restore is no deploy that will write the records again, so it needs no second look. */
-async function reopen(loss: Followed, missing: Missing | null, observation: Observation): Promise<Followed> {
+/** A reopened loss needs no second look: unlike a deploy, a restore won't write the records again. */
+async function reopenLoss(
+  loss: Followed,
+  missing: Missing | null,
+  observation: Observation,
+): Promise<Followed> {
   const { at, seenAt, counts } = observation;
   const lostCounts = loss.lostCounts.map((lost) => ({ ...lost, left: counts[lost.name] ?? lost.left }));
-  const open = { ...loss, lostCounts, missing, endedAt: null, restoredBy: null, grewAt: at, seenAt };
-  const next = withLevels(resize(await withParts(open, observation), observation), at);
+  const reopenedLoss = { ...loss, lostCounts, missing, endedAt: null, restoredBy: null, grewAt: at, seenAt };
+  const next = withLevels(
+    updateLargeState(await refreshLossParts(reopenedLoss, observation), observation),
+    at,
+  );
   return { ...next, isSeenTwice: true, alertedAt: isNotice(next.currentLevel) ? loss.alertedAt : at };
 }
 
 /** Without names, a large loss ends when nine tenths of the usual number are there again. */
-function followCounts(loss: Followed, observation: Observation): Followed {
+function updateLossFromCounts(loss: Followed, observation: Observation): Followed {
   if (!isLarge(loss) || loss.endedAt !== null) return loss;
   const lostCounts = refreshLostCounts(loss, observation);
   if (lostCounts.some(({ left, usual }) => !isFull(left, usual))) return { ...loss, lostCounts };
@@ -173,8 +186,8 @@ function followCounts(loss: Followed, observation: Observation): Followed {
   };
 }
 
-/** For a loss of an earlier version, or one that only counts have shown. What the base still has was lost later. */
-async function findExactly(loss: Followed, observation: Observation): Promise<Missing | null> {
+/** For a loss of an earlier version, or one that is only known from counts. What the base still has was lost later. */
+async function findExactMissingRecords(loss: Followed, observation: Observation): Promise<Missing | null> {
   const { snapshot, base, watchedFolders } = observation;
   const index = await observation.open(loss.snapshotId, true);
   const isFirst = loss.missingInId === null || loss.missingInId === snapshot?.id;

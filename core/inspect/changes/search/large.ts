@@ -34,7 +34,7 @@ export async function findLostCounts(observation: Observation, usualCounts: Usua
   );
   for (const lost of findUnexplainedFalls(explanations)) {
     const isKnown = lostCounts.some(({ name }) => name === lost.name);
-    if (!isKnown && (await isOwn(lost, observation, usualCounts))) lostCounts.push(lost);
+    if (!isKnown && (await isFallOfOwnRecords(lost, observation, usualCounts))) lostCounts.push(lost);
   }
   const needsRestore = restoreId !== null && findUnexplainedFalls(explanations.slice(0, -1)).length > 0;
   return { lostCounts, restoreId: needsRestore ? restoreId : null };
@@ -51,10 +51,10 @@ export async function findFallsHiddenByPeers(
     const ofPeersBefore = await countForeign(base.index, name, null);
     if (ofPeersBefore === 0) continue;
     const ofPeers = await countForeign(snapshot.index, name, null);
-    const had = base.counts[name] ?? 0;
+    const formerCount = base.counts[name] ?? 0;
     const left = counts[name] ?? 0;
-    if (isLargeFall(Math.min(had, usual[name] ?? 0) - ofPeersBefore, left - ofPeers, percent))
-      lostCounts.push({ name, usual: had - ofPeersBefore + ofPeers, left, ofPeers });
+    if (isLargeFall(Math.min(formerCount, usual[name] ?? 0) - ofPeersBefore, left - ofPeers, percent))
+      lostCounts.push({ name, usual: formerCount - ofPeersBefore + ofPeers, left, ofPeers });
   }
   return lostCounts;
 }
@@ -63,19 +63,23 @@ export async function findFallsHiddenByPeers(
  * Stored counts include the records of peers and of the primary, in every version. So both sides are counted again
  * without them. If that is impossible, the loss counts as the datacenter's own.
  */
-async function isOwn(lost: Lost, observation: Observation, usualCounts: UsualCounts): Promise<boolean> {
+async function isFallOfOwnRecords(
+  lost: Lost,
+  observation: Observation,
+  usualCounts: UsualCounts,
+): Promise<boolean> {
   const { name, usual, left } = lost;
   const { snapshot, primary, percent } = observation;
   const folder = parseCountedFolder(name);
   if (folder !== null) return folder === "" || isWatchedFall(lost, folder, observation, usualCounts);
-  // Besides keys, the live check only counts types that a primary replicates.
+  // Besides keys, the deletion check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
-  const full = await usualCounts.findBefore(observation, [lost], observation.at);
-  const index = await observation.open(full?.id ?? null);
-  const foreign = index === null ? 0 : await countForeign(index, name, primary).catch(() => 0);
-  if (foreign === 0) return true;
+  const lastFullSnapshot = await usualCounts.findBefore(observation, [lost], observation.at);
+  const index = await observation.open(lastFullSnapshot?.id ?? null);
+  const foreignCount = index === null ? 0 : await countForeign(index, name, primary).catch(() => 0);
+  if (foreignCount === 0) return true;
   const ownLeft = Math.max(0, left - (await countForeign(snapshot.index, name, primary)));
-  return isLargeFall((full?.counts[name] ?? usual) - foreign, ownLeft, percent);
+  return isLargeFall((lastFullSnapshot?.counts[name] ?? usual) - foreignCount, ownLeft, percent);
 }
 
 /** The stored count of a watched folder includes the keys that are never watched, so its other keys have to show the fall. */
@@ -85,24 +89,24 @@ async function isWatchedFall(
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<boolean> {
-  const full = await usualCounts.findBefore(observation, [lost], observation.at);
-  const index = await observation.open(full?.id ?? null);
-  const present = await observation.inventory.names("kv");
-  if (index === null || present === null) return true;
-  const counts = await countWatched(index, folder, present).catch(() => null);
+  const lastFullSnapshot = await usualCounts.findBefore(observation, [lost], observation.at);
+  const index = await observation.open(lastFullSnapshot?.id ?? null);
+  const presentKeys = await observation.inventory.names("kv");
+  if (index === null || presentKeys === null) return true;
+  const counts = await countWatchedKeys(index, folder, presentKeys).catch(() => null);
   return (
     counts === null || counts.unwatched === 0 || isLargeFall(counts.had, counts.left, observation.percent)
   );
 }
 
-async function countWatched(index: ContentsIndex, folder: string, present: NameSet) {
+async function countWatchedKeys(index: ContentsIndex, folder: string, presentKeys: NameSet) {
   const counts = { unwatched: 0, had: 0, left: 0 };
   for await (const batch of listKeys(index, toFolder(folder))) {
     const keys = batch.filter(({ isLock }) => !isLock);
     const watchedKeys = keys.filter((key) => isWatchable(toRawKeyName(key)));
     counts.unwatched += keys.length - watchedKeys.length;
     counts.had += watchedKeys.length;
-    counts.left += watchedKeys.filter((key) => isAmong(present, key)).length;
+    counts.left += watchedKeys.filter((key) => isAmong(presentKeys, key)).length;
   }
   return counts;
 }

@@ -12,7 +12,7 @@ export type OwnDeletions = { keys: NameSet; configEntries: ReadonlySet<string> }
 /** A full restore. `returnOf`: the restore that it rolls back. */
 export type OwnRestore = { id: string; snapshotId: string; returnOf: string | null };
 
-/** A datacenter as one snapshot or one live check shows it, with all that is needed to judge it. */
+/** A datacenter as one snapshot or one deletion check shows it, with all that is needed to judge it. */
 export type Observation = Datacenter & {
   clusterName: string;
   percent: number;
@@ -22,7 +22,7 @@ export type Observation = Datacenter & {
   /** Its moment, by the wall clock and by the time that Snapkeep has been running. */
   at: Date;
   seenAt: Date;
-  /** null: it is from the live check. */
+  /** null: it is from the deletion check. */
   snapshot: OpenSnapshot | null;
   inventory: Inventory;
   counts: RecordCounts;

@@ -31,10 +31,10 @@ export type ObserverDeps = IndexDeps &
     readDeletedNames: (dc: Datacenter, since: Date, until: Date) => Promise<OwnDeletions>;
   };
 
-/** Turns a snapshot or the lists of a live check into an observation. In each function, `last` is the snapshot before. */
+/** Turns a snapshot or the lists of a deletion check into an observation. In each function, `last` is the snapshot before. */
 export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
   const { store, clusters, usualCounts, clock } = deps;
-  const primaryOf = createPrimaries(deps);
+  const findPrimary = createPrimaryFinder(deps);
   const open: Observation["open"] = async (id, mayMake) =>
     id === null ? null : openIndex(deps, id, mayMake ? stopping : null);
 
@@ -54,7 +54,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
       clusterName: name,
       percent: removalPercent,
       watchedFolders: toWatchedPrefixes(watchedFolders),
-      primary: await primaryOf(dc),
+      primary: await findPrimary(dc),
       at,
       base: base && index && { ...base, index, counts: (await usualCounts.readRecordCounts(base.id)) ?? {} },
       previousId: last?.id ?? null,
@@ -73,23 +73,23 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
       last: Taken | null,
     ): Promise<Observation> {
       const { index, takenAt, seenAt } = snapshot;
-      const common = await loadObservationContext(dc, last, takenAt);
-      const counts = await countRecords(index, common.watchedFolders);
+      const context = await loadObservationContext(dc, last, takenAt);
+      const counts = await countRecords(index, context.watchedFolders);
       return {
-        ...common,
+        ...context,
         seenAt,
         snapshot,
         counts,
-        inventory: createSnapshotInventory(index, common.primary),
+        inventory: createSnapshotInventory(index, context.primary),
       };
     },
     async ofLists(dc: Datacenter, lists: Lists, last: Taken): Promise<Observation> {
       const seenAt = new Date(clock.seenMs());
-      const common = await loadObservationContext(dc, last, new Date(clock.nowMs()));
-      const index = common.base?.index ?? (await open(last.id));
+      const context = await loadObservationContext(dc, last, new Date(clock.nowMs()));
+      const index = context.base?.index ?? (await open(last.id));
       if (index === null) throw createUnreadableIndexError();
-      const counts = common.base === null ? {} : await estimateLiveCounts(lists, index, common.base.counts);
-      return { ...common, seenAt, snapshot: null, counts, inventory: createLiveInventory(lists, index) };
+      const counts = context.base === null ? {} : await estimateLiveCounts(lists, index, context.base.counts);
+      return { ...context, seenAt, snapshot: null, counts, inventory: createLiveInventory(lists, index) };
     },
   };
 }
@@ -102,10 +102,10 @@ type PrimaryDeps = {
 };
 
 /** Finds the primary of a datacenter, if Snapkeep would report a loss there. In doubt, there is none. */
-function createPrimaries({ store, clusters, datacenters, clock }: PrimaryDeps) {
+function createPrimaryFinder({ store, clusters, datacenters, clock }: PrimaryDeps) {
   const answers = new Map<string, { primary: Primary | null; untilMs: number }>();
 
-  async function ask(dc: Datacenter): Promise<Primary | null> {
+  async function fetchPrimary(dc: Datacenter): Promise<Primary | null> {
     const cachedAnswer = answers.get(toScopeKey(dc));
     if (cachedAnswer !== undefined && clock.monotonicMs() < cachedAnswer.untilMs) return cachedAnswer.primary;
     try {
@@ -118,11 +118,14 @@ function createPrimaries({ store, clusters, datacenters, clock }: PrimaryDeps) {
   }
 
   return async (dc: Datacenter): Promise<Primary | null> => {
-    const reached = datacenters()
+    const reachableDatacenters = datacenters()
       .filter((candidate) => candidate.clusterId === dc.clusterId && findRestoreObstacle(candidate) === null)
       .map(({ datacenter }) => datacenter);
-    const primary = reached.length > 1 && reached.includes(dc.datacenter) ? await ask(dc) : null;
-    if (primary === null || !reached.includes(primary.datacenter)) return null;
+    const primary =
+      reachableDatacenters.length > 1 && reachableDatacenters.includes(dc.datacenter)
+        ? await fetchPrimary(dc)
+        : null;
+    if (primary === null || !reachableDatacenters.includes(primary.datacenter)) return null;
     // An older snapshot can lack records that are old enough to be sent.
     const latest = await store.takenUntil({ ...dc, datacenter: primary.datacenter }, clock.seenMs());
     return latest !== null && clock.seenMs() - latest.seenAt.getTime() <= youngMs ? primary : null;

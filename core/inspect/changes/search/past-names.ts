@@ -15,10 +15,10 @@ type WeekAgo = { lacksKey: KeyTest; lacksRecord: (record: MissingRecord) => bool
 
 /** The snapshots since a time that show no large loss, oldest first. */
 async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
-  const large = await store.largeSince(observation, since);
+  const largeLosses = await store.largeSince(observation, since);
   return (await store.takenBetween(observation, since, observation.at)).filter(
     ({ id, takenAt }) =>
-      id !== observation.snapshot?.id && !large.some((loss) => wasLargeAtTime(loss, takenAt.getTime())),
+      id !== observation.snapshot?.id && !largeLosses.some((loss) => wasLargeAtTime(loss, takenAt.getTime())),
   );
 }
 
@@ -42,15 +42,18 @@ export async function readWeekAgo(
 
 async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIndex): Promise<WeekAgo> {
   const keys = await readIndexKeyNames(index, keyPaths);
-  const then = createSnapshotInventory(index);
+  const pastState = createSnapshotInventory(index);
   const existed = new Set<string>();
   for (const record of records) {
     const { kind, names, permissions } = record;
-    const present = await then.names(kind);
+    const presentNames = await pastState.names(kind);
     // A token that was rotated yesterday serves an application that is older.
-    const hadTwin = permissions !== undefined && (await then.permissions())?.all.has(permissions);
-    const entries = record.isItem ? await then.names("config-entry") : null;
-    if (hadTwin || names.some((name) => [present, entries].some((set) => set?.has(Buffer.from(name)))))
+    const hadEqualToken = permissions !== undefined && (await pastState.permissions())?.all.has(permissions);
+    const entries = record.isItem ? await pastState.names("config-entry") : null;
+    if (
+      hadEqualToken ||
+      names.some((name) => [presentNames, entries].some((set) => set?.has(Buffer.from(name))))
+    )
       existed.add(toMissingRecordKey(record));
   }
   return {
@@ -64,10 +67,10 @@ async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIn
  * index of the last snapshot without it by bisection, or 0 if there is none.
  */
 export function createItemIndexes(observation: Observation, store: LossStore) {
-  const snapshotsOf = memoize((currentObservation: Observation) =>
+  const listSnapshotsOnce = memoize((currentObservation: Observation) =>
     listCompleteSnapshots(new Date(0), currentObservation, store),
   );
-  const read = memoize(async (id: string | null) => {
+  const readEntryNames = memoize(async (id: string | null) => {
     const index = await observation.open(id);
     return (
       index && { lastIndex: index.facts.lastIndex, names: await readRecordNameSet(index, "config-entry") }
@@ -75,15 +78,15 @@ export function createItemIndexes(observation: Observation, store: LossStore) {
   });
 
   return async ({ names }: MissingRecord): Promise<number> => {
-    const snapshots = await snapshotsOf(observation);
+    const snapshots = await listSnapshotsOnce(observation);
     let lastAbsentIndex = 0;
     for (let from = 0, to = snapshots.length; from < to; ) {
       const middle = Math.floor((from + to) / 2);
-      const then = await read(snapshots[middle]?.id ?? null).catch(() => null);
-      if (names.some((name) => then?.names.has(Buffer.from(name)))) to = middle;
+      const pastState = await readEntryNames(snapshots[middle]?.id ?? null).catch(() => null);
+      if (names.some((name) => pastState?.names.has(Buffer.from(name)))) to = middle;
       else {
         from = middle + 1;
-        lastAbsentIndex = then?.lastIndex ?? lastAbsentIndex;
+        lastAbsentIndex = pastState?.lastIndex ?? lastAbsentIndex;
       }
     }
     return lastAbsentIndex;

@@ -32,7 +32,7 @@ export async function findRemovedAgain(loss: Followed, observation: Observation)
   const { seen: notRestored } = await findStillMissing(lost, createSnapshotInventory(base.index));
   const { seen: absentBefore } = await findStillMissing(notRestored, createSnapshotInventory(previous));
   const { seen: absent } = await findStillMissing(notRestored, inventory);
-  const knownMissing = [loss.missing, loss.missing?.back].flatMap((records) => records ?? []);
+  const knownMissing = [loss.missing, loss.missing?.back].filter((records) => records != null);
   const removed = without(absent, mergeMissing([absentBefore, ...knownMissing]));
   if (countMissingItems(removed) === 0) return null;
   return isNotice(loss.level) ? markAllExcused(removed) : removed;

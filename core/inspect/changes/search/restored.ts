@@ -29,15 +29,16 @@ export async function readRestored(dc: Datacenter, since: Date, store: LossStore
     ...restore,
     names: toNameSet(restore.names),
   }));
-  const has = (createIndex: number, isIn: (names: NameSet) => boolean) =>
-    restores.some(({ names, lastIndex }) => createIndex <= lastIndex && isIn(names));
+  const wasRestored = (createIndex: number, hasName: (names: NameSet) => boolean) =>
+    restores.some(({ names, lastIndex }) => createIndex <= lastIndex && hasName(names));
   return {
-    hasKey: (key: ListedKey) => has(key.createIndex, (names) => isAmong(names, key)),
-    hasRecord: (record: AbsentRecord) => has(record.createIndex, (names) => names.has(toStoredName(record))),
+    hasKey: (key: ListedKey) => wasRestored(key.createIndex, (names) => isAmong(names, key)),
+    hasRecord: (record: AbsentRecord) =>
+      wasRestored(record.createIndex, (names) => names.has(toStoredName(record))),
   };
 }
 
-type Around = { before: ContentsIndex; after: ContentsIndex };
+type SurroundingSnapshots = { before: ContentsIndex; after: ContentsIndex };
 
 /**
  * Notes the records that Snapkeep has restored between two snapshots. Their groups learn nothing from their deletion or
@@ -70,22 +71,28 @@ export async function learnFromRestores(
 }
 
 /** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */
-async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Around) {
-  const offered = await readIndexKeyNames(source);
-  const had = await readIndexKeyNames(before);
-  yield* findMissingKeys(after, (key) => key.createIndex > before.facts.lastIndex || !isAmong(had, key))
-    .where((key) => isAmong(offered, key))
+async function* streamRestoredKeys(source: ContentsIndex, { before, after }: SurroundingSnapshots) {
+  const sourceNames = await readIndexKeyNames(source);
+  const earlierNames = await readIndexKeyNames(before);
+  yield* findMissingKeys(
+    after,
+    (key) => key.createIndex > before.facts.lastIndex || !isAmong(earlierNames, key),
+  )
+    .where((key) => isAmong(sourceNames, key))
     .list([rootFolder]);
 }
 
-async function* streamRestoredRecords(source: ContentsIndex, { before, after }: Around) {
+async function* streamRestoredRecords(source: ContentsIndex, { before, after }: SurroundingSnapshots) {
   for (const kind of namedKinds) {
-    const offered = await readRecordNameSet(source, kind);
-    const had = await readRecordNameSet(before, kind);
+    const sourceNames = await readRecordNameSet(source, kind);
+    const earlierNames = await readRecordNameSet(before, kind);
     for await (const { names, fields } of readNamedRecords(after, kind))
       for (const record of [{ kind, names }, ...(kind === "config-entry" ? extractEntryItems(fields) : [])]) {
         const name = Buffer.from(record.names.at(-1) ?? "");
-        if (offered.has(name) && (toRecordVersion(fields).created > before.facts.lastIndex || !had.has(name)))
+        if (
+          sourceNames.has(name) &&
+          (toRecordVersion(fields).created > before.facts.lastIndex || !earlierNames.has(name))
+        )
           yield record;
       }
   }

@@ -18,7 +18,7 @@ export type SearchDeps = ObserverDeps &
     clusters: Pick<ClusterService, "exists">;
     /** The IDs of the snapshots that were restored between two times, in full or in part. */
     restoredFrom: (dc: Datacenter, since: Date, until: Date) => Promise<readonly string[]>;
-    /** Writes the summaries of new snapshots, which say what is usual and routine. */
+    /** Writes the summaries of new snapshots, which show the usual counts and the recurring deletions. */
     summarize: () => Promise<void>;
     /** The search may have read an earlier index that the summary of this snapshot had to do without. */
     onSearched: (snapshotId: string) => void;
@@ -27,7 +27,7 @@ export type SearchDeps = ObserverDeps &
     log: Logger;
   };
 
-/** Examines each new snapshot, oldest first, and the lists of the live check. */
+/** Examines each new snapshot, oldest first, and the lists of the deletion check. */
 export function createSearch(deps: SearchDeps) {
   const { store, clusters, clock, log } = deps;
   const stopping = new AbortController();
@@ -39,7 +39,7 @@ export function createSearch(deps: SearchDeps) {
   const runInTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> =>
     turns.inTurn(work, toScopeKey(dc));
 
-  async function learnRestored(dc: Datacenter, last: Taken, next: OpenSnapshot) {
+  async function learnFromRestoredSnapshots(dc: Datacenter, last: Taken, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];
     for (const id of await deps.restoredFrom(dc, last.takenAt, next.takenAt)) {
       const source = await store.good(id);
@@ -72,7 +72,7 @@ export function createSearch(deps: SearchDeps) {
       (await catchDamagedIndex(examine(observation, judging), id)) ??
       (await catchDamagedIndex(examine({ ...observation, base: null, open: async () => null }, judging), id));
     if (openLosses === null) return false;
-    if (last !== null) await catchDamagedIndex(learnRestored(dc, last, snapshot), id);
+    if (last !== null) await catchDamagedIndex(learnFromRestoredSnapshots(dc, last, snapshot), id);
     return true;
   }
 
@@ -83,18 +83,22 @@ export function createSearch(deps: SearchDeps) {
    */
   const snapshots = (dc: Datacenter): Promise<boolean> =>
     runInTurn(dc, async () => {
-      const waiting = await store.unsearched(dc, clock.seenMs());
+      const unsearchedSnapshots = await store.unsearched(dc, clock.seenMs());
       // Snapshots outlive their cluster.
-      if (waiting[0] === undefined || !(await clusters.exists(dc.clusterId))) return true;
-      let last = await store.takenUntil(dc, waiting[0].seenAt.getTime() - 1);
+      if (unsearchedSnapshots[0] === undefined || !(await clusters.exists(dc.clusterId))) return true;
+      let last = await store.takenUntil(dc, unsearchedSnapshots[0].seenAt.getTime() - 1);
       // A restored database can be from before these were searched. The latest of them is all that there is to compare with.
       const hasNoEarlier = last === null;
-      while (hasNoEarlier && waiting.length > 1 && (await downloads.lacksIndex(waiting[0].id))) {
+      while (
+        hasNoEarlier &&
+        unsearchedSnapshots.length > 1 &&
+        (await downloads.lacksIndex(unsearchedSnapshots[0].id))
+      ) {
         if (stopping.signal.aborted) return false;
-        await store.noteSearched(dc, waiting[0].seenAt);
-        last = waiting.shift() ?? null;
+        await store.noteSearched(dc, unsearchedSnapshots[0].seenAt);
+        last = unsearchedSnapshots.shift() ?? null;
       }
-      for (const snapshot of waiting) {
+      for (const snapshot of unsearchedSnapshots) {
         const { base } = await observer.baseAfter(dc, last, snapshot.takenAt);
         if (base !== null && (await downloads.isAwaited(dc, base.id))) return false;
         if (stopping.signal.aborted) return false;
@@ -125,9 +129,9 @@ export function createSearch(deps: SearchDeps) {
       runInTurn(dc, async () => {
         if ((await store.takenUntil(dc, clock.seenMs()))?.id !== latest.id) return { isSettled: false };
         const observation = await observer.ofLists(dc, lists, latest);
-        const open = await examine(observation, judging);
+        const stillOpenLosses = await examine(observation, judging);
         return {
-          isSettled: open.every(
+          isSettled: stillOpenLosses.every(
             ({ isSeenTwice, startedAt }) => isSeenTwice || isLater(observation.at, startedAt),
           ),
         };

@@ -40,20 +40,20 @@ export function createSecondLooks(deps: {
 }) {
   const { store, clusters, snapshots, clock, log } = deps;
   /** Since when this process has wanted a second look, by the ID of the loss. */
-  const wantedMs = new Map<string, number>();
+  const secondLookSinceMs = new Map<string, number>();
 
   async function runRound(): Promise<void> {
     await store.forget(new Date(clock.seenMs() - keptMs));
     const since = new Date(clock.nowMs() - hourMs);
     const urgentLosses = await store.urgent(since);
     const restores = await deps.restoresFromOffers(since);
-    if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
+    if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) secondLookSinceMs.clear();
     if (urgentLosses.length + restores.length === 0) return;
     const restoring = await deps.restoringDatacenters();
-    const idle = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
-    await Promise.all([...groupBy(idle, toScopeKey).values()].map(followUpLosses));
+    const lossesOutsideRestores = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
+    await Promise.all([...groupBy(lossesOutsideRestores, toScopeKey).values()].map(followUpLosses));
     for (const { appliedAt, ...dc } of restores.filter((restore) => !restoring.has(toScopeKey(restore))))
-      await takeUnlessSince(dc, appliedAt).catch((error: unknown) =>
+      await takeSnapshotUnlessTakenSince(dc, appliedAt).catch((error: unknown) =>
         log.info({ err: error, ...dc }, "snapshot of the restored writes could not be taken yet"),
       );
   }
@@ -73,37 +73,42 @@ export function createSecondLooks(deps: {
       return store.transaction((tx) => store.mark(loss, by, clock, tx));
     }
     if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
-    if (loss.missingInId !== null) await takeUnlessSince(loss, loss.endedAt ?? loss.largeUntil);
+    if (loss.missingInId !== null) await takeSnapshotUnlessTakenSince(loss, loss.endedAt ?? loss.largeUntil);
     // Going back may have returned some of its records. The complete snapshot is only offered once a new one shows that.
-    if (isOpen && loss.missingInId !== null) await takeUnlessSince(loss, await deps.findWentBackTime(loss));
+    if (isOpen && loss.missingInId !== null)
+      await takeSnapshotUnlessTakenSince(loss, await deps.findWentBackTime(loss));
     // If a user has restored the records before any snapshot, nobody knows yet whether tokens went with them.
     const mayHideTokens = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
     if (isOpen || mayHideTokens)
-      await takeUnlessSince(loss, await deps.findLastWriteTime(loss, loss.startedAt));
+      await takeSnapshotUnlessTakenSince(loss, await deps.findLastWriteTime(loss, loss.startedAt));
   }
 
   async function takeSecondLook(loss: StoredLoss): Promise<void> {
     const due = new Date(loss.startedAt.getTime() + secondLookMs);
     if (!hasCome(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
-    const sinceMs = wantedMs.get(loss.id) ?? clock.monotonicMs();
-    wantedMs.set(loss.id, sinceMs);
+    const sinceMs = secondLookSinceMs.get(loss.id) ?? clock.monotonicMs();
+    secondLookSinceMs.set(loss.id, sinceMs);
     const sendAnyway = () => store.confirm(loss.id, new Date(clock.nowMs()));
     if (clock.monotonicMs() - sinceMs >= patienceMs) return sendAnyway();
-    await takeUnlessSince(loss, due).catch(async (error: unknown) => {
+    await takeSnapshotUnlessTakenSince(loss, due).catch(async (error: unknown) => {
       await sendAnyway();
       throw error;
     });
-    const last = await snapshots.newestAttempt(loss);
-    if (last !== null && last.takenAt >= due && last.state !== "verified") await sendAnyway();
+    const lastAttempt = await snapshots.newestAttempt(loss);
+    if (lastAttempt !== null && lastAttempt.takenAt >= due && lastAttempt.state !== "verified")
+      await sendAnyway();
   }
 
-  async function takeUnlessSince({ clusterId, datacenter }: Datacenter, since: Date | null): Promise<void> {
+  async function takeSnapshotUnlessTakenSince(
+    { clusterId, datacenter }: Datacenter,
+    since: Date | null,
+  ): Promise<void> {
     const dc = { clusterId, datacenter };
     // After the clock was set back, no snapshot would ever be late enough.
     if (since === null || since.getTime() > clock.nowMs()) return;
     if ((await snapshots.countRunning(clusterId, datacenter)) > 0) return;
-    const last = await snapshots.newestAttempt(dc);
-    if (last !== null && last.takenAt >= since) return;
+    const lastAttempt = await snapshots.newestAttempt(dc);
+    if (lastAttempt !== null && lastAttempt.takenAt >= since) return;
     const { id } = await deps.take(dc);
     const ended = await Promise.race([snapshots.ended(id), sleep(quickSnapshotMs, null, { ref: false })]);
     if (ended !== null) await deps.searchLosses(dc);

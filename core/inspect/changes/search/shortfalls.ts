@@ -20,30 +20,30 @@ export async function findShortfalls(
   const before = createSnapshotInventory(index, primary);
   const shortfalls: Shortfall[] = [];
   for (const kind of turnoverKinds) {
-    const had = await before.turnover(kind);
-    const has = await inventory.turnover(kind);
-    if (had === null || has === null) continue;
-    const of = had - (await before.foreign(kind));
-    const count = of - (has - (await inventory.foreign(kind)));
+    const formerCount = await before.turnover(kind);
+    const currentCount = await inventory.turnover(kind);
+    if (formerCount === null || currentCount === null) continue;
+    const of = formerCount - (await before.foreign(kind));
+    const count = of - (currentCount - (await inventory.foreign(kind)));
     if (count > 0)
       shortfalls.push({ kind, count, of, isOwn: true, ...(await describeShortfall(kind, index, inventory)) });
   }
   return shortfalls;
 }
 
-/** Instances are only known by the name of their service. If no name is gone, all of them say who registers them. */
+/** Instances are only known by the name of their service. If no name is gone, `isOfAgents` is judged from all instances. */
 async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: Inventory) {
-  const present = await inventory.names(kind);
+  const presentNames = await inventory.names(kind);
   const agentNodes = new Set((await listAgentNodes(index)).map((node) => node.toLowerCase()));
   const names = new Set<string>();
-  const gone = { agents: 0, others: 0 };
-  const left = { agents: 0, others: 0 };
+  const deletedCounts = { agents: 0, others: 0 };
+  const remainingCounts = { agents: 0, others: 0 };
   for await (const { fields } of readNamedRecords(index, kind)) {
     const name = toRecordName(kind, fields);
-    const tally = present?.has(Buffer.from(name)) ? left : gone;
+    const tally = presentNames?.has(Buffer.from(name)) ? remainingCounts : deletedCounts;
     tally[agentNodes.has(toRecordName("node", fields)) ? "agents" : "others"] += 1;
-    if (tally === gone && names.size < namesShown) names.add(name);
+    if (tally === deletedCounts && names.size < namesShown) names.add(name);
   }
-  const { agents, others } = names.size > 0 ? gone : left;
+  const { agents, others } = names.size > 0 ? deletedCounts : remainingCounts;
   return { names: [...names], isOfAgents: agents > others };
 }

@@ -27,7 +27,7 @@ import type { RestoreRecord, RestoreStore } from "../store.ts";
 const storedNames = defineStoredJson("the saved auth methods", authMethodName.array());
 const storedMethods = defineStoredJson("the saved auth methods", authMethod.array());
 
-const contextOf = encryptedColumns.Restore.sealedAuthMethods;
+const toEncryptionContext = encryptedColumns.Restore.sealedAuthMethods;
 
 async function checkRouteWarning(route: AuthRoute, datacenter: string): Promise<string | null> {
   const destination = await route.destination();
@@ -49,10 +49,10 @@ export function createKeptMethods(deps: {
 }) {
   const { store, snapshots, clusters, box, clock } = deps;
 
-  async function mayLoseSome({ clusterId, datacenter, snapshotId }: RestoreRecord): Promise<boolean> {
-    const now = await deps.health.check(clusterId ?? "", datacenter);
+  async function mayLoseAuthMethods({ clusterId, datacenter, snapshotId }: RestoreRecord): Promise<boolean> {
+    const health = await deps.health.check(clusterId ?? "", datacenter);
     const { consulVersion } = await snapshots.get(snapshotId);
-    return [now.consulVersion, consulVersion].some((version) =>
+    return [health.consulVersion, consulVersion].some((version) =>
       keepsOneAuthMethod(parseConsulVersion(version)),
     );
   }
@@ -79,7 +79,7 @@ export function createKeptMethods(deps: {
      * @returns their names. @throws AppError if they can't be read, because a rollback would be incomplete.
      */
     async save(row: RestoreRecord, token: string | undefined): Promise<string[]> {
-      if (!(await mayLoseSome(row))) return [];
+      if (!(await mayLoseAuthMethods(row))) return [];
       const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const names = await listAuthMethods(client, where);
@@ -87,23 +87,23 @@ export function createKeptMethods(deps: {
       const methods = await Promise.all(names.map(({ name }) => readAuthMethod(client, where, name)));
       await store.update(row.id, {
         authMethodsJson: JSON.stringify(names),
-        sealedAuthMethods: box.encrypt(JSON.stringify(methods), contextOf(row.id)),
+        sealedAuthMethods: box.encrypt(JSON.stringify(methods), toEncryptionContext(row.id)),
       });
       return names.map(({ name }) => name);
     },
 
     /** For the page of a restore. null: none were saved. */
     async of(row: RestoreRecord): Promise<KeptAuthMethods | null> {
-      const set = await findRestoreWithMethods(row);
-      if (set === null) return null;
+      const sourceRestore = await findRestoreWithMethods(row);
+      if (sourceRestore === null) return null;
       return {
-        methods: storedNames.readOr(set.authMethodsJson, []),
+        methods: storedNames.readOr(sourceRestore.authMethodsJson, []),
         writtenBackAt: row.authMethodsBackAt?.toISOString() ?? null,
         whyNot: await findRecreateObstacle(row),
       };
     },
 
-    /** Apart from `of`, because it asks Consul, and the page of a restore must open without it. */
+    /** Separate from `readSaved`, because it asks Consul, and the page of a restore must open without it. */
     async check({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
       const route = createAuthRoute(await clusters.client(clusterId ?? ""), { datacenter, token: undefined });
       return { warning: await checkRouteWarning(route, datacenter) };
@@ -114,14 +114,14 @@ export function createKeptMethods(deps: {
      * @throws AppError `conflict` with the created ones if Consul refused one.
      */
     async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
-      const set = await findRestoreWithMethods(row);
-      const encrypted = set && (await store.sealedAuthMethods(set.id));
-      if (set === null || encrypted === null)
+      const sourceRestore = await findRestoreWithMethods(row);
+      const encrypted = sourceRestore && (await store.sealedAuthMethods(sourceRestore.id));
+      if (sourceRestore === null || encrypted === null)
         throw createConflictError("No auth methods were saved with this restore.");
       const problem = await findRecreateObstacle(row);
       if (problem !== null) throw createConflictError(problem);
       const client = await createRepairClient(deps, row, token);
-      const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
+      const methods = storedMethods.read(box.decrypt(encrypted, toEncryptionContext(sourceRestore.id)));
       const where = { datacenter: row.datacenter, token };
       const readNames = async () => new Set((await listAuthMethods(client, where)).map(({ name }) => name));
       const existing = await readNames();
@@ -150,8 +150,8 @@ export function createKeptMethods(deps: {
           `Could not recreate: ${refused.join("; ")}. ${written.length === 0 ? "" : `Recreated: ${written.join(", ")}.`}`.trim(),
         );
       await store.update(row.id, { authMethodsBackAt: new Date(clock.nowMs()) });
-      const there = methods.map(({ Name }) => Name).filter((name) => existing.has(name));
-      return { written, there, ...(warning !== null && { warning }) };
+      const existingNames = methods.map(({ Name }) => Name).filter((name) => existing.has(name));
+      return { written, there: existingNames, ...(warning !== null && { warning }) };
     },
   };
 }

@@ -54,7 +54,7 @@ it("a wiped snapshot is recognized without its index", async () => {
   expect(await toRestore()).toMatchObject({ pick: "complete", complete: { id: first } });
 });
 
-it("a forgotten loss is a question while its records are missing, and none once most are back", async () => {
+it("after an old loss, the user has to choose a snapshot until most of its records are back", async () => {
   await remove("app/");
   await take();
   await take(20 * dayMs);

@@ -40,9 +40,9 @@ export function chooseSnapshot(
   const { explanations = [], refills = [], sinceMs = latest.atMs - missedForMs } = options;
   const history = [latest, ...earlier.map((candidate) => withoutExplained(candidate, explanations))];
   const allLacks = findLacks(history, refills, sinceMs);
-  const curable = allLacks.filter((lack) => findComplete(earlier, [lack]) !== undefined);
-  const urgent = curable.filter(isUrgent);
-  const lacks = urgent.length > 0 ? urgent : curable;
+  const fixableLacks = allLacks.filter((lack) => findComplete(earlier, [lack]) !== undefined);
+  const urgentLacks = fixableLacks.filter(isUrgent);
+  const lacks = urgentLacks.length > 0 ? urgentLacks : fixableLacks;
   const lastComplete = findComplete(earlier, lacks) ?? findComplete(earlier, lacks.slice(0, 1));
   if (lacks.length === 0 || lastComplete === undefined) return { pick: "latest", latest };
   // That snapshot may itself be from after an earlier accident, so it is checked in the same way.
@@ -53,9 +53,10 @@ export function chooseSnapshot(
   const isStillUrgent = (lack: Lack) =>
     isUrgent({ ...lack, forMs: lack.forMs + latest.atMs - lastComplete.atMs });
   const goesBack =
-    earlierChoice.pick === "complete" && (urgent.length === 0 || earlierChoice.lacks.some(isStillUrgent));
+    earlierChoice.pick === "complete" &&
+    (urgentLacks.length === 0 || earlierChoice.lacks.some(isStillUrgent));
   const complete = goesBack ? earlierChoice.complete : lastComplete;
-  return { pick: urgent.length > 0 ? "complete" : "none", latest, complete, lacks };
+  return { pick: urgentLacks.length > 0 ? "complete" : "none", latest, complete, lacks };
 }
 
 const isUrgent = ({ name, usual, left, forMs }: Lack): boolean =>
@@ -66,10 +67,10 @@ const isUrgent = ({ name, usual, left, forMs }: Lack): boolean =>
  * that has far more records than are left now.
  */
 function findComplete(earlier: readonly Candidate[], lacks: readonly Lack[]): Candidate | undefined {
-  const findNewestRestorable = (has: (count: number, lack: Lack) => boolean) =>
+  const findNewestRestorable = (hasEnough: (count: number, lack: Lack) => boolean) =>
     earlier.find(
       (candidate) =>
-        candidate.isRestorable && lacks.every((lack) => has(candidate.counts[lack.name] ?? 0, lack)),
+        candidate.isRestorable && lacks.every((lack) => hasEnough(candidate.counts[lack.name] ?? 0, lack)),
     );
   return (
     findNewestRestorable((count, { usual }) => isFull(count, usual)) ??

@@ -6,20 +6,20 @@ import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
 
 /** A choice as pages, the API and the command show it. */
 export function describeChoice(choice: Choice): SnapshotChoice {
-  const latest = toOffered(choice.latest);
+  const latest = toOfferedSnapshot(choice.latest);
   if (choice.pick === "latest") return createLatestOnlyChoice(latest);
   const { pick, complete, lacks } = choice;
-  const what = describeLostCounts(
+  const lostCountsText = describeLostCounts(
     lacks.map((lack) => ({ ...lack, usual: Math.max(lack.usual, complete.counts[lack.name] ?? 0) })),
   );
   const days = Math.floor(Math.min(...lacks.map(({ forMs }) => forMs)) / dayMs);
   // New records hide missing ones in the counts.
-  const missing = lacks.every(({ left }) => left === 0) ? what : `at least ${what}`;
+  const missing = lacks.every(({ left }) => left === 0) ? lostCountsText : `at least ${lostCountsText}`;
   const reason =
     pick === "complete"
       ? `The latest snapshot is missing ${missing}. It may have been taken after an accidental deletion.`
       : `The latest snapshot is missing ${missing}, which had already been gone for ${pluralize(days, "day")}.`;
-  return { pick, latest, complete: toOffered(complete), reason };
+  return { pick, latest, complete: toOfferedSnapshot(complete), reason };
 }
 
 export function createLatestOnlyChoice(latest: {
@@ -35,11 +35,11 @@ export function createLatestOnlyChoice(latest: {
 export const getSuggestedSnapshot = ({ pick, latest, complete }: SnapshotChoice): OfferedSnapshot =>
   pick === "complete" ? (complete ?? latest) : latest;
 
-function toOffered({ id, atMs, counts: { keys, acl, config } }: Candidate): OfferedSnapshot {
-  const words = [
+function toOfferedSnapshot({ id, atMs, counts: { keys, acl, config } }: Candidate): OfferedSnapshot {
+  const countTexts = [
     ...(keys === undefined ? [] : [pluralize(keys, "key")]),
     ...(acl ? [pluralize(acl, "ACL record")] : []),
     ...(config ? [pluralize(config, "config entry", "config entries")] : []),
   ];
-  return { id, takenAt: new Date(atMs).toISOString(), countsText: formatAndList(words) };
+  return { id, takenAt: new Date(atMs).toISOString(), countsText: formatAndList(countTexts) };
 }

@@ -15,7 +15,7 @@ export type Decisions = {
 export async function explainCounts(
   { losses, restores, partialRestores }: Decisions,
   history: readonly Candidate[],
-  countsOf: (snapshotId: string) => Promise<RecordCounts | null>,
+  readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>,
 ): Promise<{ explanations: Explanation[]; refills: Counted[] }> {
   const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(toLossExplanations);
   const refills: Counted[] = [];
@@ -29,7 +29,7 @@ export async function explainCounts(
       history.find((candidate) => candidate.id === snapshotId)?.atMs ?? 0,
       findSendTimeMs(returnOf),
     );
-    const counts = (await countsOf(snapshotId)) ?? {};
+    const counts = (await readRecordCounts(snapshotId)) ?? {};
     explanations.push({ fromMs, untilMs: findSendTimeMs(id), left: counts });
     refills.push({ atMs: findSendTimeMs(id), counts });
   }
@@ -49,7 +49,7 @@ export async function explainCounts(
     refills.push({ atMs: appliedMs, counts: { keys: counts.create - acl - config, acl, config } });
     if (counts.delete > 0) {
       // A plan only deletes what its snapshot lacks.
-      const least = (await countsOf(row.snapshotId)) ?? {};
+      const least = (await readRecordCounts(row.snapshotId)) ?? {};
       explanations.push({
         untilMs: appliedMs,
         removed: { keys: counts.delete, config: counts.delete },

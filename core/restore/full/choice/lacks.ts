@@ -10,16 +10,16 @@ type Peak = { points: Point[]; after: Point; before: Point | undefined };
 
 /** Nodes and service instances are left out: fleets scale down, and agents register theirs again. */
 const judgedTypes = ["keys", "acl", "config"];
-/** Records that came and went within this time, such as leases, aren't missed. */
+/** Records that came and went within this time, such as leases, don't count as missing. */
 export const burstMs = dayMs;
-/** A count that has risen and fallen back this often is part of the datacenter's rhythm. */
+/** A count that has risen and fallen back this often is normal for the datacenter. */
 const rhythmPeaks = 3;
 
 /**
  * Finds the record types that are depleted in the first snapshot.
  * @param history newest first
  * @param refills what Snapkeep has restored
- * @param sinceMs records that were already gone at this time aren't missed any more
+ * @param sinceMs records that were already gone at this time no longer count as missing
  */
 export function findLacks(history: readonly Counted[], refills: readonly Counted[], sinceMs: number): Lack[] {
   return judgedTypes.flatMap((name) => {
@@ -40,23 +40,25 @@ function detectLack(
   const latest = points[0];
   const oldest = points.at(-1);
   if (latest === undefined || oldest === undefined) return null;
-  const left = latest.count;
-  const peaks = findPeaksAbove(left, points).filter(({ after }) => after.atMs >= sinceMs);
-  const returned = peaks.filter((peak) => hasRisenFrom(left, peak) && !wasRestored(peak, refills));
-  if (returned.length >= rhythmPeaks) return null;
-  const lost = peaks.find((peak) => !(returned.includes(peak) && isBurst(peak, oldest)));
-  if (lost === undefined) return null;
-  const usual = countBeforeFall(lost);
-  const afterFull = points[points.findIndex(({ count }) => isFull(count, usual)) - 1] ?? lost.after;
-  return { usual, left, forMs: latest.atMs - Math.max(lost.after.atMs, afterFull.atMs) };
+  const latestCount = latest.count;
+  const peaks = findPeaksAbove(latestCount, points).filter(({ after }) => after.atMs >= sinceMs);
+  const recurringPeaks = peaks.filter(
+    (peak) => hasRisenFrom(latestCount, peak) && !wasRestored(peak, refills),
+  );
+  if (recurringPeaks.length >= rhythmPeaks) return null;
+  const lostPeak = peaks.find((peak) => !(recurringPeaks.includes(peak) && isBurst(peak, oldest)));
+  if (lostPeak === undefined) return null;
+  const usual = countBeforeFall(lostPeak);
+  const afterFull = points[points.findIndex(({ count }) => isFull(count, usual)) - 1] ?? lostPeak.after;
+  return { usual, left: latestCount, forMs: latest.atMs - Math.max(lostPeak.after.atMs, afterFull.atMs) };
 }
 
-function findPeaksAbove(left: number, points: readonly Point[]): Peak[] {
+function findPeaksAbove(latestCount: number, points: readonly Point[]): Peak[] {
   const peaks: Peak[] = [];
   for (const [at, point] of points.entries()) {
     const after = points[at - 1];
     const before = points[at + 1];
-    if (after === undefined || !isLargeFall(point.count, left)) continue;
+    if (after === undefined || !isLargeFall(point.count, latestCount)) continue;
     const peak = peaks.at(-1);
     if (peak?.before === point) {
       peak.points.push(point);
@@ -70,8 +72,10 @@ function findPeaksAbove(left: number, points: readonly Point[]): Peak[] {
  * Whether the count was as low before the peak as it is now. A nearly empty start doesn't count: every datacenter has
  * one.
  */
-const hasRisenFrom = (left: number, { before }: Peak): boolean =>
-  before !== undefined && Math.min(left, before.count) >= fewerLeast && !isLargeFall(left, before.count);
+const hasRisenFrom = (latestCount: number, { before }: Peak): boolean =>
+  before !== undefined &&
+  Math.min(latestCount, before.count) >= fewerLeast &&
+  !isLargeFall(latestCount, before.count);
 
 /**
  * Records that Snapkeep has restored were deleted by accident, however often that happens. A restore of a few other keys
@@ -94,10 +98,10 @@ const isBurst = ({ points, after }: Peak, oldest: Point): boolean =>
 /** A deletion can span several snapshots, so this goes back for up to a day, as long as the count was falling. */
 function countBeforeFall({ points }: Peak): number {
   const fromMs = (points[0]?.atMs ?? 0) - dayMs;
-  let most = 0;
+  let highestCount = 0;
   for (const { atMs, count } of points) {
-    if (count <= most || atMs < fromMs) break;
-    most = count;
+    if (count <= highestCount || atMs < fromMs) break;
+    highestCount = count;
   }
-  return most;
+  return highestCount;
 }

@@ -41,14 +41,14 @@ export function createFindToRestore({
   const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
 
   /** A copy that is only in its destination has no index, but its verification has counted its keys. */
-  async function count(id: string): Promise<RecordCounts> {
+  async function readOrEstimateCounts(id: string): Promise<RecordCounts> {
     const counts = await readRecordCounts(id);
     if (counts !== null) return counts;
     const records = (await snapshots.get(id).catch(nullIfExpected))?.records ?? [];
     return records.length === 0 ? {} : { keys: records.find(({ name }) => name === "KVS")?.count ?? 0 };
   }
 
-  async function readEarlier(dc: Datacenter, latest: Candidate, since: Date): Promise<Candidate[]> {
+  async function readEarlierCandidates(dc: Datacenter, latest: Candidate, since: Date): Promise<Candidate[]> {
     const uncounted = new Map((await store.restorable(dc, since)).map(({ id, takenAt }) => [id, takenAt]));
     const candidates: Candidate[] = [];
     for (const { id, takenAt, countsJson, isTaken } of await store.summaries(dc, since)) {
@@ -58,7 +58,12 @@ export function createFindToRestore({
       if (isTaken || isRestorable) candidates.push({ id, atMs: takenAt.getTime(), counts, isRestorable });
     }
     for (const [id, takenAt] of [...uncounted].slice(0, uncountedMax))
-      candidates.push({ id, atMs: takenAt.getTime(), counts: await count(id), isRestorable: true });
+      candidates.push({
+        id,
+        atMs: takenAt.getTime(),
+        counts: await readOrEstimateCounts(id),
+        isRestorable: true,
+      });
     return candidates
       .filter(({ id, atMs }) => id !== latest.id && atMs <= latest.atMs)
       .sort((a, b) => b.atMs - a.atMs);
@@ -70,9 +75,10 @@ export function createFindToRestore({
     const atMs = Date.parse(row.takenAt);
     const losses = await listLargeLosses(dc);
     // An open loss only says how far to look back. The counts decide whether its records are still missing.
-    const lostMs = losses.flatMap(
-      ({ endedAt, snapshotAt }) => (endedAt === null && snapshotAt?.getTime()) || [],
-    );
+    const lostMs = losses
+      .filter(({ endedAt }) => endedAt === null)
+      .map(({ snapshotAt }) => snapshotAt?.getTime() ?? 0)
+      .filter((snapshotMs) => snapshotMs !== 0);
     const sinceMs = Math.min(atMs - missedForMs, ...lostMs);
     // A burst at the start of the period is only recognized by what came before it.
     const since = new Date(sinceMs - 2 * burstMs);
@@ -83,8 +89,8 @@ export function createFindToRestore({
     const cached = cache.get(cacheKey);
     if (cached?.basis === basis) return cached.choice;
 
-    const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
-    const earlier = await readEarlier(dc, latest, since);
+    const latest = { id: row.id, atMs, counts: await readOrEstimateCounts(row.id), isRestorable: true };
+    const earlier = await readEarlierCandidates(dc, latest, since);
     const explained = await explainCounts(decisions, [latest, ...earlier], readRecordCounts);
     const choice = describeChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
     cache.set(cacheKey, { basis, choice });

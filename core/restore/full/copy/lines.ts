@@ -6,10 +6,10 @@ import { type CheckResult, sortChecksBySeverity } from "../preflight/line.ts";
 import type { CopyRole } from "./role.ts";
 import { copiedVaultText } from "./steps.ts";
 
-type Words = Pick<PreflightLine, "title" | "detail" | "todo" | "accept">;
+type WarningTexts = Pick<PreflightLine, "title" | "detail" | "todo" | "accept">;
 
 /** The one warning of a copy. Its title names no source, because users who can't see the source also read it in errors. */
-export function describeCopyWarning(source: string, target: string, origin: Origin | null): Words {
+export function describeCopyWarning(source: string, target: string, origin: Origin | null): WarningTexts {
   const replaced = `${target} loses its data, and gets all secrets and tokens of ${source}.`;
   const accept = `I want to replace ${target} with data from ${source}`;
   if (origin?.sourceServers === "unavailable")
@@ -28,26 +28,26 @@ export function describeCopyWarning(source: string, target: string, origin: Orig
 }
 
 /**
- * Folds the warnings that only say that two datacenters differ, and takes the trip back in time out of all words. They
+ * Folds the warnings that only say that two datacenters differ, and rewords those that speak of going back in time. They
  * stay warnings, because scripts accept them by name.
  */
 export function foldForCopy(lines: readonly CheckResult[], role: CopyRole, target: string): CheckResult[] {
   if (role === null) return [...lines];
   const originLine = role === "copy" ? lines.find(({ origin }) => origin !== undefined) : undefined;
-  const others = lines
+  const otherChecks = lines
     .filter((line) => line !== originLine)
     .map((line) => {
       if (line.result !== "warning") return line;
-      const words = describeFoldedWarning(line);
+      const texts = describeFoldedWarning(line);
       // Without the warning of a copy, only these two say that data is lost, and which nodes are reaped.
-      const isNeeded = (line.name === "age" || line.name === "nodes") && originLine === undefined;
-      return words === null || isNeeded
+      const mustStayVisible = (line.name === "age" || line.name === "nodes") && originLine === undefined;
+      return texts === null || mustStayVisible
         ? { ...line, ...describeStandaloneWarning(line, role, target) }
-        : { ...line, ...words, isFolded: true };
+        : { ...line, ...texts, isFolded: true };
     });
   return originLine === undefined
-    ? others
-    : sortChecksBySeverity([toCopyWarning(originLine, target), ...others]);
+    ? otherChecks
+    : sortChecksBySeverity([toCopyWarning(originLine, target), ...otherChecks]);
 }
 
 /** Reversing a rollback copies again, although its snapshot is the target's own. */
@@ -68,7 +68,7 @@ function describeStandaloneWarning(
   { name, reason }: CheckResult,
   role: CopyRole,
   target: string,
-): Partial<Words> {
+): Partial<WarningTexts> {
   if (name === "node_ids")
     return {
       todo: "Both datacenters use these node names. A restore that you start in the console repairs the target's nodes. That needs a token from the snapshot with node:write.",
@@ -84,7 +84,7 @@ function describeStandaloneWarning(
   };
 }
 
-function describeFoldedWarning({ name, reason, extent }: CheckResult): Partial<Words> | null {
+function describeFoldedWarning({ name, reason, extent }: CheckResult): Partial<WarningTexts> | null {
   const common = {
     detail: "The snapshot and the target's current data come from different datacenters.",
     todo: "Review the impact.",

@@ -8,16 +8,19 @@ import { parseRestoreOrigin } from "../stored-origin.ts";
  */
 export type CopyRole = "copy" | "rollback" | null;
 
-type Aim = Pick<RestoreRecord, "clusterId" | "datacenter" | "snapshotId" | "sendNumber" | "originJson">;
+type RestoreKey = Pick<
+  RestoreRecord,
+  "clusterId" | "datacenter" | "snapshotId" | "sendNumber" | "originJson"
+>;
 
 /** The safety snapshot of the previous restore reverses it, also in a new restore. Reversing a rollback copies again. */
 export async function resolveCopyRole(
   store: Pick<RestoreStore, "previous">,
-  restore: Aim,
+  restore: RestoreKey,
 ): Promise<CopyRole> {
   if (isCopy(parseRestoreOrigin(restore))) return "copy";
-  const previous = await store.previous(restore);
-  if (previous?.safetySnapshotId !== restore.snapshotId) return null;
-  const reversed = await resolveCopyRole(store, previous);
+  const previousRestore = await store.previous(restore);
+  if (previousRestore?.safetySnapshotId !== restore.snapshotId) return null;
+  const reversed = await resolveCopyRole(store, previousRestore);
   return reversed && (reversed === "copy" ? "rollback" : "copy");
 }

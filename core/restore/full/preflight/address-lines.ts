@@ -4,9 +4,9 @@ import { type CheckResult, createPreflightBlocker, createPreflightWarning } from
 
 /** Whether the restore can change where the target's addresses lead. */
 export function checkServiceAddresses(addresses: readonly string[]): CheckResult[] {
-  const words = findServiceAddressWarning(addresses);
-  if (words === null) return [];
-  const { title, detail, todo } = words;
+  const texts = findServiceAddressWarning(addresses);
+  if (texts === null) return [];
+  const { title, detail, todo } = texts;
   const accept = "Snapkeep may not reach these servers to check or roll back the restore";
   return [createPreflightWarning("address", title, { reason: "service name", detail, todo, accept })];
 }
@@ -17,8 +17,8 @@ export async function writeLines(
   datacenter: string,
   token: string | undefined,
 ): Promise<CheckResult[]> {
-  const words = await findWriteRestriction(client, { datacenter, token });
-  return words === null ? [] : [createPreflightBlocker("writes", words.title, words)];
+  const texts = await findWriteRestriction(client, { datacenter, token });
+  return texts === null ? [] : [createPreflightBlocker("writes", texts.title, texts)];
 }
 
 /** It doesn't name the other cluster, which the reader's roles may hide. */

@@ -70,7 +70,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     if (comparison.state !== "ready") return null;
     if (comparison.summary !== null) return readImpact(comparisons, comparison);
     const [live, chosen] = comparisons.archives(id);
-    const count = async () => {
+    const countFromIndexes = async () => {
       const archive = await snapshots.openArchive(chosen.id);
       if (archive.state !== "verified") return null;
       // Its records were verified when it was stored, so the same bytes are enough.
@@ -78,7 +78,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       return countImpact(await contents.indexOf(live), index, comparison);
     };
     // If counting fails, the full comparison runs instead. It needs no index, and reports the damage of an archive.
-    const impact = await count().catch((error: unknown) => {
+    const impact = await countFromIndexes().catch((error: unknown) => {
       signal.throwIfAborted();
       deps.log.warn({ err: error, snapshotId: chosen.id }, "impact could not be counted from the indexes");
       return null;
@@ -87,7 +87,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     return impact ?? comparisons.open(id).then(() => loadImpact(id, index, signal));
   }
 
-  async function checkLive(
+  async function checkLiveData(
     target: PreflightTarget,
     sides: { live: Outline; snapshot: Outline } & Pick<SnapshotFacts, "administrators">,
     targetVersion: string | null,
@@ -112,7 +112,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     }: { current: DatacenterHealth; isSecondary: boolean; facts: SnapshotFacts },
     context: PreflightContext,
   ): Promise<PreflightFindings & { liveBytes: number | null }> {
-    const none = { impact: null, liveIndex: null, comparisonId: null };
+    const noImpact = { impact: null, liveIndex: null, comparisonId: null };
     const records = snapshot.records.reduce((sum, record) => sum + record.count, 0);
     const verified = pass(
       "archive",
@@ -130,7 +130,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
         impact.isTargetEmpty = isEmpty(sides.live);
         const compared = pass("impact", "Compared with the live data");
         const { administrators } = facts;
-        const live = await checkLive(target, { ...sides, administrators }, current.consulVersion);
+        const live = await checkLiveData(target, { ...sides, administrators }, current.consulVersion);
         const lines = [verified, compared, ...live];
         return {
           lines,
@@ -155,7 +155,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
             report.findings[0]?.text ?? "The archive has changed since it was stored.",
           ),
         ];
-    return { lines, ...none, liveBytes };
+    return { lines, ...noImpact, liveBytes };
   }
 
   return { archiveAndImpact };

@@ -31,7 +31,7 @@ export function checkSnapshotSessions({ sessions, lockedKeys }: SnapshotFacts): 
   );
 }
 
-type Since = {
+type ChangesSince = {
   snapshotIndex: number | null;
   liveIndex: number | null;
   /** How many records a restore would change. null: the live data could not be read. */
@@ -45,7 +45,11 @@ type Since = {
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */
-export function checkSnapshotAge({ ageMs, newerAt, ...since }: Since & { ageMs: number }): CheckResult {
+export function checkSnapshotAge({
+  ageMs,
+  newerAt,
+  ...since
+}: ChangesSince & { ageMs: number }): CheckResult {
   const { changes } = since;
   if (changes !== null && changes.reverts + changes.disappears === 0)
     return changes.comesBack === 0
@@ -72,7 +76,7 @@ export function checkSnapshotAge({ ageMs, newerAt, ...since }: Since & { ageMs: 
   });
 }
 
-function describeWritesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since): string {
+function describeWritesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: ChangesSince): string {
   const entries = snapshotIndex === null || liveIndex === null ? null : liveIndex - snapshotIndex;
   // The index of live data that can't be read is that of the last health check, which can be behind. There may
   // be no safety snapshot of such data.
@@ -127,24 +131,24 @@ export function checkDrillResult({ drill, restored, consulVersion }: SnapshotDet
   if (restored !== null && restored.at > (drill?.at ?? ""))
     return [pass("drill", "Restore proven", `Restored successfully ${formatUtcMoment(restored.at)}`)];
   if (drill === null) return [];
-  const on = drill.consulVersion === null ? "" : ` on Consul ${drill.consulVersion}`;
+  const versionText = drill.consulVersion === null ? "" : ` on Consul ${drill.consulVersion}`;
   const at = formatUtcMoment(drill.at);
   if (drill.state === "passed") {
-    const other =
+    const isOtherVersion =
       consulVersion !== null && drill.consulVersion !== null && consulVersion !== drill.consulVersion;
     return [
       pass(
         "drill",
         "Restore proven",
-        `Drill passed ${at}${on}, ${formatPreflightDuration(drill.ms)}${other ? `; the snapshot is from Consul ${consulVersion}` : ""}`,
+        `Drill passed ${at}${versionText}, ${formatPreflightDuration(drill.ms)}${isOtherVersion ? `; the snapshot is from Consul ${consulVersion}` : ""}`,
       ),
     ];
   }
-  const words = drill.state === "differs" ? "found differences" : "failed";
+  const resultText = drill.state === "differs" ? "found differences" : "failed";
   return [
-    createPreflightWarning("drill", `The restore drill of this snapshot ${words}`, {
+    createPreflightWarning("drill", `The restore drill of this snapshot ${resultText}`, {
       reason: drill.state,
-      detail: `${at}${on}.`,
+      detail: `${at}${versionText}.`,
       todo: "Review the drill before you continue.",
       accept: "I have reviewed the drill result",
     }),

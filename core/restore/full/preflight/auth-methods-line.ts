@@ -21,28 +21,28 @@ export async function checkMissingAuthMethods(question: {
   targetVersion: string | null;
 }): Promise<CheckResult[]> {
   const { client, index, snapshotVersion, targetVersion } = question;
-  const isCut = [snapshotVersion, targetVersion].some((version) =>
+  const mayLackMethods = [snapshotVersion, targetVersion].some((version) =>
     keepsOneAuthMethod(parseConsulVersion(version)),
   );
-  if (!isCut) return [];
-  const live = await listAuthMethods(client, question).catch(
+  if (!mayLackMethods) return [];
+  const liveMethods = await listAuthMethods(client, question).catch(
     (error: unknown) => toAppError(error).userMessage,
   );
-  if (typeof live === "string")
+  if (typeof liveMethods === "string")
     return [
       createPreflightWarning("auth_methods", "Auth methods may be lost", {
         reason: "unknown",
-        detail: `${live} ${fault}.`,
+        detail: `${liveMethods} ${fault}.`,
         todo: "Fix this first. The restore doesn't start if the auth methods can't be read.",
         accept: "Auth methods may be lost",
       }),
     ];
-  if (live.length === 0) return [];
+  if (liveMethods.length === 0) return [];
   const snapshotMethodNames = new Set<string>();
   for await (const { fields } of readIndexRecords(index, "acl-auth-method"))
     snapshotMethodNames.add(toTextOrEmpty(fields.Name));
-  const lost = live.map(({ name }) => name).filter((name) => !snapshotMethodNames.has(name));
-  if (lost.length === 0)
+  const lostNames = liveMethods.map(({ name }) => name).filter((name) => !snapshotMethodNames.has(name));
+  if (lostNames.length === 0)
     return [
       pass(
         "auth_methods",
@@ -53,13 +53,13 @@ export async function checkMissingAuthMethods(question: {
   return [
     createPreflightWarning(
       "auth_methods",
-      `${pluralize(lost.length, "auth method is", "auth methods are")} lost in the restore`,
+      `${pluralize(lostNames.length, "auth method is", "auth methods are")} lost in the restore`,
       {
         reason: "lost",
-        extent: lost.length,
-        detail: `${formatShortList(lost, 10)}. ${fault}, including the safety snapshot.`,
+        extent: lostNames.length,
+        detail: `${formatShortList(lostNames, 10)}. ${fault}, including the safety snapshot.`,
         todo: "Snapkeep saves the auth methods separately. Afterwards, recreate them on the restore's page.",
-        accept: `Logins with ${lost.length === 1 ? "this auth method fail until it is" : "these auth methods fail until they are"} recreated`,
+        accept: `Logins with ${lostNames.length === 1 ? "this auth method fail until it is" : "these auth methods fail until they are"} recreated`,
       },
     ),
   ];

@@ -24,27 +24,30 @@ export function checkDeletedTokens(
   namedMax = 5,
 ): CheckResult[] {
   const { snapshot, live, administrators, nowMs } = question;
-  const existing = new Set(getTokenRecords(live).map(({ identity }) => identity));
+  const liveTokenIds = new Set(getTokenRecords(live).map(({ identity }) => identity));
   // With ACLs, a datacenter has at least the anonymous token.
-  if (existing.size === 0 || isEmpty(live)) return [];
+  if (liveTokenIds.size === 0 || isEmpty(live)) return [];
   const managementIds = new Set(administrators.map(({ accessorId }) => accessorId));
   const tokens = getTokenRecords(snapshot)
-    .filter((token) => !existing.has(token.identity))
+    .filter((token) => !liveTokenIds.has(token.identity))
     .filter((token) => !isIssuedToken(token) && !hasExpired(token.fields, nowMs))
     .map(({ fields }) => ({
       label: formatAclTokenLabel(toTextOrEmpty(fields.AccessorID), toTextOrEmpty(fields.Description)),
       isManagement: managementIds.has(toTextOrEmpty(fields.AccessorID)),
     }));
   if (tokens.length === 0) return [];
-  const management = tokens.filter(({ isManagement }) => isManagement);
+  const managementTokens = tokens.filter(({ isManagement }) => isManagement);
   const names = [
-    ...management.map(({ label }) => `management token ${label}`),
+    ...managementTokens.map(({ label }) => `management token ${label}`),
     ...tokens.filter(({ isManagement }) => !isManagement).map(({ label }) => label),
   ];
-  const share =
-    management.length > namedMax ? ` ${pluralize(management.length, "token")} can manage ACLs.` : "";
+  const managementText =
+    managementTokens.length > namedMax
+      ? ` ${pluralize(managementTokens.length, "token")} can manage ACLs.`
+      : "";
   // If only the anonymous token is shared, the snapshot is from another cluster, so nobody has deleted these tokens.
-  const hasSameTokens = getTokenRecords(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
+  const hasSameTokens =
+    getTokenRecords(snapshot).filter(({ identity }) => liveTokenIds.has(identity)).length > 1;
   const title = hasSameTokens
     ? `${pluralize(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
     : `${pluralize(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
@@ -52,7 +55,7 @@ export function checkDeletedTokens(
     createPreflightWarning("deleted_tokens", title, {
       reason: "deleted",
       extent: tokens.length,
-      detail: `Restored with the snapshot: ${formatShortList(names, namedMax)}.${share}`,
+      detail: `Restored with the snapshot: ${formatShortList(names, namedMax)}.${managementText}`,
       todo: "If a token was revoked on purpose, delete it again right after the restore.",
       accept: "I will delete revoked tokens again after the restore",
     }),

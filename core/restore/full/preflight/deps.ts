@@ -27,7 +27,7 @@ export type PreflightTarget = { snapshotId: string; clusterId: string; datacente
 export type PreflightContext = {
   token: string | undefined;
   signal: AbortSignal;
-  /** Lines so far. */
+  /** Gets the checks that have finished so far. */
   onLines: (lines: readonly CheckResult[]) => void;
   onPhase: (phase: "target" | "taking" | "comparing") => void;
   /** Gets the comparison, for the progress. */

@@ -3,7 +3,7 @@ import { describeLostCounts, findLost } from "#core/inspect/changes/index.ts";
 import { type CheckResult, createPreflightWarning } from "./line.ts";
 
 /**
- * Warns if a restore would leave less than half of the datacenter's current records, by the rule for removal alerts.
+ * Warns if a restore would leave less than half of the datacenter's current records, by the rule for large losses.
  * Returns null if it doesn't.
  */
 export function checkFewerRecords(
@@ -11,12 +11,12 @@ export function checkFewerRecords(
   { snapshot, live }: { snapshot: RecordCounts; live: RecordCounts },
   percent: number,
 ): CheckResult | null {
-  const lost = findLost(snapshot, { usual: live }, percent);
-  if (lost.length === 0) return null;
+  const lostCounts = findLost(snapshot, { usual: live }, percent);
+  if (lostCounts.length === 0) return null;
   return createPreflightWarning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {
-    reason: lost.map(({ name }) => name).join(" "),
-    extent: lost.reduce((sum, { usual, left }) => sum + usual - left, 0),
-    detail: `It lacks ${describeLostCounts(lost)}. It may have been taken after they were removed from ${datacenter}, or before they were written.`,
+    reason: lostCounts.map(({ name }) => name).join(" "),
+    extent: lostCounts.reduce((sum, { usual, left }) => sum + usual - left, 0),
+    detail: `It lacks ${describeLostCounts(lostCounts)}. It may have been taken after they were removed from ${datacenter}, or before they were written.`,
     todo: "Check whether you chose the right snapshot.",
     accept: `${datacenter} will have fewer records than it has now`,
   });

@@ -135,12 +135,12 @@ export async function findUnsupportedData(target: ConsulVersion, index: Contents
     const paths = rows.filter(([since]) => isOlder(target, since)).map(([, path]) => path);
     if (paths.length === 0 && !(kind === "service" && losesPorts)) continue;
     let recordCount = 0;
-    for await (const { fields: of } of readIndexRecords(index, kind)) {
+    for await (const { fields: recordFields } of readIndexRecords(index, kind)) {
       for (const path of paths)
-        if (!fields.has(`${kind} ${path}`) && isSetAt(toPathRoot(kind, of), path.split(".")))
+        if (!fields.has(`${kind} ${path}`) && isPathSet(toPathRoot(kind, recordFields), path.split(".")))
           fields.add(`${kind} ${path}`);
-      if (kind === "service" && losesPorts && isSetAt(of, ["Service", "Ports"]))
-        portless.push(formatServiceInstance(of));
+      if (kind === "service" && losesPorts && isPathSet(recordFields, ["Service", "Ports"]))
+        portless.push(formatServiceInstance(recordFields));
       recordCount += 1;
       if (recordCount >= recordsMax) break;
     }
@@ -151,13 +151,14 @@ export async function findUnsupportedData(target: ConsulVersion, index: Contents
 /** Counts tokens that lose all permissions if only policies, roles and identities are supported. */
 export async function countLegacyRuleTokens(index: ContentsIndex): Promise<number> {
   let tokenCount = 0;
-  for await (const { fields } of readIndexRecords(index, "acl-token")) if (isByRules(fields)) tokenCount += 1;
+  for await (const { fields } of readIndexRecords(index, "acl-token"))
+    if (hasOnlyLegacyRules(fields)) tokenCount += 1;
   return tokenCount;
 }
 
 const grants = ["Policies", "Roles", "ServiceIdentities", "NodeIdentities", "TemplatedPolicies"];
 
-function isByRules(token: RecordFields): boolean {
+function hasOnlyLegacyRules(token: RecordFields): boolean {
   return (
     (isSet(token.Rules) || toTextOrEmpty(token.Type) === "management") &&
     !grants.some((name) => isSet(token[name]))
@@ -177,14 +178,14 @@ function formatServiceInstance({ Service: service, Node: node }: RecordFields): 
   return `${isMap(service) ? toTextOrEmpty(service.ID) : ""} on ${toTextOrEmpty(node)}`;
 }
 
-function isSetAt(value: FieldValue | undefined, path: readonly string[]): boolean {
+function isPathSet(value: FieldValue | undefined, path: readonly string[]): boolean {
   const [name, ...rest] = path;
   if (name === undefined) return isSet(value);
-  if (Array.isArray(value)) return value.some((item) => isSetAt(item, path));
+  if (Array.isArray(value)) return value.some((item) => isPathSet(item, path));
   if (!isMap(value)) return false;
-  if (name in value) return isSetAt(value[name], rest);
+  if (name in value) return isPathSet(value[name], rest);
   // A map from users' names to similar items, such as the subsets of a resolver.
-  return Object.values(value).some((item) => isMap(item) && name in item && isSetAt(item[name], rest));
+  return Object.values(value).some((item) => isMap(item) && name in item && isPathSet(item[name], rest));
 }
 
 /** Go writes all fields, so a field with only empty values was never set. */

@@ -18,7 +18,7 @@ import { checkVaultStorage, type VaultSearch } from "./vault.ts";
 import { checkEditionAndVersion, hasEnterpriseRecords } from "./version-lines.ts";
 
 /** A snapshot and the datacenter that it should replace. A null version is unknown. */
-type Fit = Where & {
+type SnapshotAndTarget = Where & {
   index: ContentsIndex;
   facts: SnapshotFacts;
   snapshotVersion: string | null;
@@ -27,17 +27,17 @@ type Fit = Where & {
 
 /** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
 export async function checkSnapshotContents(
-  fit: Fit,
+  question: SnapshotAndTarget,
   { route, vaults, hasLeader }: { route: Route; vaults: readonly VaultSearch[]; hasLeader: boolean },
 ): Promise<CheckResult[]> {
-  const { client, datacenter, token, index, facts } = fit;
+  const { client, datacenter, token, index, facts } = question;
   const faults = getLoadFaults(index);
   // The list of members can be long, so it is only read if the edition matters.
   const serverBuild =
-    hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(fit) : null;
+    hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(question) : null;
   const lines = [
-    ...(await checkEditionAndVersion({ ...fit, serverBuild })),
-    loadLine(faults, fit.targetVersion, serverBuild),
+    ...(await checkEditionAndVersion({ ...question, serverBuild })),
+    loadLine(faults, question.targetVersion, serverBuild),
   ];
   for (const vault of vaults) {
     const isLocked =
@@ -46,7 +46,7 @@ export async function checkSnapshotContents(
   }
   lines.push(checkSnapshotSessions(facts));
   if (!hasLeader) return lines;
-  const sameCluster = await checkSnapshotOrigin(fit, route);
+  const sameCluster = await checkSnapshotOrigin(question, route);
   const isInPlace = sameCluster.result === "pass";
   // Most snapshots have no peering, and an outline reads their whole catalog.
   if (facts.inspection.counts.peerings > 0)
@@ -54,17 +54,17 @@ export async function checkSnapshotContents(
   return [
     ...lines,
     sameCluster,
-    ...(await newServersLines(fit, route)),
+    ...(await newServersLines(question, route)),
     ...(await checkCaProvider(index, isInPlace)),
   ];
 }
 
 /**
  * Whether the token can restore, and which tokens and auth methods still work afterwards.
- * @param about.fingerprintOf has made the fingerprints in the index.
+ * @param access.fingerprintOf has created the fingerprints in the index.
  */
 export async function checkAclAccess(
-  fit: Fit,
+  question: SnapshotAndTarget,
   access: {
     hasToken: boolean;
     hasPreviousToken?: boolean;
@@ -72,28 +72,28 @@ export async function checkAclAccess(
     fingerprintOf: Fingerprinter;
   },
 ): Promise<CheckResult[]> {
-  const inUse = await readTokenInUse(fit.client, fit.datacenter, fit.token);
+  const inUse = await readTokenInUse(question.client, question.datacenter, question.token);
   const lines = checkRestoreToken(
     inUse,
-    await findAccessorInSnapshot(fit.index, inUse, access.fingerprintOf),
+    await findAccessorInSnapshot(question.index, inUse, access.fingerprintOf),
     {
-      ...fit.facts,
+      ...question.facts,
       hasToken: access.hasToken,
       hasPreviousToken: access.hasPreviousToken ?? false,
-      targetVersion: fit.targetVersion,
+      targetVersion: question.targetVersion,
       primary: access.primary,
     },
   );
   if (!inUse.acl || inUse.mayRestore === false) return lines;
-  return [...lines, ...(await checkMissingAuthMethods(fit))];
+  return [...lines, ...(await checkMissingAuthMethods(question))];
 }
 
 /** The accessor of the token in the snapshot, or null if the snapshot doesn't contain it. */
 async function findAccessorInSnapshot(
   index: ContentsIndex,
   { accessorId, secretId }: TokenInUse,
-  fingerprintOf: Fingerprinter,
+  computeFingerprint: Fingerprinter,
 ) {
-  if (secretId !== null) return findTokenBySecret(index, fingerprintOf(Buffer.from(secretId)));
+  if (secretId !== null) return findTokenBySecret(index, computeFingerprint(Buffer.from(secretId)));
   return accessorId !== null && (await hasToken(index, accessorId)) ? accessorId : null;
 }

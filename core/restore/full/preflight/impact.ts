@@ -12,7 +12,7 @@ type KeyChange = Pick<DifferenceRow, "label" | "name" | "change" | "before" | "a
 /** How many keys are listed by name. */
 const shownKeys = 40;
 
-const groupOf: { readonly [kind in RecordKind]?: ImpactGroup } = {
+const impactGroupsByKind: { readonly [kind in RecordKind]?: ImpactGroup } = {
   kv: "kv",
   node: "catalog",
   service: "catalog",
@@ -35,16 +35,16 @@ const groupOf: { readonly [kind in RecordKind]?: ImpactGroup } = {
  * Derives the effects of a restore from a comparison of the live state (A) with the snapshot (B): records only in the
  * snapshot are restored, different ones revert, and records only in the live state disappear.
  */
-export async function readImpact(comparisons: ComparisonService, ready: Comparison): Promise<Impact> {
+export async function readImpact(comparisons: ComparisonService, comparison: Comparison): Promise<Impact> {
   const [reverted, removed, restored] = await Promise.all([
-    readFirstChangedKeys(comparisons, ready, "changed"),
-    readFirstChangedKeys(comparisons, ready, "removed"),
-    readFirstChangedKeys(comparisons, ready, "added"),
+    readFirstChangedKeys(comparisons, comparison, "changed"),
+    readFirstChangedKeys(comparisons, comparison, "removed"),
+    readFirstChangedKeys(comparisons, comparison, "added"),
   ]);
   // What the restore destroys comes first, and many reverted keys don't hide the only removed one.
   const revertedMax = Math.max(shownKeys / 2, shownKeys - removed.length);
   const keys = [...reverted.slice(0, revertedMax), ...removed, ...restored].slice(0, shownKeys);
-  return toImpact(ready, ready.summary?.kinds ?? [], keys.map(toKey));
+  return toImpact(comparison, comparison.summary?.kinds ?? [], keys.map(toImpactKey));
 }
 
 async function readFirstChangedKeys(
@@ -68,7 +68,7 @@ async function readFirstChangedKeys(
 export async function countImpact(
   live: ContentsIndex,
   snapshot: ContentsIndex,
-  waiting: Comparison,
+  postponedComparison: Comparison,
 ): Promise<Impact> {
   const kinds: KindChanges[] = [];
   for (const kind of differenceOrder) {
@@ -83,17 +83,21 @@ export async function countImpact(
     }
   }
   const keys = ((await snapshot.kv.scan().next()).value ?? []).slice(0, shownKeys).map((entry) =>
-    toKey({
+    toImpactKey({
       ...toKeyRow(toKeyName(entry.key).keyId, entry),
       change: "added",
       before: null,
       after: { bytes: entry.valueBytes, modifyIndex: entry.modifyIndex },
     }),
   );
-  return toImpact(waiting, kinds, keys);
+  return toImpact(postponedComparison, kinds, keys);
 }
 
-function toImpact(ready: Comparison, changes: readonly KindChanges[], sampleKeys: Impact["keys"]): Impact {
+function toImpact(
+  comparison: Comparison,
+  changes: readonly KindChanges[],
+  sampleKeys: Impact["keys"],
+): Impact {
   const kinds = changes.map(({ kind, typeName, added, changed, removed }) => ({
     kind,
     typeName,
@@ -109,17 +113,17 @@ function toImpact(ready: Comparison, changes: readonly KindChanges[], sampleKeys
   const allKinds = sum(kinds);
   const keys = sum(kinds.filter(({ kind }) => kind === "kv"));
   return {
-    readAt: ready.a.takenAt ?? ready.startedAt,
+    readAt: comparison.a.takenAt ?? comparison.startedAt,
     total: allKinds,
-    replicated: ready.summary?.total.replicated ?? 0,
+    replicated: comparison.summary?.total.replicated ?? 0,
     groups: impactGroups.map((group) => ({
       group,
-      ...sum(kinds.filter(({ kind }) => (groupOf[kind] ?? "other") === group)),
+      ...sum(kinds.filter(({ kind }) => (impactGroupsByKind[kind] ?? "other") === group)),
     })),
     kinds,
     keys: sampleKeys,
     keysTotal: keys.comesBack + keys.reverts + keys.disappears,
-    comparisonId: ready.id,
+    comparisonId: comparison.id,
   };
 }
 
@@ -129,7 +133,7 @@ function sumCounts(rows: readonly Counts[], name: keyof Counts): number {
   return rows.reduce((sum, row) => sum + row[name], 0);
 }
 
-function toKey({ label, name, change, before, after, closed }: KeyChange): Impact["keys"][number] {
+function toImpactKey({ label, name, change, before, after, closed }: KeyChange): Impact["keys"][number] {
   return {
     label,
     keyId: name?.keyId,

@@ -31,39 +31,39 @@ export const parsePreflightChecks = (preflight: { linesJson: string } | null): C
 export const parsePreflightChecksOrEmpty = (preflight: { linesJson: string } | null): CheckResult[] =>
   storedChecks.readOr(preflight?.linesJson ?? null, []);
 
-const unasked = { todo: "", accept: "", reason: null, extent: 0 };
+const withoutAdvice = { todo: "", accept: "", reason: null, extent: 0 };
 
 export const pass = (name: PreflightName, title: string, detail = ""): CheckResult => ({
-  ...unasked,
+  ...withoutAdvice,
   name,
   result: "pass",
   title,
   detail,
 });
 
-/** @param words `accept` is what the user confirms, in the first person. */
+/** @param texts `accept` is what the user confirms, in the first person. */
 export const createPreflightWarning = (
   name: PreflightName,
   title: string,
-  words: { reason: string; extent?: number; detail: string; todo: string; accept: string },
-): CheckResult => ({ extent: 0, name, result: "warning", title, ...words });
+  texts: { reason: string; extent?: number; detail: string; todo: string; accept: string },
+): CheckResult => ({ extent: 0, name, result: "warning", title, ...texts });
 
 export const createPreflightBlocker = (
   name: PreflightName,
   title: string,
-  words: { detail: string; todo: string },
-): CheckResult => ({ ...unasked, name, result: "block", title, ...words });
+  texts: { detail: string; todo: string },
+): CheckResult => ({ ...withoutAdvice, name, result: "block", title, ...texts });
 
 /**
  * Whether a current warning was already accepted: with the same name and reason, and at least the same extent. Titles
  * aren't compared, because their numbers can change without a new risk.
  */
-export function wasAccepted(now: CheckResult, before: readonly CheckResult[]): boolean {
-  return before.some(
+export function wasAccepted(warning: CheckResult, earlierChecks: readonly CheckResult[]): boolean {
+  return earlierChecks.some(
     ({ name, result, title, reason, extent }) =>
       result === "warning" &&
-      name === now.name &&
-      (reason === null ? title === now.title : reason === now.reason && extent >= now.extent),
+      name === warning.name &&
+      (reason === null ? title === warning.title : reason === warning.reason && extent >= warning.extent),
   );
 }
 
@@ -77,13 +77,13 @@ export const findUnacceptedWarnings = (
   accepted: readonly PreflightName[],
 ): CheckResult[] => lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
 
-const weight = { block: 0, warning: 1, pass: 2 } as const;
+const severityOrder = { block: 0, warning: 1, pass: 2 } as const;
 
 /** Sorts blockers first, then warnings, then passed checks, each in its original order. */
 export function sortChecksBySeverity<Line extends PreflightLine>(lines: readonly Line[]): Line[] {
   return lines
     .map((line, at) => ({ line, at }))
-    .sort((a, b) => weight[a.line.result] - weight[b.line.result] || a.at - b.at)
+    .sort((a, b) => severityOrder[a.line.result] - severityOrder[b.line.result] || a.at - b.at)
     .map(({ line }) => line);
 }
 

@@ -23,10 +23,10 @@ export function checkAgainstLiveData(question: {
   const { snapshot, live, datacenter, targetVersion, removalPercent, nowMs } = question;
   const counts = { snapshot: snapshot.counts, live: live.counts };
   // Even if alerts are disabled, the restore can be a mistake.
-  const fewer = checkFewerRecords(datacenter, counts, removalPercent || 50);
+  const fewerRecordsWarning = checkFewerRecords(datacenter, counts, removalPercent || 50);
   return [
     checkRollbackPossible(live.loadFaults, targetVersion),
-    ...(fewer === null ? [] : [fewer]),
+    ...(fewerRecordsWarning === null ? [] : [fewerRecordsWarning]),
     ...checkDeletedTokens(question),
     ...checkAffectedWorkloads(findWorkloadImpact(question, nowMs)),
     ...checkLostPeerings(question),

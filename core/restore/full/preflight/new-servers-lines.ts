@@ -40,7 +40,7 @@ export async function readArchived(index: ContentsIndex): Promise<Archived> {
 }
 
 /** Services are most of a catalog, and only the servers' own and those of replaced nodes matter here. */
-async function readReplaced(where: Where, index: ContentsIndex) {
+async function readReplacedNodes(where: Where, index: ContentsIndex) {
   const { take, result } = createArchived();
   for (const kind of archivedKinds)
     if (kind !== "service") for await (const record of readIndexRecords(index, kind)) take(kind, record);
@@ -59,8 +59,8 @@ export async function newServersLines(
   { origin }: Route,
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = where;
-  const { archived, members, replaced } = await readReplaced(where, index);
-  const ids = createReplacedNodesWarning(replaced);
+  const { archived, members, replaced } = await readReplacedNodes(where, index);
+  const nodeIdsWarning = createReplacedNodesWarning(replaced);
   const from = origin.source?.datacenter ?? null;
   const name = createDatacenterNameWarning(archived.bound, { from, to: datacenter });
   // The clients of another cluster still have their own servers, and joining them would merge the two. If a server is
@@ -73,12 +73,12 @@ export async function newServersLines(
       ? findStrandedClients(members, archived, facts.agentNodes)
       : [];
   const lines: CheckResult[] = [{ ...(await checkMissingNodes(client, datacenter, facts, token)), stranded }];
-  if (ids !== null) {
-    const line = createPreflightWarning("node_ids", ids.title, {
+  if (nodeIdsWarning !== null) {
+    const line = createPreflightWarning("node_ids", nodeIdsWarning.title, {
       reason: members ? "replaced" : withoutMembers,
       detail: members
-        ? ids.detail
-        : `${ids.detail} Snapkeep can't list the members of ${datacenter}, so it won't notice nodes that join after this check.`,
+        ? nodeIdsWarning.detail
+        : `${nodeIdsWarning.detail} Snapkeep can't list the members of ${datacenter}, so it won't notice nodes that join after this check.`,
       todo: "This is expected after rebuilding a cluster. A restore that you start in the console repairs the nodes. That needs a token from the snapshot with node:write.",
       accept: "The nodes need a repair after the restore",
     });

@@ -43,17 +43,17 @@ export async function checkSnapshotOrigin(
 
 /** null if the snapshot is from the target, and has its CA. */
 function findForeignOriginWarning(route: Route, hasOtherCa: boolean): CheckResult | null {
-  const words = createOriginWarning(route);
+  const texts = createOriginWarning(route);
   const targetName = route.labelOf(route.target);
-  if (words !== null)
+  if (texts !== null)
     return {
-      ...createPreflightWarning(hasOtherCa ? "same_cluster" : words.name, words.title, {
+      ...createPreflightWarning(hasOtherCa ? "same_cluster" : texts.name, texts.title, {
         reason: hasOtherCa ? otherTrustDomain : "other",
-        detail: `${words.detail} ${consequence}`,
+        detail: `${texts.detail} ${consequence}`,
         todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
-        accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
+        accept: `I want to replace ${targetName} with data from ${texts.sourceName}`,
       }),
-      ...(isCopy(route.origin) && describeCopyWarning(words.sourceName, targetName, route.origin)),
+      ...(isCopy(route.origin) && describeCopyWarning(texts.sourceName, targetName, route.origin)),
     };
   if (!hasOtherCa) return null;
   return createPreflightWarning("same_cluster", "The snapshot has another cluster ID than the target", {

@@ -8,7 +8,7 @@ import { type CheckResult, createPreflightWarning } from "./line.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** The reason of a warning if the cluster of the snapshot may still be running beside the target. */
-const copied = "other cluster";
+const otherClusterReason = "other cluster";
 /** In Consul's `PeeringState`, these are DELETING and TERMINATED. */
 const endedStates: readonly unknown[] = [5, 6];
 
@@ -24,20 +24,20 @@ export function checkRestoredPeerings(snapshot: Outline, isInPlace: boolean): Ch
   const names = [...getPeeringNamesById(snapshot).values()];
   if (names.length === 0) return [];
   const title = `The snapshot has ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`;
-  const dead = "A peering that was deleted after the snapshot is restored, but doesn't work.";
+  const deletedPeeringText = "A peering that was deleted after the snapshot is restored, but doesn't work.";
   if (isInPlace)
     return [
       createPreflightWarning("peering", title, {
         reason: "in place",
-        detail: `A peer's services can keep their old addresses from the snapshot until the leader restarts. ${dead}`,
+        detail: `A peer's services can keep their old addresses from the snapshot until the leader restarts. ${deletedPeeringText}`,
         todo: "Restart the leader after the restore, then check each peering.",
         accept: "I will restart the leader and check the peerings",
       }),
     ];
   return [
     createPreflightWarning("peering", title, {
-      reason: copied,
-      detail: `The target can take over the peering of the snapshot's cluster, so that the peer's lookups return the target's hosts. ${dead}`,
+      reason: otherClusterReason,
+      detail: `The target can take over the peering of the snapshot's cluster, so that the peer's lookups return the target's hosts. ${deletedPeeringText}`,
       todo: "If that cluster is still running, first restart the target's servers with peering { enabled = false }.",
       accept: "The snapshot's cluster is gone, or peering is off in the target",
     }),
@@ -46,7 +46,7 @@ export function checkRestoredPeerings(snapshot: Outline, isInPlace: boolean): Ch
 
 export function checkLostPeerings({ snapshot, live }: { snapshot: Outline; live: Outline }): CheckResult[] {
   const restored = getPeeringNamesById(snapshot);
-  const names = [...getPeeringNamesById(live)].flatMap(([id, name]) => (restored.has(id) ? [] : [name]));
+  const names = [...getPeeringNamesById(live)].filter(([id]) => !restored.has(id)).map(([, name]) => name);
   if (names.length === 0) return [];
   return [
     createPreflightWarning(
@@ -66,7 +66,7 @@ export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean):
   for await (const { fields } of readIndexRecords(index, "ca-config")) {
     const provider = toTextOrEmpty(fields.Provider);
     if (provider === "" || provider === "consul") continue;
-    const words = isInPlace
+    const texts = isInPlace
       ? {
           reason: "in place",
           detail:
@@ -75,7 +75,7 @@ export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean):
           accept: "I will check the CA configuration",
         }
       : {
-          reason: copied,
+          reason: otherClusterReason,
           detail:
             "The target will contact the provider with the settings and credentials of the snapshot's cluster, and can replace that cluster's intermediate certificate.",
           todo: "If that cluster is still running, first block the target's access to the provider.",
@@ -85,7 +85,7 @@ export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean):
       createPreflightWarning(
         "ca_provider",
         `The snapshot's service mesh uses an external CA provider: ${provider}`,
-        words,
+        texts,
       ),
     ];
   }
@@ -94,12 +94,12 @@ export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean):
 
 /** Which next steps these warnings need. */
 export function decidePeeringAndCaSteps(lines: readonly CheckResult[]) {
-  const find = (wanted: CheckResult["name"]) => lines.find(({ name }) => name === wanted);
-  const peering = find("peering");
+  const findCheck = (checkName: CheckResult["name"]) => lines.find(({ name }) => name === checkName);
+  const peering = findCheck("peering");
   return {
-    copiedPeering: peering?.reason === copied,
-    peerServices: peering !== undefined && peering.reason !== copied,
-    deadPeering: (peering ?? find("lost_peering")) !== undefined,
-    caProvider: find("ca_provider") !== undefined,
+    copiedPeering: peering?.reason === otherClusterReason,
+    peerServices: peering !== undefined && peering.reason !== otherClusterReason,
+    deadPeering: (peering ?? findCheck("lost_peering")) !== undefined,
+    caProvider: findCheck("ca_provider") !== undefined,
   };
 }

@@ -38,16 +38,18 @@ export function createPreflightChecks(deps: PreflightDeps) {
   async function checkTargetState(
     target: PreflightTarget,
     token: string | undefined,
-    { known, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
+    { known: knownFacts, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = target;
-    const current = await health.check(clusterId, datacenter, token);
-    const lines = checkTargetHealth(current, createLabelerForClusters(await clusters.list())(target));
+    const targetHealth = await health.check(clusterId, datacenter, token);
+    const lines = checkTargetHealth(targetHealth, createLabelerForClusters(await clusters.list())(target));
     const primary =
-      current.state === "ok" ? await readReportedPrimary(await clusters.client(clusterId), datacenter) : null;
-    if (current.state === "ok") {
-      const facts = known ?? (await loadSnapshotFacts(snapshotId));
-      lines.push(...(await checkTokenInUse(target, token, { ...facts, ...current, primary })));
+      targetHealth.state === "ok"
+        ? await readReportedPrimary(await clusters.client(clusterId), datacenter)
+        : null;
+    if (targetHealth.state === "ok") {
+      const facts = knownFacts ?? (await loadSnapshotFacts(snapshotId));
+      lines.push(...(await checkTokenInUse(target, token, { ...facts, ...targetHealth, primary })));
       lines.push(...(await writeLines(await clusters.client(clusterId), datacenter, token)));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
@@ -59,7 +61,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       }),
     );
     // If Consul doesn't say, the target counts as the owner of all its records.
-    return { current, lines, primary: primary ?? null };
+    return { current: targetHealth, lines, primary: primary ?? null };
   }
 
   /**
@@ -72,10 +74,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
     mustBeKnown: boolean,
   ): Promise<CheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
-    const last = await snapshots.readLastSizeAndDuration(target.clusterId, target.datacenter);
+    const lastSnapshot = await snapshots.readLastSizeAndDuration(target.clusterId, target.datacenter);
     return checkRestoreDiskSpace({
       freeBytes: await snapshots.freeBytes(),
-      liveBytes: liveBytes ?? last.bytes ?? (mustBeKnown ? null : chosenBytes),
+      liveBytes: liveBytes ?? lastSnapshot.bytes ?? (mustBeKnown ? null : chosenBytes),
       chosenBytes,
     });
   }
@@ -119,20 +121,31 @@ export function createPreflightChecks(deps: PreflightDeps) {
         liveIndex: null,
         comparisonId: null,
       };
-    const { current, lines, primary } = await checkTargetState(target, context.token, { known: facts });
+    const {
+      current: targetHealth,
+      lines,
+      primary,
+    } = await checkTargetState(target, context.token, { known: facts });
     const question = { ...target, client: await clusters.client(target.clusterId), token: context.token };
-    const servers = current.state === "ok" ? await readAnsweringServers(question) : [];
+    const servers = targetHealth.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
     const [{ liveBytes, ...findings }] = await waitForAll([
-      archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null, facts }, context),
-      snapshotLines(target, { snapshot, facts, current, servers }, context).then((contentLines) => {
-        lines.push(...contentLines);
-        context.onLines(sortChecksBySeverity(lines));
-      }),
+      archiveAndImpact(
+        target,
+        snapshot,
+        { current: targetHealth, isSecondary: primary !== null, facts },
+        context,
+      ),
+      snapshotLines(target, { snapshot, facts, current: targetHealth, servers }, context).then(
+        (contentLines) => {
+          lines.push(...contentLines);
+          context.onLines(sortChecksBySeverity(lines));
+        },
+      ),
     ]);
     // Checked last, because the copy of the live state is on the disk now.
-    lines.push(await checkDiskSpace(target, liveBytes, current.state === "ok"));
+    lines.push(await checkDiskSpace(target, liveBytes, targetHealth.state === "ok"));
     const { liveIndex } = findings;
     const impact = findings.impact && { ...findings.impact, archiveBytes: liveBytes };
     if (primary !== null)
@@ -141,7 +154,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       );
     const changes = impact?.total ?? null;
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
-    const index = liveIndex ?? current.raftIndex;
+    const index = liveIndex ?? targetHealth.raftIndex;
     const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
     const origin = findOriginInChecks(lines)?.kind ?? "unknown";
     const isTargetEmpty = impact?.isTargetEmpty === true;
@@ -176,7 +189,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
     async repeatQuickChecks(target: PreflightTarget, token: string | undefined): Promise<CheckResult[]> {
-      const { current, lines } = await checkTargetState(target, token, { ownRestores: 1 });
+      const { current: targetHealth, lines } = await checkTargetState(target, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
       const index = await contents.indexOf(await snapshots.stored(target.snapshotId));
       const faults = getLoadFaults(index);
@@ -187,7 +200,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
             token,
           })
         : null;
-      lines.push(loadLine(faults, current.consulVersion, serverBuild));
+      lines.push(loadLine(faults, targetHealth.consulVersion, serverBuild));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await checkDiskSpace(target, null, false)];
     },

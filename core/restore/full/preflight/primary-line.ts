@@ -14,19 +14,23 @@ export function checkReplicatedRecords(
   differing: number | null,
 ): CheckResult {
   const { datacenter, acls, isReplicating } = primary;
-  const what = acls === "none" ? "Config entries" : "ACLs and config entries";
+  const recordsText = acls === "none" ? "Config entries" : "ACLs and config entries";
   if (differing === 0)
-    return pass("primary", `${what} belong to ${datacenter}`, "The snapshot has their current version");
+    return pass(
+      "primary",
+      `${recordsText} belong to ${datacenter}`,
+      "The snapshot has their current version",
+    );
   if (!isReplicating)
     return createPreflightWarning("primary", `Replication from ${datacenter} is failing`, {
       reason: "failing",
-      detail: `${what} of ${target} belong to ${datacenter}. After the restore, they stay as they are in the snapshot until replication works again: deleted tokens are valid, and new tokens aren't.`,
+      detail: `${recordsText} of ${target} belong to ${datacenter}. After the restore, they stay as they are in the snapshot until replication works again: deleted tokens are valid, and new tokens aren't.`,
       todo: `Fix the replication first. Check the replication token of ${target} and its connection to ${datacenter}.`,
       accept: `${target} may use outdated ACLs until replication works`,
     });
   const count = differing === null ? "Changed records" : pluralize(differing, "record");
   const tokens = acls === "tokens" ? " Until then, tokens deleted since the snapshot are valid again." : "";
-  return createPreflightWarning("primary", `${what} belong to ${datacenter}`, {
+  return createPreflightWarning("primary", `${recordsText} belong to ${datacenter}`, {
     reason: "differs",
     extent: differing ?? 0,
     detail: `${count} will be outdated after the restore, until ${datacenter} replicates them again. That can take 5 minutes. Changed records can stay outdated until the leader restarts.${tokens}`,

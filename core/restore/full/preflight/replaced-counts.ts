@@ -27,19 +27,19 @@ export function describeReplaced(
 ): RemovedCounts {
   const summarizeChange = (how: "removed" | "changed" | "added") => ({
     count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
-    words: formatLossCounts(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
+    text: formatLossCounts(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
   });
   const removed = summarizeChange("removed");
   const changed = summarizeChange("changed");
   const added = summarizeChange("added");
-  const others = [
-    ...(changed.count === 0 ? [] : [`${action === "copy" ? "replaced" : "reverted"} ${changed.words}`]),
-    ...(added.count === 0 ? [] : [`added ${added.words}`]),
+  const otherClauses = [
+    ...(changed.count === 0 ? [] : [`${action === "copy" ? "replaced" : "reverted"} ${changed.text}`]),
+    ...(added.count === 0 ? [] : [`added ${added.text}`]),
   ];
   const nothing = "no keys, ACL records or config entries";
   const text =
-    removed.count === 0 && others.length > 0
-      ? `The ${action} ${joinClauses(others)}. It removed ${nothing}.`
-      : `The ${action} ${joinClauses([`removed ${removed.words || nothing}`, ...others])}.`;
+    removed.count === 0 && otherClauses.length > 0
+      ? `The ${action} ${joinClauses(otherClauses)}. It removed ${nothing}.`
+      : `The ${action} ${joinClauses([`removed ${removed.text || nothing}`, ...otherClauses])}.`;
   return { count: removed.count, reverted: changed.count, text };
 }

@@ -22,13 +22,14 @@ export function createTargetFacts(deps: TargetFactsDeps) {
 
   /** Estimated from the last restore of the datacenter, in proportion to the size. */
   async function estimateRestoreMs(clusterId: string, datacenter: string, bytes: number | null) {
-    const last = await store.lastSucceeded(clusterId, datacenter);
-    if (last?.firstByteSentAt == null || last.finishedAt === null || bytes === null) return null;
-    const tookMs = Math.max(0, last.finishedAt.getTime() - last.firstByteSentAt.getTime());
-    return Math.round((tookMs * bytes) / Math.max(1, Number(last.bytesTotal)));
+    const lastRestore = await store.lastSucceeded(clusterId, datacenter);
+    if (lastRestore?.firstByteSentAt == null || lastRestore.finishedAt === null || bytes === null)
+      return null;
+    const tookMs = Math.max(0, lastRestore.finishedAt.getTime() - lastRestore.firstByteSentAt.getTime());
+    return Math.round((tookMs * bytes) / Math.max(1, Number(lastRestore.bytesTotal)));
   }
 
-  return async function targetFacts(
+  return async function readTargetFacts(
     clusterId: string,
     datacenter: string,
     { lines, archiveBytes }: { lines: readonly PreflightLine[]; archiveBytes: number | null },
@@ -46,7 +47,7 @@ export function createTargetFacts(deps: TargetFactsDeps) {
       lastCheck !== undefined && Math.abs(ageMs) < targetFreshMs
         ? lastCheck
         : await health.check(clusterId, datacenter);
-    const last = await snapshots.readLastSizeAndDuration(clusterId, datacenter);
+    const lastSnapshot = await snapshots.readLastSizeAndDuration(clusterId, datacenter);
     const { state, leader, problem, consulVersion, serversTotal, serversHealthy, raftIndex } = current;
     const leaderName = current.servers?.find(({ isLeader }) => isLeader)?.name;
     return {
@@ -62,8 +63,8 @@ export function createTargetFacts(deps: TargetFactsDeps) {
       serversHealthy,
       raftIndex,
       needsApproval: restoreApproval === "second-person",
-      lastSnapshotBytes: last.bytes,
-      lastSnapshotMs: last.ms,
+      lastSnapshotBytes: lastSnapshot.bytes,
+      lastSnapshotMs: lastSnapshot.ms,
       expectedMs: await estimateRestoreMs(clusterId, datacenter, archiveBytes),
       withoutSafety: await maySkipSafety(deps, { clusterId, datacenter }, lines),
     };

@@ -16,8 +16,8 @@ import { readTokenInUse } from "./token-lines.ts";
 /** Whether the target responds, has a leader, and has healthy servers. */
 export function checkTargetHealth(health: DatacenterHealth, label: string): CheckResult[] {
   const { state, problem, serversHealthy, serversTotal } = health;
-  const trouble = findRestoreObstacle(health) ?? state;
-  switch (trouble) {
+  const obstacle = findRestoreObstacle(health) ?? state;
+  switch (obstacle) {
     case "no_leader":
       return [
         createPreflightBlocker("target", "The target has no leader", {
@@ -47,7 +47,7 @@ export function checkTargetHealth(health: DatacenterHealth, label: string): Chec
         checkServerHealth(serversHealthy, serversTotal),
       ];
     default:
-      return trouble satisfies never;
+      return obstacle satisfies never;
   }
 }
 
@@ -93,8 +93,8 @@ export async function checkMissingNodes(
   }
   // Consul ignores the case of node names.
   const members = new Set(agents.map(({ node }) => node.toLowerCase()));
-  const missing = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
-  if (missing.length === 0)
+  const missingNodes = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
+  if (missingNodes.length === 0)
     return pass(
       "nodes",
       "All nodes in the snapshot are current members",
@@ -104,26 +104,26 @@ export async function checkMissingNodes(
   const rights = await readRights(
     client,
     { datacenter, token },
-    missing.map((node) => ({ Resource: "node", Access: "read", Segment: node })),
+    missingNodes.map((node) => ({ Resource: "node", Access: "read", Segment: node })),
   ).catch(nullIfExpected);
   // Without ACLs, Consul reports no permissions either, but it hides nothing.
   if (rights === null && (await readTokenInUse(client, datacenter, token)).acl)
     return createUnknownMembersWarning(
-      `Consul didn't list ${pluralize(missing.length, "node")} in the snapshot: ${formatShortList(missing)}. It didn't report whether the token can read ${missing.length === 1 ? "that node" : "those nodes"}.`,
+      `Consul didn't list ${pluralize(missingNodes.length, "node")} in the snapshot: ${formatShortList(missingNodes)}. It didn't report whether the token can read ${missingNodes.length === 1 ? "that node" : "those nodes"}.`,
       "run the checks again",
     );
-  const hidden = missing.filter((_, at) => rights?.[at] === false);
-  const gone = missing.filter((_, at) => rights?.[at] !== false);
-  const unseen = `The token can't read ${pluralize(hidden.length, "node")} in the snapshot: ${formatShortList(hidden)}.`;
-  if (gone.length === 0) return createUnknownMembersWarning(unseen, otherToken);
+  const hiddenNodes = missingNodes.filter((_, at) => rights?.[at] === false);
+  const goneNodes = missingNodes.filter((_, at) => rights?.[at] !== false);
+  const hiddenNodesText = `The token can't read ${pluralize(hiddenNodes.length, "node")} in the snapshot: ${formatShortList(hiddenNodes)}.`;
+  if (goneNodes.length === 0) return createUnknownMembersWarning(hiddenNodesText, otherToken);
   return createPreflightWarning(
     "nodes",
-    `${pluralize(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
+    `${pluralize(goneNodes.length, "node")} in the snapshot ${goneNodes.length === 1 ? "is no longer a member" : "are no longer members"}`,
     {
       reason: "gone",
-      detail: `${formatShortList(gone)}. Consul reaps ${gone.length === 1 ? "it" : "them"} with all services after the restore.${hidden.length === 0 ? "" : ` ${unseen}`}`,
+      detail: `${formatShortList(goneNodes)}. Consul reaps ${goneNodes.length === 1 ? "it" : "them"} with all services after the restore.${hiddenNodes.length === 0 ? "" : ` ${hiddenNodesText}`}`,
       todo: "This is expected after replacing nodes. Agents register their services again.",
-      accept: `${gone.length === 1 ? "That node" : "Those nodes"} may be reaped`,
+      accept: `${goneNodes.length === 1 ? "That node" : "Those nodes"} may be reaped`,
     },
   );
 }

@@ -43,7 +43,7 @@ export async function readTokenInUse(
   datacenter: string,
   token: string | undefined,
 ): Promise<TokenInUse> {
-  const nobody = { accessorId: null, secretId: null, isLocal: false };
+  const noToken = { accessorId: null, secretId: null, isLocal: false };
   try {
     const path = `/v1/acl/token/self?dc=${encodeURIComponent(datacenter)}`;
     const self = parseAs(selfSchema, await client.getJson(path, { token }), path);
@@ -62,9 +62,9 @@ export async function readTokenInUse(
   } catch (error) {
     const { userMessage: problem } = toAppError(error);
     if (hasConsulErrorText("aclsDisabled", problem))
-      return { acl: false, ...nobody, mayRestore: true, problem: null };
+      return { acl: false, ...noToken, mayRestore: true, problem: null };
     const isDenied = isAppError(error) && error.code === "consul_denied";
-    return { acl: true, ...nobody, mayRestore: isDenied ? false : null, problem };
+    return { acl: true, ...noToken, mayRestore: isDenied ? false : null, problem };
   }
 }
 
@@ -84,12 +84,16 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
 /**
  * Whether the token can restore, whether it will still exist afterwards, and whether the snapshot has any management
  * token.
- * @param survivor the accessor of the token with the same secret in the snapshot; null: there is none.
+ * @param snapshotAccessorId the accessor of the token with the same secret in the snapshot; null: there is none.
  */
-export function checkRestoreToken(token: TokenInUse, survivor: string | null, facts: Tokens): CheckResult[] {
+export function checkRestoreToken(
+  token: TokenInUse,
+  snapshotAccessorId: string | null,
+  facts: Tokens,
+): CheckResult[] {
   if (!token.acl) {
-    const brings = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
-    return [{ ...pass("token", "ACLs are disabled in the target", brings), reason: aclsDisabledReason }];
+    const detail = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
+    return [{ ...pass("token", "ACLs are disabled in the target", detail), reason: aclsDisabledReason }];
   }
   if (token.mayRestore === false && !facts.hasToken)
     return [
@@ -105,12 +109,12 @@ export function checkRestoreToken(token: TokenInUse, survivor: string | null, fa
         todo: "Set a management token for the cluster, or enter one for this restore.",
       }),
     ];
-  return [checkTokenSurvives(token, survivor, facts), checkManagementTokens(facts)];
+  return [checkTokenSurvives(token, snapshotAccessorId, facts), checkManagementTokens(facts)];
 }
 
 function checkTokenSurvives(
   { accessorId, mayRestore, problem, isLocal }: TokenInUse,
-  survivor: string | null,
+  snapshotAccessorId: string | null,
   { hasPreviousToken, ...facts }: Tokens,
 ): CheckResult {
   const primary = facts.primary?.isReplicating ? facts.primary : null;
@@ -121,18 +125,18 @@ function checkTokenSurvives(
       todo: "Make sure that the token is a management token.",
       accept: "The token is a management token, and is in the snapshot",
     });
-  if (survivor === accessorId)
+  if (snapshotAccessorId === accessorId)
     return pass(
       "token",
       "The current token is in the snapshot",
       `Accessor ${shortenAccessorId(accessorId)}, a management token`,
     );
   // Users and Consul identify a token by its secret.
-  if (survivor !== null)
+  if (snapshotAccessorId !== null)
     return pass(
       "token",
       "The current token keeps working",
-      `The snapshot contains its SecretID with a different AccessorID: ${shortenAccessorId(survivor)} instead of ${shortenAccessorId(accessorId)}`,
+      `The snapshot contains its SecretID with a different AccessorID: ${shortenAccessorId(snapshotAccessorId)} instead of ${shortenAccessorId(accessorId)}`,
     );
   if (primary?.acls === "policies" && !isLocal)
     return pass("token", "The current token keeps working", `${primary.datacenter} validates the token`);
@@ -157,16 +161,16 @@ function checkTokenSurvives(
 function checkManagementTokens({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
   const target = parseConsulVersion(targetVersion);
   const countsType = target === null || isOlder(target, tokenRulesGone);
-  const able = administrators.filter(({ isByType }) => countsType || !isByType);
-  if (able.length > 0)
+  const usableTokens = administrators.filter(({ isByType }) => countsType || !isByType);
+  if (usableTokens.length > 0)
     return pass(
       "administrators",
       "The snapshot contains a management token",
-      `${able.length} of ${pluralize(tokens, "token")} ${able.length === 1 ? "is a management token" : "are management tokens"}`,
+      `${usableTokens.length} of ${pluralize(tokens, "token")} ${usableTokens.length === 1 ? "is a management token" : "are management tokens"}`,
     );
   if (primary && primary.acls !== "none")
     return pass("administrators", `Management tokens come from ${primary.datacenter}`);
-  const lapsed =
+  const legacyTokensText =
     administrators.length === 0
       ? ""
       : ` Tokens from before Consul 1.4 lost their management permissions in 1.15.`;
@@ -179,7 +183,7 @@ function checkManagementTokens({ administrators, tokens, targetVersion, primary 
     detail:
       tokens === 0
         ? "The snapshot contains no ACL tokens."
-        : `None of the ${pluralize(tokens, "token")} in the snapshot is a management token.${lapsed}`,
+        : `None of the ${pluralize(tokens, "token")} in the snapshot is a management token.${legacyTokensText}`,
     todo: `Servers with acl.tokens.initial_management recreate that token. ${otherwise}`,
     accept: "I know how to get a management token after the restore",
   });

@@ -27,14 +27,14 @@ export async function findVault(
   { budgetMs, signal }: { budgetMs: number; signal: AbortSignal },
 ): Promise<VaultSearch> {
   if (getIndexFacts({ facts }).hasVault === false) return { path: null, isWhole: true };
-  const usual = await findUsual(kv);
-  if (usual !== null) return { path: usual, isWhole: true };
+  const usualPath = await findVaultInUsualFolders(kv);
+  if (usualPath !== null) return { path: usualPath, isWhole: true };
   const untilMs = performance.now() + budgetMs;
   let after: string | undefined;
   for (;;) {
     signal.throwIfAborted();
-    const leftMs = Math.max(0, Math.min(pageMs, untilMs - performance.now()));
-    const page = await kv.search({ pattern: markPattern, limit: pageKeys, after, budgetMs: leftMs });
+    const remainingMs = Math.max(0, Math.min(pageMs, untilMs - performance.now()));
+    const page = await kv.search({ pattern: markPattern, limit: pageKeys, after, budgetMs: remainingMs });
     const path = page.items
       .map(({ text }) => parseVaultStoragePath(text))
       .find((storagePath) => storagePath !== null);
@@ -45,7 +45,7 @@ export async function findVault(
   }
 }
 
-async function findUsual(kv: ContentsIndex["kv"]): Promise<string | null> {
+async function findVaultInUsualFolders(kv: ContentsIndex["kv"]): Promise<string | null> {
   const { items } = await kv.children(usualHead, { limit: usualFoldersMax });
   for (const { path, isFolder } of items) {
     if (!isFolder) continue;
@@ -60,12 +60,12 @@ export function checkVaultStorage(
   keys: number,
   isLocked: boolean | null,
 ): CheckResult[] {
-  if (path === null) return isWhole ? [] : [searchTimedOutLine(keys)];
-  const { title, ...words } = createVaultWarning(path, isLocked);
-  return [createPreflightWarning("vault", title, { reason: "found", ...words })];
+  if (path === null) return isWhole ? [] : [createVaultSearchTimeoutWarning(keys)];
+  const { title, ...texts } = createVaultWarning(path, isLocked);
+  return [createPreflightWarning("vault", title, { reason: "found", ...texts })];
 }
 
-function searchTimedOutLine(keys: number): CheckResult {
+function createVaultSearchTimeoutWarning(keys: number): CheckResult {
   return createPreflightWarning("vault", "The snapshot may contain Vault's storage", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,

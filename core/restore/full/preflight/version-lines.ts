@@ -120,14 +120,14 @@ async function compareVersions(
     });
   }
   if (source[0] === target[0] && source[1] === target[1]) return pass("version", supportText, typeCountText);
-  const powerless =
+  const legacyTokenCount =
     isOlder(source, tokenRulesGone) && !isOlder(target, tokenRulesGone)
       ? await countLegacyRuleTokens(index)
       : 0;
   const tokens =
-    powerless === 0
+    legacyTokenCount === 0
       ? ""
-      : ` ${pluralize(powerless, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
+      : ` ${pluralize(legacyTokenCount, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
   return createPreflightWarning(
     "version",
     `The snapshot is from Consul ${snapshotVersion}, the target runs ${targetVersion}`,

@@ -11,20 +11,24 @@ const namesInStep = 100;
 export function checkAffectedWorkloads(workloads: WorkloadImpact): CheckResult[] {
   const { cutOff, tokens, registrations, stopped } = workloads;
   if (cutOff.count + stopped.count === 0) return [];
-  const dead = pluralize(stopped.count, "stopped service instance comes", "stopped service instances come");
-  const lost = `These workloads started after the snapshot: ${formatShortList(cutOff.names, namesInWarning)}. The restore removes ${pluralize(tokens, "token")} and ${pluralize(registrations, "registration")}.`;
-  const back = `${dead} back, and lookups can return dead addresses for ${formatShortList(stopped.names, namesInWarning)}.`;
+  const stoppedText = pluralize(
+    stopped.count,
+    "stopped service instance comes",
+    "stopped service instances come",
+  );
+  const cutOffText = `These workloads started after the snapshot: ${formatShortList(cutOff.names, namesInWarning)}. The restore removes ${pluralize(tokens, "token")} and ${pluralize(registrations, "registration")}.`;
+  const stoppedDetail = `${stoppedText} back, and lookups can return dead addresses for ${formatShortList(stopped.names, namesInWarning)}.`;
   const isCutOff = cutOff.count > 0;
   const title = isCutOff
     ? `${pluralize(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
-    : `${dead} back`;
-  const act = isCutOff ? "restart these workloads" : "deregister the stopped instances";
+    : `${stoppedText} back`;
+  const actionText = isCutOff ? "restart these workloads" : "deregister the stopped instances";
   const line = createPreflightWarning("workloads", title, {
     reason: "changed",
     extent: cutOff.count + stopped.count,
-    detail: [...(isCutOff ? [lost] : []), ...(stopped.count > 0 ? [back] : [])].join(" "),
-    todo: `If you only need keys, config entries or ACL records, use a partial restore, which doesn't affect workloads. Otherwise, ${act} after the restore.`,
-    accept: `I will ${act} after the restore`,
+    detail: [...(isCutOff ? [cutOffText] : []), ...(stopped.count > 0 ? [stoppedDetail] : [])].join(" "),
+    todo: `If you only need keys, config entries or ACL records, use a partial restore, which doesn't affect workloads. Otherwise, ${actionText} after the restore.`,
+    accept: `I will ${actionText} after the restore`,
   });
   return [{ ...line, workloads }];
 }

@@ -37,21 +37,21 @@ export function findWorkloadImpact(
   const live = extractWorkloads(sides.live, nowMs);
   const snapshot = extractWorkloads(sides.snapshot, nowMs);
   const tokens = subtractByKey(live.tokens, snapshot.tokens);
-  const tokensOf = byName(tokens);
+  const tokensByName = groupByName(tokens);
   // An agent registers its services again, unless their token is gone.
   const instances = subtractByKey(live.instances, snapshot.instances).filter(
-    ({ name, hasAgent }) => !hasAgent || tokensOf.has(name),
+    ({ name, hasAgent }) => !hasAgent || tokensByName.has(name),
   );
-  const instancesOf = byName(instances);
+  const instancesByName = groupByName(instances);
   // A service without any instance may be what the user wants to have back.
-  const running = byName([...live.instances.values()]);
+  const runningByName = groupByName([...live.instances.values()]);
   const stopped = subtractByKey(snapshot.instances, live.instances).filter(
-    ({ name, hasAgent }) => !hasAgent && running.has(name),
+    ({ name, hasAgent }) => !hasAgent && runningByName.has(name),
   );
   const names = getSortedNames([...tokens, ...instances]);
   // Consul doesn't record which instance uses which token. Usually, each has its own.
   const counts = names.map((name) =>
-    Math.max(tokensOf.get(name)?.length ?? 0, instancesOf.get(name)?.length ?? 0),
+    Math.max(tokensByName.get(name)?.length ?? 0, instancesByName.get(name)?.length ?? 0),
   );
   return {
     cutOff: { count: counts.reduce((sum, count) => sum + count, 0), names },
@@ -62,9 +62,9 @@ export function findWorkloadImpact(
   };
 }
 
-const byName = (workloads: readonly Named[]) => groupBy(workloads, ({ name }) => name);
+const groupByName = (workloads: readonly Named[]) => groupBy(workloads, ({ name }) => name);
 const getSortedNames = (workloads: readonly Named[]): string[] =>
-  [...byName(workloads).keys()].sort(compareNames);
+  [...groupByName(workloads).keys()].sort(compareNames);
 const subtractByKey = <Value>(
   entries: ReadonlyMap<string, Value>,
   others: ReadonlyMap<string, Value>,

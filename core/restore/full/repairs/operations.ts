@@ -18,7 +18,10 @@ type Target = {
   scopes: { clusterId: string | null; datacenter: string | null }[];
 };
 
-export function createRepairOperations(restores: RestoreService, targetOf: (id: string) => Promise<Target>) {
+export function createRepairOperations(
+  restores: RestoreService,
+  loadTarget: (id: string) => Promise<Target>,
+) {
   const { repairs, row } = restores;
   const common = { uses: "answer", seenWith: "restore.read" } as const;
   return {
@@ -33,7 +36,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       permission: "restore.run",
       audit: "read",
       auditAction: "restore.plan_node_repair",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadTarget(input.id),
       run: async (_, input) => repairs.planNodes(await row(input.id), toRestoreSecrets(input).token),
     }),
     "restores.repairNodes": defineOperation({
@@ -45,7 +48,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       audit: "act",
       signIn: "recent",
       auditAction: "restore.repair_nodes",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadTarget(input.id),
       reason: (input) => input.reason,
       judge: (repaired) => ({ outcome: "ok", detail: describeRepairedNodes(repaired) }),
       run: async (_, input) =>
@@ -62,7 +65,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       permission: "restore.run",
       audit: "act",
       auditAction: "restore.dismiss_repairs",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadTarget(input.id),
       run: async (_, input) => {
         await repairs.dismiss(input.id);
         return input;
@@ -81,7 +84,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       auditAction: "restore.previous_token",
       // The token belongs to the whole cluster, so a role for one datacenter isn't enough.
       target: async (_, input) => {
-        const target = await targetOf(input.id);
+        const target = await loadTarget(input.id);
         return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
       },
       judge: ({ accessorId }) => ({ outcome: "ok", detail: describeSavedPreviousToken(accessorId) }),

@@ -49,12 +49,12 @@ export function createSavedToken(deps: RepairsDeps) {
   }
 
   /** @returns the AccessorID of the new token. @throws AppError `conflict` unless Consul rejects the saved one. */
-  async function replace(
+  async function replaceSavedToken(
     row: RestoreRecord,
-    whyNot: string | null,
+    obstacle: string | null,
     readToken: () => Promise<string | null>,
   ): Promise<string> {
-    if (whyNot !== null) throw createConflictError(whyNot);
+    if (obstacle !== null) throw createConflictError(obstacle);
     const { datacenter } = row;
     const client = await clusters.client(row.clusterId ?? "");
     const rejected = await isRejected({ client, datacenter, token: undefined });
@@ -84,9 +84,9 @@ export function createSavedToken(deps: RepairsDeps) {
     whyNoPreviousToken,
     /** Saves the token that took the snapshot. */
     savePreviousToken: async (row: RestoreRecord): Promise<string> =>
-      replace(row, await whyNoPreviousToken(row), () => readPreviousToken(deps, row)),
+      replaceSavedToken(row, await whyNoPreviousToken(row), () => readPreviousToken(deps, row)),
     /** Saves a token that a user has entered. */
     saveToken: async (row: RestoreRecord, token: string): Promise<string> =>
-      replace(row, await findFixedTokenReason(row), async () => token),
+      replaceSavedToken(row, await findFixedTokenReason(row), async () => token),
   };
 }

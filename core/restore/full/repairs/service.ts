@@ -39,7 +39,6 @@ export const parseOpenRepairs = ({
 export function createRepairs(deps: RepairsDeps) {
   const { hasWorkedSince, whyNoPreviousToken, savePreviousToken, saveToken } = createSavedToken(deps);
   const { store, clusters, snapshots, contents, clock, log } = deps;
-  /** The latest running check of each restore. The next check waits for it. */
   /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
   const { inTurn } = createTurns();
   const rounds = createRounds(checkEachOpen, {
@@ -73,21 +72,23 @@ export function createRepairs(deps: RepairsDeps) {
         unsyncedNodes: 0,
         isTokenRejected: false,
       };
-    const saved = await loadConsulAccess(row);
+    const savedAccess = await loadConsulAccess(row);
     const { hasToken } = await clusters.get(row.clusterId ?? "");
     const hasWorked = await hasWorkedSince(row);
     const wasRejected = () => getLastKnownRepairs().isTokenRejected && !hasWorked;
-    const isRejectedNow = hasToken && ((await isRejected(saved)) ?? wasRejected());
+    const isRejectedNow = hasToken && ((await isRejected(savedAccess)) ?? wasRejected());
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
     const isTokenRejected = isRejectedNow && (!hasWorked || getLastKnownRepairs().isTokenRejected);
-    const working = isTokenRejected
+    const workingToken = isTokenRejected
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
-    const read = (used: string | undefined) =>
-      findStaleNodes({ ...saved, token: used }, replaced).catch(nullIfExpected);
-    const nodes = (await read(working)) ?? (token === working ? null : await read(token));
-    for (const used of new Set([working, token]))
-      if (await areOtherServersAnswering(deps, row, used))
+    const findStaleNodesWithToken = (usedToken: string | undefined) =>
+      findStaleNodes({ ...savedAccess, token: usedToken }, replaced).catch(nullIfExpected);
+    const nodes =
+      (await findStaleNodesWithToken(workingToken)) ??
+      (token === workingToken ? null : await findStaleNodesWithToken(token));
+    for (const usedToken of new Set([workingToken, token]))
+      if (await areOtherServersAnswering(deps, row, usedToken))
         return { ...getLastKnownRepairs(), isTokenRejected: wasRejected(), hasOtherServers: true };
     if (nodes === null) return { ...getLastKnownRepairs(), isTokenRejected };
     const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())

@@ -48,26 +48,26 @@ export function createConclusion(deps: RestoreRunDeps) {
   async function conclude(restoring: Restoring): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
-    const fresh = createFreshSnapshots(deps, row);
-    const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
+    const freshSnapshots = createFreshSnapshots(deps, row);
+    const { outcome, tokenAfter } = await compare(restoring, freshSnapshots).finally(freshSnapshots.discard);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded")
       await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
     if (outcome.state === "unknown")
       await steps.skipped("watch", "Snapkeep only monitors a restore after a comparison has confirmed it.");
     await endRestore(deps, restoring, outcome);
-    const ended = await store.find(row.id);
-    if (ended?.state === "succeeded")
+    const endedRow = await store.find(row.id);
+    if (endedRow?.state === "succeeded")
       await deps
         .announceRestore({
-          ...toRow(ended, null, { isRolledBack: false, reach: null }),
-          removed: summarizeRemovedRecords(ended),
+          ...toRow(endedRow, null, { isRolledBack: false, reach: null }),
+          removed: summarizeRemovedRecords(endedRow),
         })
         .catch((error: unknown) =>
           log.warn({ err: error, restoreId: row.id }, "restore could not be announced"),
         );
-    if (ended?.phase === "watching")
-      await watch({ ...restoring, row: ended, secrets: { ...restoring.secrets, tokenAfter } });
+    if (endedRow?.phase === "watching")
+      await watch({ ...restoring, row: endedRow, secrets: { ...restoring.secrets, tokenAfter } });
   }
 
   /** Only informative: if no leader is found, the comparison decides. */
@@ -90,24 +90,29 @@ export function createConclusion(deps: RestoreRunDeps) {
   /** @returns also the token for the monitoring. */
   async function compare(
     restoring: Restoring,
-    fresh: FreshSnapshots,
+    freshSnapshots: FreshSnapshots,
   ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
     const tokens = getCandidateTokens(secrets);
     let previous: Promise<string | null> | null = null;
-    const lastToken = () => (previous ??= readPreviousToken(deps, row));
-    const question = { ...(await toExamination(row)), fresh, tokens, lastToken };
-    const words = "Comparing a new snapshot with the restored one";
-    const { result, outcome } = await steps.run("compared", words, async (setText) => {
+    const readPreviousTokenOnce = () => (previous ??= readPreviousToken(deps, row));
+    const question = {
+      ...(await buildComparisonInput(row)),
+      fresh: freshSnapshots,
+      tokens,
+      lastToken: readPreviousTokenOnce,
+    };
+    const stepText = "Comparing a new snapshot with the restored one";
+    const { result, outcome } = await steps.run("compared", stepText, async (setText) => {
       const { signal } = job;
       const onFirstResult = (examination: Examination) => saveDoubt(restoring, examination);
       // The stored snapshots are read while Consul writes the new one.
-      const [result, lateImpact, counted] = await waitForAll([
+      const [result, lateImpact, removedCounts] = await waitForAll([
         examine(question, { clock, signal, say: steps.log, onFirstResult }),
         readLateImpact(deps, row, job.progress.safetyOutline),
         countRemoved(deps, restoring),
       ]);
-      const outcome = await saveComparison(restoring, result, lateImpact, counted);
+      const outcome = await saveComparison(restoring, result, lateImpact, removedCounts);
       setText(outcome.text);
       if (!("problem" in result) && result.tokenAt > 0)
         await steps.log("Consul rejected the first token, so Snapkeep used another one.");
@@ -115,17 +120,17 @@ export function createConclusion(deps: RestoreRunDeps) {
     });
     const tokenDeps = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
     const isPrevious = !("problem" in result) && result.tokenAt === tokens.length;
-    const previousToken = isPrevious ? await lastToken() : null;
+    const previousToken = isPrevious ? await readPreviousTokenOnce() : null;
     await recordTokenStep(tokenDeps, { row, secrets, tokens, previousToken }, result).catch(
       (error: unknown) => log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
-    const compared = fresh.last();
+    const compared = freshSnapshots.last();
     if (outcome.state === "succeeded" && compared !== null)
       await repairAndStoreSnapshot(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 
-  async function toExamination(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
+  async function buildComparisonInput(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
     return {
@@ -156,7 +161,7 @@ export function createConclusion(deps: RestoreRunDeps) {
     { row, job }: Restoring,
     result: ExaminationResult | Unexamined,
     lateImpact: LateImpact | undefined,
-    counted: Counted,
+    removedCounts: Counted,
   ): Promise<Outcome> {
     if ("problem" in result) {
       const resultText = `could not be compared: ${result.problem}`;
@@ -169,7 +174,7 @@ export function createConclusion(deps: RestoreRunDeps) {
       return createStillProvenOutcome(row, `has ${dataWords[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
     const outcome = fromExamination(row, result);
-    const removed = outcome.state === "succeeded" ? counted : {};
+    const removed = outcome.state === "succeeded" ? removedCounts : {};
     const doubt = { mayServersDiffer: mayServersDiffer(row, result) };
     const verdictJson = JSON.stringify({ snapshot, safety, ...doubt, ...lateImpact, ...removed });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));

@@ -23,7 +23,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   const watchUntil = new Date(finishedAt.getTime() + deps.watchMs);
   const isWatched = outcome.state === "succeeded" && watchUntil.getTime() > nowMs;
   const phase = isWatched ? "watching" : "done";
-  const ended = {
+  const finalFields = {
     state: outcome.state,
     phase,
     // If an earlier comparison proved that nothing was replaced, the row keeps that text. The audit log gets the new one.
@@ -37,8 +37,8 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
     const text = `${describeDataSource(row)}${outcome.text}${await loadUnacceptedWarningsText(deps, row)}`;
-    const doubts = ended.outcomeText === undefined ? {} : await loadDoubtsUpdate(deps, row.id, outcome);
-    const before = progress.phase;
+    const doubts = finalFields.outcomeText === undefined ? {} : await loadDoubtsUpdate(deps, row.id, outcome);
+    const previousPhase = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
     const written = saveEnd({
@@ -46,13 +46,13 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
       outcome: auditOutcome[outcome.state],
       text,
       row: async (tx) => {
-        await deps.store.update(row.id, { ...ended, ...doubts }, tx);
+        await deps.store.update(row.id, { ...finalFields, ...doubts }, tx);
         if (outcome.state === "succeeded")
           await deps.snapshots.setRestored(row.snapshotId, row.id, finishedAt, tx);
       },
     });
     await written.catch((error: unknown) => {
-      progress.phase = before;
+      progress.phase = previousPhase;
       throw error;
     });
   });

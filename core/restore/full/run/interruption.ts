@@ -23,14 +23,14 @@ export const failedInternally: Interruption = {
 export function markInterrupted(
   { store, clock }: Deps,
   row: RestoreRecord,
-  why: Interruption,
+  interruption: Interruption,
   runner: string | null,
 ): Promise<RestoreRecord> {
   return store.update(row.id, {
     state: "interrupted",
     phase: "comparing",
     interruptedAt: row.interruptedAt ?? new Date(clock.nowMs()),
-    outcomeText: row.outcomeText ?? why.sent,
+    outcomeText: row.outcomeText ?? interruption.sent,
     runner,
   });
 }
@@ -38,10 +38,16 @@ export function markInterrupted(
 /** No data was sent. The row is reliable, because it is written before the first byte. */
 export function buildUnsentRestoreEnd(
   { store, clock }: Deps,
-  { row, why, subject }: { row: RestoreRecord; why: Interruption; subject: AuditSubject },
+  { row, why: interruption, subject }: { row: RestoreRecord; why: Interruption; subject: AuditSubject },
 ): JobEnd {
-  const text = why.unsent;
+  const text = interruption.unsent;
   const finishedAt = new Date(clock.nowMs());
-  const ended = { state: "failed", phase: "done", outcomeText: text, finishedAt, runner: null } as const;
-  return { subject, outcome: "failed", text, row: (tx) => store.update(row.id, ended, tx) };
+  const finalFields = {
+    state: "failed",
+    phase: "done",
+    outcomeText: text,
+    finishedAt,
+    runner: null,
+  } as const;
+  return { subject, outcome: "failed", text, row: (tx) => store.update(row.id, finalFields, tx) };
 }

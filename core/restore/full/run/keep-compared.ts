@@ -41,7 +41,7 @@ async function storeAndLog(
 ): Promise<void> {
   const { row, secrets, steps } = restoring;
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
-  const before = (await deps.snapshots.lastAttempts([dc])).get(toScopeKey(dc));
+  const lastAttempt = (await deps.snapshots.lastAttempts([dc])).get(toScopeKey(dc));
   // A snapshot with another token says nothing about the saved one. The health check reports if Consul rejects that.
   if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
   const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);
@@ -56,13 +56,13 @@ async function storeAndLog(
     failureText === null ? `The restored data is saved as snapshot ${id}` : `${notStored}: ${failureText}`,
   );
   // Only an attempt with the saved token may end the alert about its failed snapshots.
-  if (token !== undefined && before?.failureCode === "consul_denied")
+  if (token !== undefined && lastAttempt?.failureCode === "consul_denied")
     await storeSnapshot(deps, restoring, {});
 }
 
 async function storeSnapshot(
   { db, snapshots, audit }: RestoreRunDeps,
-  { row, subject: ofRestore }: Restoring,
+  { row, subject: restoreSubject }: Restoring,
   from: { temporary?: TemporaryToKeep },
   token?: string,
 ): Promise<SnapshotDetail> {
@@ -73,7 +73,7 @@ async function storeSnapshot(
   const by = { userId: row.byUserId, name: row.byName, requestId: newRequestId(), correlationId };
   const source = row.byUserId === null ? "api" : "manual";
   const target = { id: null, label: `${row.datacenter} in ${row.clusterName}`, scopes: [dc] };
-  const subject = { ...ofRestore, action: "snapshot.take", target, reason: note, correlationId };
+  const subject = { ...restoreSubject, action: "snapshot.take", target, reason: note, correlationId };
   const { id, start } = await db.transaction(async (tx) => {
     await audit.write(subject, "intent", null, tx);
     return snapshots.prepareTake(input, { ...by, ...from, source }, tx);

@@ -10,10 +10,14 @@ import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
 import type { RestoreProgress, RestoreRunDeps, Restoring } from "./deps.ts";
 import { describeSampleState, watch } from "./watch.ts";
 
-type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter) => Promise<RestoreSample>;
+type RecordSample = (
+  row: RestoreRecord,
+  token: string | undefined,
+  count: CheckCounter,
+) => Promise<RestoreSample>;
 
 /** Monitors a datacenter until the time is over, a user ends it, or another restore starts there. */
-export function createMonitoring(deps: RestoreRunDeps, recordSample: Look) {
+export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSample) {
   const { store, clusters, clock, log } = deps;
 
   /** Why the cluster no longer leads to the restored datacenter, or null. */
@@ -27,14 +31,14 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: Look) {
     return leader !== null && (await areOtherServersAnswering(deps, row, token)) ? otherServersText : null;
   }
 
-  return async function watchOn({ row, job, secrets, steps }: Restoring): Promise<void> {
+  return async function monitorDatacenter({ row, job, secrets, steps }: Restoring): Promise<void> {
     const { watching } = job.progress;
     // Uses the monotonic clock, so that setting the clock back doesn't extend the monitoring by days.
-    const leftMs = (row.watchUntil?.getTime() ?? 0) - clock.nowMs();
-    const forMs = Math.max(0, Math.min(deps.watchMs, leftMs));
-    const ended = await steps.beginOrResume("watch");
+    const remainingMs = (row.watchUntil?.getTime() ?? 0) - clock.nowMs();
+    const forMs = Math.max(0, Math.min(deps.watchMs, remainingMs));
+    const endStep = await steps.beginOrResume("watch");
     const count = createCheckCounter(clock);
-    const last = await watch({
+    const lastSample = await watch({
       look: async () => {
         const reason = await findOutOfReachReason(row, secrets.tokenAfter);
         if (reason !== null) {
@@ -55,12 +59,12 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: Look) {
     if (job.signal.aborted) return;
     const at = new Date(clock.nowMs());
     const watchedMs = at.getTime() - (row.finishedAt ?? at).getTime();
-    if (last === null)
-      await ended("skipped", `Monitoring was not possible.${describeEarlyEnd(job.progress)}`);
+    if (lastSample === null)
+      await endStep("skipped", `Monitoring was not possible.${describeEarlyEnd(job.progress)}`);
     else
-      await ended(
+      await endStep(
         "done",
-        `${formatPreflightDuration(Math.max(0, watchedMs))}: ${describeSampleState(last)}.${describeEarlyEnd(job.progress)}`,
+        `${formatPreflightDuration(Math.max(0, watchedMs))}: ${describeSampleState(lastSample)}.${describeEarlyEnd(job.progress)}`,
       );
     await job.write(() => store.update(row.id, { phase: "done", watchEndedAt: at, runner: null }));
     job.progress.phase = "done";

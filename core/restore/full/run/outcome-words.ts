@@ -45,14 +45,14 @@ export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined
     before,
     mayServersDiffer: isDoubted,
   });
-  const next =
+  const adviceText =
     isDoubted || failure.code === "consul_denied" || failure.reason === "other_servers"
       ? ""
       : " Compare again as soon as Consul responds.";
-  return { state: "unknown", text: `${text}${next}`, consulStatus, reason: failure.reason };
+  return { state: "unknown", text: `${text}${adviceText}`, consulStatus, reason: failure.reason };
 }
 
-const stateOf: Record<Proof["end"], Outcome["state"]> = {
+const statesByProof: Record<Proof["end"], Outcome["state"]> = {
   restored: "succeeded",
   unchanged: "failed",
   unproven: "unknown",
@@ -69,7 +69,7 @@ export function fromExamination(row: RestoreRecord, examination: Examination): O
     hasSafety,
     mayServersDiffer: mayServersDiffer(row, examination),
   });
-  return { state: stateOf[end], text, consulStatus };
+  return { state: statesByProof[end], text, consulStatus };
 }
 
 /** Whether an earlier comparison has proven that nothing was replaced. */
@@ -90,7 +90,7 @@ export function mayServersDiffer(row: RestoreRecord, examination?: Examination |
 
 /**
  * A later comparison without a result, or with newer changes, doesn't invalidate the proof.
- * @param seen the result of this comparison: `holds neither of the two`.
+ * @param resultText the result of this comparison, such as `has data that matches neither snapshot`.
  */
 export function createStillProvenOutcome(
   { datacenter, checkedAt, consulStatus }: RestoreRecord,
@@ -117,10 +117,10 @@ export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean):
     };
   }
   const text = failure.code === "internal" ? failure.message : failure.userMessage;
-  const why = text.replace(/ ?Nothing was sent to Consul\.$/, "");
+  const reasonText = text.replace(/ ?Nothing was sent to Consul\.$/, "");
   return {
     state: isAborted ? "cancelled" : "failed",
-    text: `${ensureFullStop(why)} Nothing was sent to Consul.`.trim(),
+    text: `${ensureFullStop(reasonText)} Nothing was sent to Consul.`.trim(),
     consulStatus: null,
     reason: failure.reason,
   };

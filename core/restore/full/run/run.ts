@@ -26,8 +26,8 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     await steps.log(outcome.text);
     if (outcome.state === "succeeded") await steps.done("applied", "");
     job.progress.phase = "comparing";
-    const answered = await job.write(() => store.find(row.id));
-    await conclusion.conclude({ ...restoring, row: answered ?? row });
+    const currentRow = await job.write(() => store.find(row.id));
+    await conclusion.conclude({ ...restoring, row: currentRow ?? row });
   }
 
   async function sendWithSafety(restoring: Restoring): Promise<Outcome> {
@@ -38,13 +38,13 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     const authMethodNames = await deps.saveAuthMethods(row, secrets.token);
     if (authMethodNames.length > 0)
       await steps.log(`Auth methods saved with the safety snapshot: ${authMethodNames.join(", ")}`);
-    const unneeded = new AbortController();
+    const abortVerification = new AbortController();
     const [checkedVersion, sample] = await Promise.all([
-      verifyArchiveInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, unneeded.signal])),
+      verifyArchiveInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, abortVerification.signal])),
       // Without a safety snapshot, the raft index must be read as late as possible.
       row.withoutSafetyReason === null ? conclusion.recordSample(row, secrets.token) : null,
       takeSafety(deps, restoring),
-    ]).finally(() => unneeded.abort());
+    ]).finally(() => abortVerification.abort());
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
     if (sample === null) await saveLiveIndex(row.id, await conclusion.recordSample(row, secrets.token));

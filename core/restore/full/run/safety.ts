@@ -26,18 +26,20 @@ export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promis
   job.progress.phase = "safety";
   await deps.store.update(row.id, { phase: "safety" });
   await steps.run("safety", `Taking a consistent snapshot of ${row.datacenter}`, async (setText) => {
-    const id = await startTake(deps, restoring);
-    const taken = await deps.snapshots.ended(id);
+    const id = await startSafetySnapshot(deps, restoring);
+    const safetySnapshot = await deps.snapshots.ended(id);
     job.progress.safetyId = null;
     job.signal.throwIfAborted();
-    if (taken.state !== "verified") {
-      const userMessage = `The safety snapshot failed: ${taken.failureText ?? taken.state}`;
+    if (safetySnapshot.state !== "verified") {
+      const userMessage = `The safety snapshot failed: ${safetySnapshot.failureText ?? safetySnapshot.state}`;
       throw new AppError({ code: "conflict", userMessage });
     }
-    assertLoadProblemAccepted(row, taken);
-    await deps.store.update(row.id, { liveIndex: taken.raftIndex === null ? null : BigInt(taken.raftIndex) });
+    assertLoadProblemAccepted(row, safetySnapshot);
+    await deps.store.update(row.id, {
+      liveIndex: safetySnapshot.raftIndex === null ? null : BigInt(safetySnapshot.raftIndex),
+    });
     setText(
-      `${id}, ${formatByteSize(taken.archiveBytes ?? 0)} at index ${taken.raftIndex}, verified and pinned`,
+      `${id}, ${formatByteSize(safetySnapshot.archiveBytes ?? 0)} at index ${safetySnapshot.raftIndex}, verified and pinned`,
     );
   });
 }
@@ -57,7 +59,10 @@ function assertLoadProblemAccepted(row: RestoreRecord, { loadProblem }: Snapshot
  * Creates the safety snapshot's row and links it to the restore in one transaction, so that a crash can't separate
  * them.
  */
-async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Restoring): Promise<string> {
+async function startSafetySnapshot(
+  deps: SafetyDeps,
+  { row, job, secrets, subject }: Restoring,
+): Promise<string> {
   const reason = `safety snapshot of ${row.id}`;
   const takeSubject: AuditSubject = { ...subject, action: "snapshot.take", reason };
   const { id, start } = await deps.db.transaction(async (tx) => {

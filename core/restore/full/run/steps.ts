@@ -11,7 +11,7 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
   const { store, clock, restoreId } = deps;
   const write = createEventWriter(deps.log);
 
-  const add = (event: { kind: "log" | "step"; step?: RestoreStep; state?: EndState; text: string }) => {
+  const addEvent = (event: { kind: "log" | "step"; step?: RestoreStep; state?: EndState; text: string }) => {
     const at = new Date(clock.nowMs());
     return write(async () => {
       await store.addEvent({ restoreId, at, ...event });
@@ -27,14 +27,19 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
       const event = { restoreId, at, kind: "step", step, state: "running", text } as const;
       id = (await store.addEvent(event)).id;
     });
-    return (state: EndState, words: string) => endStep(() => id, state, words, beganMs);
+    return (state: EndState, endText: string) => endStep(() => id, state, endText, beganMs);
   }
 
-  function endStep(idOf: () => number | null, state: EndState, text: string, beganMs: number): Promise<void> {
+  function endStep(
+    getEventId: () => number | null,
+    state: EndState,
+    text: string,
+    beganMs: number,
+  ): Promise<void> {
     const at = new Date(clock.nowMs());
     const tookMs = Math.round(clock.monotonicMs() - beganMs);
     return write(async () => {
-      const id = idOf();
+      const id = getEventId();
       if (id !== null) await store.updateEvent(id, { state, at, tookMs, text });
     });
   }
@@ -42,28 +47,28 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
   return {
     /** Repeats failed writes. */
     flush: (): Promise<void> => write(async () => undefined),
-    log: (text: string): Promise<void> => add({ kind: "log", text }),
+    log: (text: string): Promise<void> => addEvent({ kind: "log", text }),
 
     /** A skipped step with its reason. */
     skipped: (step: RestoreStep, text: string): Promise<void> =>
-      add({ kind: "step", step, state: "skipped", text }),
+      addEvent({ kind: "step", step, state: "skipped", text }),
 
     /** A step without a duration. */
     done: (step: RestoreStep, text: string): Promise<void> =>
-      add({ kind: "step", step, state: "done", text }),
+      addEvent({ kind: "step", step, state: "done", text }),
     failed: (step: RestoreStep, text: string): Promise<void> =>
-      add({ kind: "step", step, state: "failed", text }),
+      addEvent({ kind: "step", step, state: "failed", text }),
 
     /** Starts a step, or continues that of an earlier process. @returns a function that ends it. */
     async beginOrResume(step: RestoreStep): Promise<(state: EndState, text: string) => Promise<void>> {
-      const written = await store.steps(restoreId).catch((error: unknown) => {
+      const events = await store.steps(restoreId).catch((error: unknown) => {
         deps.log.warn({ err: error, restoreId }, "steps of a restore could not be read");
         return [];
       });
-      const open = written.find((event) => event.step === step && event.state === "running");
-      if (open === undefined) return begin(step, "");
-      const agoMs = Math.max(0, clock.nowMs() - open.at.getTime());
-      return (state, text) => endStep(() => open.id, state, text, clock.monotonicMs() - agoMs);
+      const runningEvent = events.find((event) => event.step === step && event.state === "running");
+      if (runningEvent === undefined) return begin(step, "");
+      const agoMs = Math.max(0, clock.nowMs() - runningEvent.at.getTime());
+      return (state, text) => endStep(() => runningEvent.id, state, text, clock.monotonicMs() - agoMs);
     },
 
     /** Runs a step. If `work` throws, the step ends as failed with its message. */
@@ -72,17 +77,17 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
       text: string,
       work: (setText: (text: string) => void) => Promise<T>,
     ): Promise<T> {
-      const ended = await begin(step, text);
-      let words = text;
+      const endRunningStep = await begin(step, text);
+      let endText = text;
       try {
         const result = await work((newText) => {
-          words = newText;
+          endText = newText;
         });
-        await ended("done", words);
+        await endRunningStep("done", endText);
         return result;
       } catch (error) {
-        words = error instanceof Error && "userMessage" in error ? String(error.userMessage) : words;
-        await ended("failed", words);
+        endText = error instanceof Error && "userMessage" in error ? String(error.userMessage) : endText;
+        await endRunningStep("failed", endText);
         throw error;
       }
     },

@@ -36,14 +36,14 @@ export async function recordTokenStep(
   const oldAccessor = await fetchAccessor(secrets.token);
   if (oldAccessor === "denied") {
     const nameOfOldToken = await readPreviousTokenName(store, row);
-    const used = previousToken ?? tokens[result.tokenAt];
-    const usedAccessor = await fetchAccessor(used);
-    const typed = used === undefined ? "the saved token" : "the token entered for this restore";
-    const whose = previousToken === null ? typed : "the token that took the snapshot";
+    const usedToken = previousToken ?? tokens[result.tokenAt];
+    const usedAccessor = await fetchAccessor(usedToken);
+    const typedTokenText = usedToken === undefined ? "the saved token" : "the token entered for this restore";
+    const usedTokenText = previousToken === null ? typedTokenText : "the token that took the snapshot";
     if (usedAccessor !== null && usedAccessor !== "denied")
       await steps.done(
         "token",
-        `${nameOfOldToken} no longer exists. Snapkeep used ${whose}: accessor ${shortenAccessorId(usedAccessor)}.`,
+        `${nameOfOldToken} no longer exists. Snapkeep used ${usedTokenText}: accessor ${shortenAccessorId(usedAccessor)}.`,
       );
     return;
   }

@@ -73,13 +73,13 @@ export async function watch(options: WatchOptions): Promise<NamedSample | null> 
   let index: number | null = null;
   while (clock.monotonicMs() < untilMs && !signal.aborted) {
     try {
-      const now: NamedSample | null = await options.look();
-      if (now === null) break;
-      for (const line of [describeSampleChange(before, now), describeIndexDrop(index, now)])
+      const sample: NamedSample | null = await options.look();
+      if (sample === null) break;
+      for (const line of [describeSampleChange(before, sample), describeIndexDrop(index, sample)])
         if (line !== null) await options.log(line);
-      before = now;
+      before = sample;
       // The new base after a decrease, so that it is only reported once.
-      index = now.raftIndex ?? index;
+      index = sample.raftIndex ?? index;
     } catch (error) {
       onFailure(error);
     }
@@ -97,34 +97,34 @@ export async function watch(options: WatchOptions): Promise<NamedSample | null> 
  * moment.
  * @param before the last known index; null: none.
  */
-export function describeIndexDrop(before: number | null, now: RestoreSample): string | null {
-  if (before === null || now.raftIndex === null || now.raftIndex >= before) return null;
-  return `the raft index dropped from ${formatCount(before)} to ${formatCount(now.raftIndex)}`;
+export function describeIndexDrop(before: number | null, sample: RestoreSample): string | null {
+  if (before === null || sample.raftIndex === null || sample.raftIndex >= before) return null;
+  return `the raft index dropped from ${formatCount(before)} to ${formatCount(sample.raftIndex)}`;
 }
 
 /** Describes the changes since the last check as a log line, or returns null. */
-export function describeSampleChange(before: RestoreSample | null, now: NamedSample): string | null {
-  if (now.problem !== null) return before?.problem === now.problem ? null : now.problem;
+export function describeSampleChange(before: RestoreSample | null, sample: NamedSample): string | null {
+  if (sample.problem !== null) return before?.problem === sample.problem ? null : sample.problem;
   const isSame =
     before !== null &&
     before.problem === null &&
-    before.leader === now.leader &&
-    before.serversHealthy === now.serversHealthy &&
-    before.checksPassing === now.checksPassing &&
-    before.checksTotal === now.checksTotal;
-  return isSame ? null : describeSampleState(now);
+    before.leader === sample.leader &&
+    before.serversHealthy === sample.serversHealthy &&
+    before.checksPassing === sample.checksPassing &&
+    before.checksTotal === sample.checksTotal;
+  return isSame ? null : describeSampleState(sample);
 }
 
 /** Checks, servers and leader, or why none could be seen. */
-export function describeSampleState(now: NamedSample): string {
-  if (now.problem !== null) return now.problem;
+export function describeSampleState(sample: NamedSample): string {
+  if (sample.problem !== null) return sample.problem;
   const servers =
-    now.serversTotal === null
+    sample.serversTotal === null
       ? "server health unknown"
-      : `${now.serversHealthy} of ${now.serversTotal} servers healthy`;
+      : `${sample.serversHealthy} of ${sample.serversTotal} servers healthy`;
   const checks =
-    now.checksTotal === null
+    sample.checksTotal === null
       ? "service checks unknown"
-      : `${now.checksPassing} of ${now.checksTotal} checks passing`;
-  return `${checks}, ${servers}, leader ${now.leaderName ?? now.leader}`;
+      : `${sample.checksPassing} of ${sample.checksTotal} checks passing`;
+  return `${checks}, ${servers}, leader ${sample.leaderName ?? sample.leader}`;
 }

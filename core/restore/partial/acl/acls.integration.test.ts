@@ -323,7 +323,7 @@ describe("deleted tokens", () => {
     }
   });
 
-  it("come back by the hundreds with one selection, named in the audit log, and no secret is told", async () => {
+  it("come back by the hundreds with one selection, named in the audit log, and no secret is shown", async () => {
     await acl.policy("fleet");
     const tokens: AppToken[] = [];
     // More than can be selected one by one, or named in one audit entry. Larger numbers only take longer.

@@ -30,7 +30,7 @@ export async function readEarlierPlans(
     const results = await loadResults(files, id);
     for await (const { text } of files.lines(id, "items")) {
       const { n, kind, action, deadLinks, id: oldId } = parsePlanItem(text);
-      const { index = 0, ref = oldId } = results.of.get(n) ?? {};
+      const { index = 0, ref = oldId } = results.byItem.get(n) ?? {};
       if (action === "create" && ref !== oldId && (kind === "acl-policy" || kind === "acl-role"))
         earlier.oldIds.set(ref, oldId);
       if (deadLinks !== undefined && index > (earlier.erased.get(deadLinks.of)?.index ?? 0))

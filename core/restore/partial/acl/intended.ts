@@ -14,15 +14,15 @@ export function withoutIntended({ acls, records }: Wanted, choice: Choice, live:
   const intendedIds = new Set(choice.intendedAclIds.flatMap(withOldIds));
   for (const id of [...(live?.names.keys() ?? [])].flatMap(withOldIds)) intendedIds.delete(id);
   for (const { identity } of records) intendedIds.delete(identity);
-  const whole = toAclSet(acls);
+  const allAcls = toAclSet(acls);
   const isIntended = ({ identity }: WantedRecord): boolean => intendedIds.has(identity);
   return {
-    snapshot: intendedIds.size === 0 ? whole : toAclSet(acls.filter((record) => !isIntended(record))),
+    snapshot: intendedIds.size === 0 ? allAcls : toAclSet(acls.filter((record) => !isIntended(record))),
     intendedIds,
     /** The labels of the intended policies and roles that a record had in the snapshot. */
     findIntendedDependencies: ({ kind, fields }: WantedRecord): string[] =>
-      findAclDependencies(kind, getKindEndpoint(kind).toBody(fields, whole.names), whole)
+      findAclDependencies(kind, getKindEndpoint(kind).toBody(fields, allAcls.names), allAcls)
         .filter(isIntended)
-        .map((needed) => getKindEndpoint(needed.kind).label(needed.fields)),
+        .map((dependency) => getKindEndpoint(dependency.kind).label(dependency.fields)),
   };
 }

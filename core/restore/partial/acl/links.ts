@@ -27,7 +27,11 @@ const hasLink = (body: PlainFields, target: WantedRecord): boolean =>
 /** The targets that a live token or role lost when they were deleted. */
 function findLostTargets(holder: WantedRecord, { live, targets }: Linking): WantedRecord[] {
   return [
-    ...new Set(live.findDeadLinks(holder).flatMap((ids) => ids.flatMap((id) => targets.get(id) ?? []))),
+    ...new Set(
+      live
+        .findDeadLinks(holder)
+        .flatMap((ids) => ids.map((id) => targets.get(id)).filter((target) => target !== undefined)),
+    ),
   ];
 }
 
@@ -38,19 +42,19 @@ function findLostTargets(holder: WantedRecord, { live, targets }: Linking): Want
 export function planLinks(holders: readonly WantedRecord[], linking: Linking, nowMs: number): Link[] {
   return holders.flatMap((holder): Link[] => {
     const { kind, identity, fields } = holder;
-    const lost = findLostTargets(holder, linking);
-    if (lost.length === 0 || (parseTokenExpiryMs(fields) ?? nowMs) < nowMs) return [];
+    const lostTargets = findLostTargets(holder, linking);
+    if (lostTargets.length === 0 || (parseTokenExpiryMs(fields) ?? nowMs) < nowMs) return [];
     const before = toRequestBody(holder, linking.live);
-    const added = lost.filter((target) => !hasLink(before, target));
-    if (added.length === 0) return [];
-    const parts = linkFields.filter((field) => added.some((target) => getLinkField(target) === field));
+    const addedTargets = lostTargets.filter((target) => !hasLink(before, target));
+    if (addedTargets.length === 0) return [];
+    const parts = linkFields.filter((field) => addedTargets.some((target) => getLinkField(target) === field));
     const body = { ...before };
     for (const field of parts)
       body[field] = toLinks([
         ...getAclLinkNames(before, field),
-        ...added.filter((target) => getLinkField(target) === field).map(getAclName),
+        ...addedTargets.filter((target) => getLinkField(target) === field).map(getAclName),
       ]);
-    const label = `Link ${added.map(getAclName).join(", ")} to ${formatHolderLabel(holder).replace(/^ACL /, "")}`;
+    const label = `Link ${addedTargets.map(getAclName).join(", ")} to ${formatHolderLabel(holder).replace(/^ACL /, "")}`;
     const live = { body: before, index: getModifyIndex(fields), ref: identity };
     return [{ holder, kind, identity, label, parts, live, wanted: { body, ref: identity }, dropped: [] }];
   });
@@ -79,7 +83,8 @@ export function describeUnlinkedHolders(
 ): string[] {
   const unlinked = holders.flatMap((holder) => {
     return getAclLinkIds(snapshot.same(holder)?.fields ?? {})
-      .flatMap((id) => linking.targets.get(id) ?? [])
+      .map((id) => linking.targets.get(id))
+      .filter((target) => target !== undefined)
       .filter(
         (target) =>
           !hasLink(toRequestBody(holder, linking.live), target) &&

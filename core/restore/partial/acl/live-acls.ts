@@ -19,7 +19,7 @@ export type LiveAcls = Awaited<ReturnType<typeof readLiveAcls>>;
  * @throws AppError with Consul's words.
  */
 export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts, earlier: EarlierPlans) {
-  const acls = toAclSet(await readRecords(reading, timeouts));
+  const acls = toAclSet(await fetchLiveAclRecords(reading, timeouts));
   const tokens = acls.of("acl-token");
   const withOldIds = (id: string): string[] => {
     const ids = new Set([id]);
@@ -37,26 +37,26 @@ export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts,
     findDeadLinks({ identity, fields }: WantedRecord): string[][] {
       const currentLinks = getAclLinkIds(fields).map(withOldIds);
       const erased = earlier.erased.get(identity);
-      const remembered = erased?.index === getModifyIndex(fields) ? erased.ids : [];
+      const erasedIds = erased?.index === getModifyIndex(fields) ? erased.ids : [];
       const links = [
         ...currentLinks,
-        ...remembered.filter((id) => !currentLinks.flat().includes(id)).map(withOldIds),
+        ...erasedIds.filter((id) => !currentLinks.flat().includes(id)).map(withOldIds),
       ];
       return links.filter(([id = ""]) => !acls.names.has(id));
     },
   };
 }
 
-async function readRecords(reading: Reading, timeouts: SnapshotTimeouts): Promise<WantedRecord[]> {
+async function fetchLiveAclRecords(reading: Reading, timeouts: SnapshotTimeouts): Promise<WantedRecord[]> {
   const { client, datacenter, token, signal } = reading;
   const records: WantedRecord[] = [];
-  const other = (record: OtherRecord): void => {
+  const collectAcl = (record: OtherRecord): void => {
     const acl = isAclKind(record.kind) ? toWantedRecord(record) : null;
     if (acl !== null) records.push(acl);
   };
   const times = { firstByteTimeoutMs: timeouts.firstByteMs, idleTimeoutMs: timeouts.idleMs };
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
-  const verifier = createArchiveVerifier({ visitor: { other } });
+  const verifier = createArchiveVerifier({ visitor: { other: collectAcl } });
   try {
     for await (const chunk of createTransfer(client, answer, token).bytes()) await verifier.write(chunk);
     const { ok, findings } = await verifier.end();

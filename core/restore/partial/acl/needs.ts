@@ -11,8 +11,8 @@ export function findAclDependencies(
   body: PlainFields,
   snapshot: AclSet,
 ): WantedRecord[] {
-  const findByNames = (of: RestorableKind, names: readonly string[]) =>
-    names.flatMap((name) => snapshot.named(of, name) ?? []);
+  const findByNames = (recordKind: RestorableKind, names: readonly string[]) =>
+    names.map((name) => snapshot.named(recordKind, name)).filter((record) => record !== undefined);
   switch (kind) {
     case "acl-token":
     case "acl-role":
@@ -37,15 +37,16 @@ export function findAclDependencies(
   }
 }
 
-/** The policies that a role of the snapshot still exists without, because they were deleted. */
+/** The deleted policies that the live version of a snapshot's role still links to. */
 export function findLostPolicies(
   role: WantedRecord,
   snapshot: AclSet,
   live: LiveAcls | null,
 ): WantedRecord[] {
-  const now = role.kind === "acl-role" ? live?.same(role) : undefined;
-  const dead = now === undefined ? [] : (live?.findDeadLinks(now).flat() ?? []);
-  return getAclLinkIds(role.fields).flatMap(
-    (id) => (dead.includes(id) && snapshot.get("acl-policy", id)) || [],
-  );
+  const liveRole = role.kind === "acl-role" ? live?.same(role) : undefined;
+  const deadLinkIds = liveRole === undefined ? [] : (live?.findDeadLinks(liveRole).flat() ?? []);
+  return getAclLinkIds(role.fields)
+    .filter((id) => deadLinkIds.includes(id))
+    .map((id) => snapshot.get("acl-policy", id))
+    .filter((policy) => policy !== undefined);
 }

@@ -23,8 +23,8 @@ export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
 
 const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
 
-const management = "it is a management token, and may have been revoked";
-const sameRule = "another binding rule in the snapshot has the same effect";
+const managementReason = "it is a management token, and may have been revoked";
+const sameRuleReason = "another binding rule in the snapshot has the same effect";
 
 const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 
@@ -32,7 +32,7 @@ const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 export async function createAclPlanner(sources: AclSources, choice: Choice, wanted: Wanted) {
   const { reading, nowMs } = sources;
   // A token that can only read may create the plan, so the rest is planned without the live records.
-  const read = wanted.records.some(
+  const liveAclsOrProblem = wanted.records.some(
     (record) => isAclKind(record.kind) && findRecordOwner(record) !== "elsewhere",
   )
     ? await sources.readLiveAcls().catch((error: unknown) => {
@@ -40,7 +40,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
         return error.userMessage;
       })
     : null;
-  const live = typeof read === "string" ? null : read;
+  const live = typeof liveAclsOrProblem === "string" ? null : liveAclsOrProblem;
   const { snapshot, intendedIds, findIntendedDependencies } = withoutIntended(wanted, choice, live);
   const sets = live === null ? [snapshot] : [snapshot, live];
   const { names, liveNames, renameLinks } = findRenames(snapshot, live, choice);
@@ -49,20 +49,20 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
 
   function findSkipReason(record: WantedRecord, body: PlainFields): string | null {
     const { kind, identity } = record;
-    const namesake = snapshot.get(kind, live?.same(record)?.identity ?? identity);
-    if (namesake !== undefined && namesake.identity !== identity)
-      return `${getAclName(namesake)} was renamed and now has its name. Restore that record first`;
+    const recordWithName = snapshot.get(kind, live?.same(record)?.identity ?? identity);
+    if (recordWithName !== undefined && recordWithName.identity !== identity)
+      return `${getAclName(recordWithName)} was renamed and now has its name. Restore that record first`;
     if (isLinkable(record) && names.get(identity) !== getAclName(record))
       return `it is now called ${names.get(identity)}, and another record has its old name. Rename or delete that record first`;
     if (kind === "acl-binding-rule" && effects.size === effects.add(toRecordName(kind, body)).size)
-      return sameRule;
+      return sameRuleReason;
     if (kind !== "acl-token") return null;
-    if (live === null) return `the live tokens can't be read: ${read}`;
+    if (live === null) return `the live tokens can't be read: ${liveAclsOrProblem}`;
     if (isLocal(record) && !hasAgent) return describeMissingLocalAgent(reading);
     const isSelected = choice.records.has(toKindAndIdentity(kind, identity));
     return (
       findTokenSkipReason(record, live, nowMs) ??
-      (isSelected || !isManagement(body, sets) ? null : management)
+      (isSelected || !isManagement(body, sets) ? null : managementReason)
     );
   }
 
@@ -70,7 +70,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     snapshot,
     live,
     /** Why the live records can't be read, or null. */
-    problem: typeof read === "string" ? read : null,
+    problem: typeof liveAclsOrProblem === "string" ? liveAclsOrProblem : null,
     names,
     renameLinks,
     findIntendedDependencies,
@@ -86,13 +86,13 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       const hasExpired = (parseTokenExpiryMs(record.fields) ?? nowMs) < nowMs;
       const isNamed = choice.records.has(toKindAndIdentity(record.kind, record.identity));
       if (reason === null) return null;
-      const isNeedless = reason === sameRule || (hasExpired && !isNamed);
-      return { ...toLeftOut(reason, isNeedless), mayBeRevoked: reason === management };
+      const isNeedless = reason === sameRuleReason || (hasExpired && !isNamed);
+      return { ...toLeftOut(reason, isNeedless), mayBeRevoked: reason === managementReason };
     },
 
     /** The parts of an item that only ACL records have. */
-    describe({ kind, wanted: { body }, live: now }: Compared): Pick<NewItem, "detail" | "deadLinks"> {
-      const holder = now === null ? undefined : live?.get(kind, now.ref);
+    describe({ kind, wanted: { body }, live: liveRecord }: Compared): Pick<NewItem, "detail" | "deadLinks"> {
+      const holder = liveRecord === null ? undefined : live?.get(kind, liveRecord.ref);
       const ids =
         holder === undefined
           ? []
@@ -130,27 +130,33 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
         ]),
       };
       // Each token and role is written once. A selected one gets the links that it has in the snapshot.
-      const reset = new Set(written.flatMap(({ kind, live: now }) => (now && live.get(kind, now.ref)) ?? []));
-      const holders = live.holders.filter(
-        (record) => !reset.has(record) && (!isSecondary || isLocal(record)),
+      const resetHolders = new Set(
+        written
+          .map(({ kind, live: liveRecord }) => liveRecord && live.get(kind, liveRecord.ref))
+          .filter((holder) => holder != null),
       );
-      const needed = planLinks(holders, linking, nowMs);
-      const links = needed.filter(({ holder }) => hasAgent || !isLocal(holder));
+      const holders = live.holders.filter(
+        (record) => !resetHolders.has(record) && (!isSecondary || isLocal(record)),
+      );
+      const neededLinks = planLinks(holders, linking, nowMs);
+      const links = neededLinks.filter(({ holder }) => hasAgent || !isLocal(holder));
       const leftOut = pluralize(
-        needed.length - links.length,
+        neededLinks.length - links.length,
         "local token doesn't get its",
         "local tokens don't get their",
       );
       return {
         links,
-        unlinked: hasAgent ? [] : needed.filter(({ holder }) => isLocal(holder)).map(({ label }) => label),
+        unlinked: hasAgent
+          ? []
+          : neededLinks.filter(({ holder }) => isLocal(holder)).map(({ label }) => label),
         losing: findHoldersLosingLinks(
-          [...reset, ...links.map(({ holder }) => holder)],
+          [...resetHolders, ...links.map(({ holder }) => holder)],
           linking,
           intendedIds,
         ),
         notes: [
-          ...(links.length < needed.length
+          ...(links.length < neededLinks.length
             ? [`${leftOut} links back, because ${describeMissingLocalAgent(reading)}.`]
             : []),
           ...describeUnlinkedHolders(holders, snapshot, linking),
@@ -162,12 +168,12 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
 }
 
 async function fetchOtherDatacenterNotes({ client, datacenter }: Reading): Promise<string[]> {
-  const others = ((await readDatacenters(client).catch(nullIfExpected)) ?? []).filter(
+  const otherDatacenters = ((await readDatacenters(client).catch(nullIfExpected)) ?? []).filter(
     (name) => name !== datacenter,
   );
-  if (others.length === 0) return [];
+  if (otherDatacenters.length === 0) return [];
   return [
-    `Local tokens of ${formatShortList(others)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
+    `Local tokens of ${formatShortList(otherDatacenters)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
   ];
 }
 

@@ -67,15 +67,16 @@ async function sendByPath(reading: Reading, change: KeyChange): Promise<Answer> 
             token,
             body: to.value,
           });
-    const word = response.text.trim();
+    const responseText = response.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
     if (response.status === 400 || hasConsulErrorText("denied", response.text))
       return { kind: "apart", text: cleanText(withoutForwarding(response.text)) || pathText };
-    if (response.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(response);
-    if (word === "false")
+    if (response.status !== 200 || (responseText !== "true" && responseText !== "false"))
+      return toOtherAnswer(response);
+    if (responseText === "false")
       return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
-    const ours = await fetchIndexAfterWrite(reading, change);
-    return { kind: "answered", outcomes: [{ change, kind: "done", index: ours, text: "" }] };
+    const writeIndex = await fetchIndexAfterWrite(reading, change);
+    return { kind: "answered", outcomes: [{ change, kind: "done", index: writeIndex, text: "" }] };
   } catch (error) {
     return toLost(error);
   }
@@ -84,7 +85,7 @@ async function sendByPath(reading: Reading, change: KeyChange): Promise<Answer> 
 const pathText = "Consul doesn't accept this name";
 
 async function fetchIndexAfterWrite(reading: Reading, change: KeyChange): Promise<number> {
-  const [now = "hidden"] = (await readKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
-  const settled = settle(change, now);
+  const [liveKey = "hidden"] = (await readKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
+  const settled = settle(change, liveKey);
   return settled.kind === "done" ? settled.index : 0;
 }

@@ -7,27 +7,29 @@ const transactionBytesMax = 480 * 1024;
 
 /** Groups changes within Consul's limits: at most 64 operations, and a maximum body size. */
 export function createChunks() {
-  let waiting: KeyChange[] = [];
+  let pendingChanges: KeyChange[] = [];
   let bytes = 0;
   return {
     /** Returns the previous chunk if this change doesn't fit into it. */
     add(change: KeyChange): KeyChange[] {
-      const alone = needsOwnRequest(change);
+      const needsOwnChunk = needsOwnRequest(change);
       // Base64 turns three bytes into four, and JSON can need six bytes for one byte of a key.
       const changeBytes = Math.ceil((change.to?.value.length ?? 0) / 3) * 4 + change.key.length * 6 + 120;
       const isFull =
-        waiting.length > 0 &&
-        (alone || waiting.length === transactionOpsMax || bytes + changeBytes > transactionBytesMax);
-      const full = isFull || waiting.some(needsOwnRequest) ? this.rest() : [];
-      waiting.push(change);
+        pendingChanges.length > 0 &&
+        (needsOwnChunk ||
+          pendingChanges.length === transactionOpsMax ||
+          bytes + changeBytes > transactionBytesMax);
+      const fullChunk = isFull || pendingChanges.some(needsOwnRequest) ? this.rest() : [];
+      pendingChanges.push(change);
       bytes += changeBytes;
-      return full;
+      return fullChunk;
     },
     rest(): KeyChange[] {
-      const full = waiting;
-      waiting = [];
+      const fullChunk = pendingChanges;
+      pendingChanges = [];
       bytes = 0;
-      return full;
+      return fullChunk;
     },
   };
 }

@@ -17,14 +17,14 @@ export type Settled =
 
 const decodeItemKey = (item: PlanItem): Buffer => Buffer.from(item.id, "base64url");
 
-async function read(values: ValueReader, stored: StoredValue): Promise<KeyState> {
+async function readKeyState(values: ValueReader, stored: StoredValue): Promise<KeyState> {
   return { value: await values.read(stored.at), flags: stored.flags };
 }
 
 /** Returns null if the item needs no change. */
 export async function toApplyChange(item: PlanItem, values: ValueReader): Promise<KeyChange | null> {
   if (!needsWrite(item)) return null;
-  const to = item.want === null ? null : await read(values, item.want);
+  const to = item.want === null ? null : await readKeyState(values, item.want);
   return { n: item.n, key: decodeItemKey(item), index: item.index, to };
 }
 
@@ -34,19 +34,19 @@ export async function toUndoChange(
   applied: ItemResult,
   values: ValueReader,
 ): Promise<KeyChange> {
-  const to = item.before === null ? null : await read(values, item.before);
+  const to = item.before === null ? null : await readKeyState(values, item.before);
   return { n: item.n, key: decodeItemKey(item), index: applied.index, to };
 }
 
-export function settle(change: KeyChange, now: KeyReading): Settled {
-  if (now === "hidden" || now === "refused") return { kind: "hidden" };
-  if (now === "absent") {
+export function settle(change: KeyChange, liveKey: KeyReading): Settled {
+  if (liveKey === "hidden" || liveKey === "refused") return { kind: "hidden" };
+  if (liveKey === "absent") {
     if (change.to === null) return { kind: "done", index: 0 };
     return { kind: change.index === 0 ? "untouched" : "moved" };
   }
-  if (now.index === change.index) return { kind: "untouched" };
-  return change.to !== null && isSame(now, change.to)
-    ? { kind: "done", index: now.index }
+  if (liveKey.index === change.index) return { kind: "untouched" };
+  return change.to !== null && isSame(liveKey, change.to)
+    ? { kind: "done", index: liveKey.index }
     : { kind: "moved" };
 }
 
@@ -55,14 +55,14 @@ export function settle(change: KeyChange, now: KeyReading): Settled {
  * at least two keys, and all readable ones, have the wanted values with the same index, the write was ours. Otherwise,
  * equal values may be from someone else and must not be undone, so their index stays unknown.
  */
-export function settleTogether(changes: readonly KeyChange[], now: readonly KeyReading[]): Settled[] {
-  const results = changes.map((change, at) => settle(change, now[at] ?? "hidden"));
+export function settleTogether(changes: readonly KeyChange[], liveKeys: readonly KeyReading[]): Settled[] {
+  const results = changes.map((change, at) => settle(change, liveKeys[at] ?? "hidden"));
   const readable = results.filter((result, at) => result.kind !== "hidden" && changes[at]?.to !== null);
   const indexes = new Set(readable.map((result) => (result.kind === "done" ? result.index : null)));
   const isOurs = readable.length > 1 && indexes.size === 1;
   return results.map((result) => (result.kind === "done" && !isOurs ? { kind: "done", index: 0 } : result));
 }
 
-function isSame(now: LiveKey, wanted: KeyState): boolean {
-  return now.flags === wanted.flags && now.value.equals(wanted.value);
+function isSame(liveKey: LiveKey, wanted: KeyState): boolean {
+  return liveKey.flags === wanted.flags && liveKey.value.equals(wanted.value);
 }

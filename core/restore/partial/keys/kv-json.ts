@@ -59,7 +59,10 @@ export function parseTransaction(text: string): TransactionAnswer | null {
   const parsed = answer.safeParse(json);
   if (!parsed.success) return null;
   return {
-    results: (parsed.data.Results ?? []).flatMap(({ KV }) => (KV ? [toLive(KV)] : [])),
+    results: (parsed.data.Results ?? [])
+      .map(({ KV }) => KV)
+      .filter((kv) => kv != null)
+      .map(toLive),
     errors: (parsed.data.Errors ?? []).map(({ OpIndex, What }) => ({ at: OpIndex, what: What })),
   };
 }

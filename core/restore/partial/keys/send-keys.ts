@@ -25,13 +25,13 @@ export type Sender = {
  */
 export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Promise<string | null> {
   let remaining = chunk;
-  let lost = false;
+  let wasResponseLost = false;
   for (let attempt = 0; remaining.length > 0; ) {
     await sender.sent(remaining.map((change) => change.n));
     const answer = await sendKeysOnce(sender.reading, remaining);
     switch (answer.kind) {
       case "answered": {
-        const outcomes = await resolveStaleKeys(sender.reading, answer.outcomes, lost);
+        const outcomes = await resolveStaleKeys(sender.reading, answer.outcomes, wasResponseLost);
         await sender.onOutcomes(outcomes);
         const settled = new Set(outcomes.map(({ change }) => change.n));
         remaining = remaining.filter((change) => !settled.has(change.n));
@@ -52,15 +52,16 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
         return answer.text;
       case "lost":
       case "unsent": {
-        lost ||= answer.kind === "lost";
+        wasResponseLost ||= answer.kind === "lost";
         const waitMs = waitsMs[attempt];
         attempt += 1;
         const isLast = waitMs === undefined || sender.isStopping();
-        if (answer.kind === "unsent" && isLast && !lost) {
+        if (answer.kind === "unsent" && isLast && !wasResponseLost) {
           await sender.sent([]);
           return answer.text;
         }
-        if (lost) remaining = await resolveLostResponse(sender, remaining, isLast ? answer.text : null);
+        if (wasResponseLost)
+          remaining = await resolveLostResponse(sender, remaining, isLast ? answer.text : null);
         if (isLast && remaining.length > 0) return answer.text;
         if (!isLast && remaining.length > 0) await wait(waitMs);
         break;
@@ -80,18 +81,18 @@ async function resolveStaleKeys(
 ): Promise<ChangeOutcome[]> {
   const stale = outcomes.filter(({ kind }) => kind === "stale");
   if (stale.length === 0) return outcomes;
-  const now = await readKeys(
+  const liveKeys = await readKeys(
     reading,
     stale.map(({ change }) => change.key),
   ).catch(nullIfExpected);
   const settled = settleTogether(
     stale.map(({ change }) => change),
-    now ?? [],
+    liveKeys ?? [],
   );
   return outcomes.map((outcome) => {
     const at = stale.indexOf(outcome);
     if (at < 0) return outcome;
-    if (now === null && wasLost)
+    if (liveKeys === null && wasLost)
       return toOutcome(outcome.change, "unknown", `Consul's response was lost. ${unreadable}`);
     const result = settled[at];
     if (result?.kind !== "done") return outcome;
@@ -103,33 +104,33 @@ const unreadable = "The key could not be read afterwards.";
 
 /**
  * Reads the keys after a lost response, and reports all certain results.
- * @param lastWords if there is no further attempt: the text for changes with an unknown result.
+ * @param finalErrorText if there is no further attempt: the text for changes with an unknown result.
  * @returns the changes to send again.
  */
 async function resolveLostResponse(
   { reading, onOutcomes }: Sender,
   remaining: readonly KeyChange[],
-  lastWords: string | null,
+  finalErrorText: string | null,
 ): Promise<readonly KeyChange[]> {
-  const now = await readKeys(
+  const liveKeys = await readKeys(
     reading,
     remaining.map((change) => change.key),
   ).catch(nullIfExpected);
-  const settled = now === null ? null : settleTogether(remaining, now);
-  const again: KeyChange[] = [];
+  const settled = liveKeys === null ? null : settleTogether(remaining, liveKeys);
+  const changesToResend: KeyChange[] = [];
   const outcomes: ChangeOutcome[] = [];
   for (const [at, change] of remaining.entries()) {
     const result = settled?.[at];
     if (result?.kind === "done") outcomes.push(toOutcome(change, "done", "", result.index));
     else if (result?.kind === "moved") outcomes.push(toOutcome(change, "stale", ""));
     else {
-      again.push(change);
-      if (lastWords === null) continue;
+      changesToResend.push(change);
+      if (finalErrorText === null) continue;
       const stateText =
         result?.kind === "untouched" ? "The key was unchanged when Snapkeep checked it." : unreadable;
-      outcomes.push(toOutcome(change, "unknown", `${ensureFullStop(lastWords)} ${stateText}`));
+      outcomes.push(toOutcome(change, "unknown", `${ensureFullStop(finalErrorText)} ${stateText}`));
     }
   }
   await onOutcomes(outcomes);
-  return again;
+  return changesToResend;
 }

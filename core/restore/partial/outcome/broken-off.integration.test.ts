@@ -51,7 +51,7 @@ const valuesNow = async () =>
     value: value.toString(),
   }));
 
-describe("a recovery whose end can't be written down", () => {
+describe("a partial restore whose result can't be saved", () => {
   it("gets its state as soon as possible: planned, applied, undone", async () => {
     await refuse("NEW.state = 'planned'");
     const id = await fixture.beginPlan([{ prefix: "part/" }]);
@@ -86,7 +86,7 @@ describe("a recovery whose end can't be written down", () => {
   });
 });
 
-describe("a recovery that broke off on a fault of Snapkeep's own", () => {
+describe("a partial restore that an internal error has interrupted", () => {
   it("gets its results as soon as they can be read, without a restart", async () => {
     const { id } = await fixture.plan([{ prefix: "part/" }]);
     const results = path.join(fixture.snapkeep().dataFolder, "recoveries", `${id}.results`);

@@ -66,7 +66,7 @@ describe("a connection that is cut", () => {
     expect(await valuesNow()).toEqual(toMap(changed));
   });
 
-  it("before Consul heard anything: it is sent again", async () => {
+  it("before Consul received the request: it is sent again", async () => {
     await damage();
     const plan = await fixture.plan([{ prefix: "cut/" }]);
     await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, { ...writes, times: 1 });
@@ -81,7 +81,7 @@ describe("a connection that is cut", () => {
   it("so that the keys can't be read either: unknown results are shown as unknown, and resolved before the undo", async () => {
     await damage();
     const plan = await fixture.plan([{ prefix: "cut/" }]);
-    // The first transaction is answered; of the second only Consul hears, and from then on no key can be read.
+    // The first transaction gets its response. That of the second is lost, and from then on no key can be read.
     await fixture.proxy.use(
       {
         kind: "at-response-byte",

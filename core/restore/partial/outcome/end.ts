@@ -34,12 +34,12 @@ export async function buildPartialRestoreEnd(
   const keyNames = hasWritten
     ? await readKeyNamesText(files, { id: row.id, facts, isUndo }).catch(() => "")
     : "";
-  const approvalOf = await audit.approvals.ofPartialRestores(
+  const findApproval = await audit.approvals.ofPartialRestores(
     hasSentData && facts.origin?.source ? [row.id] : [],
   );
-  const requested = { ...row, byName: approvalOf(row.id)?.requestedBy ?? row.byName };
+  const requested = { ...row, byName: findApproval(row.id)?.requestedBy ?? row.byName };
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
-  const naming = { ...subject, action, target: { ...subject.target, snapshotId: null } };
+  const namesSubject = { ...subject, action, target: { ...subject.target, snapshotId: null } };
   return {
     subject,
     outcome: outcome.audit,
@@ -52,7 +52,7 @@ export async function buildPartialRestoreEnd(
           { kind: "Partial restore", row: requested, origin: facts.origin, subject },
           tx,
         );
-      for (const detail of toEntries(names)) await audit.write(naming, "ok", detail, tx);
+      for (const detail of splitIntoAuditEntries(names)) await audit.write(namesSubject, "ok", detail, tx);
     },
   };
 }
@@ -71,17 +71,17 @@ async function readAuditNames(
     (name) => `Selected: ${name}`,
   );
   if (!selections.some((selection) => "kind" in selection)) return names;
-  const { of, open } = await loadResults(files, row.id);
+  const { byItem, open } = await loadResults(files, row.id);
   for await (const { text } of files.lines(row.id, "items")) {
     const { n, kind, label } = parsePlanItem(text);
-    const result = open.includes(n) ? "unknown" : of.get(n)?.result;
+    const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
     if (kind !== "kv" && result === (isUndo ? "undone" : "applied")) names.push(label);
     if (kind !== "kv" && result === "unknown") names.push(`Result unknown: ${label}`);
   }
   return names;
 }
 
-function toEntries(names: readonly string[]): string[] {
+function splitIntoAuditEntries(names: readonly string[]): string[] {
   const entries: string[] = [];
   for (const name of names) {
     const last = entries.at(-1);
@@ -101,11 +101,11 @@ async function readKeyNamesText(
   { id, facts, isUndo }: { id: string; facts: Facts; isUndo: boolean },
 ): Promise<string> {
   if ((facts.keys?.written ?? 0) > namedKeysMax) return "";
-  const { of, open } = await loadResults(files, id);
+  const { byItem, open } = await loadResults(files, id);
   const names: string[] = [];
   for await (const { text } of files.lines(id, "items")) {
     const { n, kind, label, action } = parsePlanItem(text);
-    const result = open.includes(n) ? "unknown" : of.get(n)?.result;
+    const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
     if (kind !== "kv" || (result !== "unknown" && result !== (isUndo ? "undone" : "applied"))) continue;
     if (names.length === namedKeysMax) return "";
     const name = cleanText(label, nameCharsMax);

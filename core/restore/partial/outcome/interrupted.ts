@@ -13,7 +13,7 @@ import { buildPartialRestoreEnd, type EndDeps } from "./end.ts";
 import { withLeftToDo } from "./left-to-do.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 
-/** How long reading continues, and where it reports its waiting time. */
+/** The token and signals of a plan's requests, and where they report waiting for a rate limit. */
 type ReadingOptions = Pick<Reading, "token" | "signal"> & {
   /** Replaces the cluster's usual client. */
   client?: Reading["client"];
@@ -33,7 +33,7 @@ type Deps = EndDeps & {
   readingFor: ReadingFor;
   log: Logger;
 };
-type Left = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
+type InterruptedAction = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
 /**
  * The outcome of an interrupted partial restore. Its results have the known part. For requests without a response, it
@@ -41,15 +41,15 @@ type Left = { row: PartialRestoreRecord; token: string | undefined; subject: Aud
  */
 export async function resolveInterruptedPartialRestore(
   deps: Deps,
-  { row, token, subject }: Left,
+  { row, token, subject }: InterruptedAction,
   { isStop, stopping }: { isStop: boolean; stopping: AbortSignal },
 ): Promise<JobEnd> {
   const { files } = deps;
   const facts = parseFacts(row);
   if (row.state === "planning") {
     await files.remove(row.id);
-    const why = isStop ? "Snapkeep stopped" : brokeOffText;
-    const text = `${why} before the plan was ready. Nothing was written.`;
+    const causeText = isStop ? "Snapkeep stopped" : internalErrorText;
+    const text = `${causeText} before the plan was ready. Nothing was written.`;
     return buildPartialRestoreEnd(deps, {
       row,
       outcome: { state: "failed", text, audit: "failed" },
@@ -59,11 +59,16 @@ export async function resolveInterruptedPartialRestore(
   }
   await readTransactionResult(deps, { row, token }, stopping);
   const counts = await deps.planCleanup.count(row.id, facts.counts);
-  const how = { stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.", stopped: isStop };
+  const runEnd = {
+    stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.",
+    stopped: isStop,
+  };
   const isUndo = row.state === "undoing";
-  const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how, facts.missing.count);
+  const outcome = isUndo
+    ? toUndoOutcome(counts, runEnd)
+    : toApplyOutcome(counts, runEnd, facts.missing.count);
   // An unreadable plan can be the reason for the interruption.
-  const ended = isUndo
+  const finalFacts = isUndo
     ? facts
     : await withLeftToDo(files, row.id, facts).catch((error: unknown) => {
         deps.log.warn(
@@ -72,15 +77,15 @@ export async function resolveInterruptedPartialRestore(
         );
         return facts;
       });
-  return buildPartialRestoreEnd(deps, { row, outcome, facts: { ...ended, counts }, subject });
+  return buildPartialRestoreEnd(deps, { row, outcome, facts: { ...finalFacts, counts }, subject });
 }
 
-const brokeOffText = "Snapkeep had an internal error";
+const internalErrorText = "Snapkeep had an internal error";
 
 /** Changes that can't be read or saved stay open and count as unknown. */
 export async function readTransactionResult(
   { files, readingFor, log }: Pick<Deps, "files" | "readingFor" | "log">,
-  { row, token }: Pick<Left, "row" | "token">,
+  { row, token }: Pick<InterruptedAction, "row" | "token">,
   stopping: AbortSignal,
 ): Promise<void> {
   try {

@@ -51,7 +51,7 @@ async function listWrittenItems(files: PartialRestoreFiles, id: string): Promise
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);
     const items = item.before === null ? createdItems : replacedItems;
-    if (results.of.get(item.n)?.result === "applied" && items.length < checkedItemsMax) items.push(item);
+    if (results.byItem.get(item.n)?.result === "applied" && items.length < checkedItemsMax) items.push(item);
     if (replacedItems.length === checkedItemsMax) break;
   }
   return [...replacedItems, ...createdItems];

@@ -14,7 +14,7 @@ export async function withLeftToDo(files: PartialRestoreFiles, id: string, facts
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);
     if (!needsWrite(item)) continue;
-    const result = results.of.get(item.n)?.result;
+    const result = results.byItem.get(item.n)?.result;
     if (result !== "applied" && result !== "matched") {
       const cause = result === "conflict" || result === "refused" ? result : "unwritten";
       missing = withMissing(missing, cause, [item.label]);

@@ -5,40 +5,40 @@ import { countWrites } from "../names.ts";
 import type { Ended } from "../writing/run.ts";
 
 export type Outcome = { state: PartialRestoreState; text: string; audit: "ok" | "failed" | "unknown" };
-/** `stopped`: Snapkeep was stopped, in order or not. `firstRefusal`: Consul's reason for the first rejected item. */
+/** `stopped`: Snapkeep was stopped or killed. `firstRefusal`: Consul's reason for the first rejected item. */
 export type RunEnd = Ended & { stopped: boolean; firstRefusal?: string | null };
 
-const stoppedWords = "Interrupted because Snapkeep stopped.";
+const stoppedText = "Interrupted because Snapkeep stopped.";
 
 /**
  * Describes the result of applying a plan: what was written and what wasn't.
- * @param leftOut how many of the selected keys and records the plan doesn't have.
+ * @param leftOutCount how many of the selected keys and records the plan doesn't have.
  */
-export function toApplyOutcome(counts: PartialRestoreCounts, how: RunEnd, leftOut: number): Outcome {
-  const { stoppedBy, stopped } = how;
-  const total = countWrites(counts) + leftOut;
-  const words = [
+export function toApplyOutcome(counts: PartialRestoreCounts, runEnd: RunEnd, leftOutCount: number): Outcome {
+  const { stoppedBy, stopped } = runEnd;
+  const total = countWrites(counts) + leftOutCount;
+  const sentences = [
     `${formatCount(counts.applied)} of ${formatCount(total)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
     counts.matched > 0 ? `${formatCount(counts.matched)} already done by someone else.` : "",
-    leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
+    leftOutCount > 0 ? `${formatCount(leftOutCount)} left out of the plan.` : "",
     counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of newer changes.` : "",
-    counts.refused > 0 ? describeRejectedItems(counts.refused, how) : "",
+    counts.refused > 0 ? describeRejectedItems(counts.refused, runEnd) : "",
     counts.unknown > 0 ? `For ${formatCount(counts.unknown)} of them, the result is unknown.` : "",
-    stopped ? stoppedWords : "",
+    stopped ? stoppedText : "",
     stoppedBy === null ? "" : ensureFullStop(stoppedBy),
   ];
-  const text = words.filter((word) => word !== "").join(" ");
+  const text = sentences.filter((sentence) => sentence !== "").join(" ");
   if (total === 0 && stoppedBy === null)
     return {
       state: "applied",
       text: counts.unchanged > 0 ? "Everything already matched." : "There was nothing to restore.",
       audit: "ok",
     };
-  const done = counts.applied + counts.matched;
-  if (done === total) return { state: "applied", text, audit: "ok" };
+  const doneCount = counts.applied + counts.matched;
+  if (doneCount === total) return { state: "applied", text, audit: "ok" };
   if (counts.unknown > 0) return { state: "interrupted", text, audit: "unknown" };
-  if (total === leftOut && counts.unchanged > 0) return { state: "partial", text, audit: "ok" };
-  if (done === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };
+  if (total === leftOutCount && counts.unchanged > 0) return { state: "partial", text, audit: "ok" };
+  if (doneCount === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };
   return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
 }
 
@@ -51,15 +51,15 @@ function describeRejectedItems(count: number, { stoppedBy, firstRefusal = null }
 
 /** Describes the result of undoing. Items that are still `applied` were not undone. */
 export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped }: RunEnd): Outcome {
-  const words = [
+  const sentences = [
     `${formatCount(counts.undone)} undone.`,
     counts.undoConflict > 0 ? `${formatCount(counts.undoConflict)} skipped because of later changes.` : "",
     counts.applied > 0 ? `${formatCount(counts.applied)} not undone.` : "",
     counts.unknown > 0 ? `${formatCount(counts.unknown)} unknown.` : "",
-    stopped ? stoppedWords : "",
+    stopped ? stoppedText : "",
     stoppedBy === null ? "" : ensureFullStop(stoppedBy),
   ];
-  const text = words.filter((word) => word !== "").join(" ");
+  const text = sentences.filter((sentence) => sentence !== "").join(" ");
   const isWhole = counts.applied + counts.undoConflict + counts.unknown === 0;
   if (isWhole) return { state: "undone", text, audit: "ok" };
   if (counts.unknown > 0) return { state: "undone-partial", text, audit: "unknown" };

@@ -4,10 +4,10 @@ import { loadResults } from "./results.ts";
 
 /** What a partial restore has deleted or is deleting right now, without what it has skipped or undone. */
 export async function* readDeletedItems(files: PartialRestoreFiles, id: string): AsyncGenerator<PlanItem> {
-  const { of, open } = await loadResults(files, id);
+  const { byItem, open } = await loadResults(files, id);
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);
-    if (item.action === "delete" && (of.get(item.n)?.result === "applied" || open.includes(item.n)))
+    if (item.action === "delete" && (byItem.get(item.n)?.result === "applied" || open.includes(item.n)))
       yield item;
   }
 }

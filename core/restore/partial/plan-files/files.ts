@@ -26,9 +26,9 @@ export type ValueReader = Awaited<ReturnType<PartialRestoreFiles["openValues"]>>
 /** The files of partial restores, in a folder that only Snapkeep can read. */
 export function createPartialRestoreFiles(folder: string, box: SecretBox) {
   const toEncryptionContext = (id: string) => `recovery:${id}:record`;
-  const buildFilePath = (id: string, which: PartialRestoreFile) => path.join(folder, `${id}.${which}`);
-  const has = (id: string, which: PartialRestoreFile) =>
-    stat(buildFilePath(id, which)).then(
+  const buildFilePath = (id: string, fileKind: PartialRestoreFile) => path.join(folder, `${id}.${fileKind}`);
+  const has = (id: string, fileKind: PartialRestoreFile) =>
+    stat(buildFilePath(id, fileKind)).then(
       () => true,
       () => false,
     );
@@ -37,9 +37,9 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     has,
 
     /** Opens a file for adding at its end. `sync` returns once everything added is on the disk. */
-    async append(id: string, which: PartialRestoreFile) {
+    async append(id: string, fileKind: PartialRestoreFile) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
-      const handle = await open(buildFilePath(id, which), "a", 0o600);
+      const handle = await open(buildFilePath(id, fileKind), "a", 0o600);
       const [{ size }] = await Promise.all([handle.stat(), syncFolder(folder)]).catch(
         async (error: unknown) => {
           await handle.close();
@@ -61,11 +61,14 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     },
 
     /** Yields the lines from a position on. An incomplete last line comes from a crash. */
-    async *lines(id: string, which: PartialRestoreFile, from = 0): AsyncGenerator<Line> {
-      if (!(await has(id, which))) return;
+    async *lines(id: string, fileKind: PartialRestoreFile, from = 0): AsyncGenerator<Line> {
+      if (!(await has(id, fileKind))) return;
       let at = from;
       let rest: Buffer = Buffer.alloc(0);
-      const source = createReadStream(buildFilePath(id, which), { start: from, highWaterMark: 256 * 1024 });
+      const source = createReadStream(buildFilePath(id, fileKind), {
+        start: from,
+        highWaterMark: 256 * 1024,
+      });
       for await (const piece of source as AsyncIterable<Buffer>) {
         rest = rest.length === 0 ? piece : Buffer.concat([rest, piece]);
         let start = 0;
@@ -110,14 +113,14 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
       return names.filter((name) => name.endsWith(".plan")).map((name) => name.slice(0, -".plan".length));
     },
 
-    async readFileSize(id: string, which: PartialRestoreFile): Promise<number> {
-      return (await stat(buildFilePath(id, which)).catch(ignoreMissingFile))?.size ?? 0;
+    async readFileSize(id: string, fileKind: PartialRestoreFile): Promise<number> {
+      return (await stat(buildFilePath(id, fileKind)).catch(ignoreMissingFile))?.size ?? 0;
     },
 
     /** Deletes the values and keeps the items and results. */
     removeValues: (id: string) => rm(buildFilePath(id, "plan"), { force: true }),
     remove: async (id: string) => {
-      for (const which of fileKinds) await rm(buildFilePath(id, which), { force: true });
+      for (const fileKind of fileKinds) await rm(buildFilePath(id, fileKind), { force: true });
     },
   };
 }
@@ -129,18 +132,18 @@ function ignoreMissingFile(error: unknown): null {
 
 function createAppender(handle: FileHandle, startBytes: number) {
   let offset = startBytes;
-  let waiting: Buffer[] = [];
-  let waitingBytes = 0;
+  let pendingChunks: Buffer[] = [];
+  let pendingBytes = 0;
   const flush = async () => {
-    const bytes = Buffer.concat(waiting);
-    waiting = [];
-    waitingBytes = 0;
+    const bytes = Buffer.concat(pendingChunks);
+    pendingChunks = [];
+    pendingBytes = 0;
     for (let done = 0; done < bytes.length; ) done += (await handle.write(bytes, done)).bytesWritten;
   };
   const add = (bytes: Buffer): ByteRange => {
     const range: ByteRange = [offset, bytes.length];
-    waiting.push(bytes);
-    waitingBytes += bytes.length;
+    pendingChunks.push(bytes);
+    pendingBytes += bytes.length;
     offset += bytes.length;
     return range;
   };
@@ -148,7 +151,7 @@ function createAppender(handle: FileHandle, startBytes: number) {
     /** Keeps the bytes until the next flush. Don't change them afterwards. */
     add,
     addLine: (value: unknown): ByteRange => add(Buffer.from(`${JSON.stringify(value)}\n`)),
-    isFull: () => waitingBytes >= flushBytes,
+    isFull: () => pendingBytes >= flushBytes,
     flush,
     sync: async () => {
       await flush();

@@ -19,13 +19,13 @@ export async function readItems(
   input: z.output<typeof partialRestoreItemsInput>,
 ): Promise<PartialRestoreItemsPage> {
   const from = toOffset(input.cursor, await files.readFileSize(input.id, "items"));
-  const show = toShown(input.show);
+  const show = parseItemFilters(input.show);
   const results = await loadResults(files, input.id);
   const rows: PartialRestoreItem[] = [];
   let nameBytes = 0;
   for await (const { text, at } of files.lines(input.id, "items", from)) {
     const item = parsePlanItem(text);
-    const result = results.of.get(item.n);
+    const result = results.byItem.get(item.n);
     if (show !== null && !show.has(item.action) && !(result !== undefined && show.has(result.result)))
       continue;
     if (rows.length === input.limit || nameBytes >= pageKeyBytesFull) return { rows, nextCursor: String(at) };
@@ -87,14 +87,17 @@ function toOffset(cursor: string | undefined, fileBytes: number): number {
 
 const allowedFilters: readonly string[] = [...partialRestoreActions, ...partialRestoreResults];
 
-function toShown(show: string | undefined): ReadonlySet<string> | null {
-  const words = (show ?? "").split(",").flatMap((word) => (word.trim() === "" ? [] : [word.trim()]));
-  const wrong = words.find((word) => !allowedFilters.includes(word));
-  if (wrong !== undefined)
+function parseItemFilters(show: string | undefined): ReadonlySet<string> | null {
+  const filters = (show ?? "")
+    .split(",")
+    .map((filter) => filter.trim())
+    .filter((filter) => filter !== "");
+  const unknownFilter = filters.find((filter) => !allowedFilters.includes(filter));
+  if (unknownFilter !== undefined)
     throw new AppError({
       code: "invalid_input",
       field: "show",
-      userMessage: `Unknown filter "${wrong}".`,
+      userMessage: `Unknown filter "${unknownFilter}".`,
     });
-  return words.length === 0 ? null : new Set(words);
+  return filters.length === 0 ? null : new Set(filters);
 }

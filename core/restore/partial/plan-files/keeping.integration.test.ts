@@ -46,7 +46,7 @@ const fileOf = (id: string, which: string) =>
 const countNow = async () => (await readTree(fixture.target, "keep/")).size;
 
 describe("one at a time", () => {
-  it("refuses a second recovery while one writes to the datacenter", async () => {
+  it("refuses a second partial restore while one writes to the datacenter", async () => {
     const [first, second] = [
       await fixture.plan([{ prefix: "keep/" }]),
       await fixture.plan([{ prefix: "keep/" }]),
@@ -91,7 +91,7 @@ describe("one at a time", () => {
 });
 
 describe("responses of Consul", () => {
-  it("a refusal of some keys leaves these, in its words, and writes the others", async () => {
+  it("if Consul rejects some keys, they get its message, and the others are written", async () => {
     const token = await createToken(
       fixture.target,
       "half",
@@ -209,7 +209,7 @@ describe("files", () => {
     expect(await fixture.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 150 } });
   });
 
-  it(`lose their values after ${valuesKeptDays} days, and with them the way back; the items stay`, async () => {
+  it(`lose their values after ${valuesKeptDays} days, so that an undo is no longer possible; the items stay`, async () => {
     const plan = await fixture.plan([{ prefix: "keep/" }]);
     const applied = await fixture.apply(plan.id);
     expect(applied).toMatchObject({ canUndo: true, withoutUndoText: null });

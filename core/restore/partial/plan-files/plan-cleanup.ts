@@ -21,12 +21,13 @@ export function createPlanCleanup(deps: {
 
   async function sweep(): Promise<void> {
     const rows = await store.findAll(await files.withValues());
-    const old = rows.filter(
+    const expiredRows = rows.filter(
       (row) =>
         computeValuesExpiryMs(row) <= clock.nowMs() && row.state !== "applying" && row.state !== "undoing",
     );
-    for (const { id } of old) await files.removeValues(id);
-    if (old.length > 0) log.info({ recoveries: old.length }, "saved values of old partial restores deleted");
+    for (const { id } of expiredRows) await files.removeValues(id);
+    if (expiredRows.length > 0)
+      log.info({ recoveries: expiredRows.length }, "saved values of old partial restores deleted");
   }
 
   const rounds = createRounds(sweep, {
@@ -40,8 +41,8 @@ export function createPlanCleanup(deps: {
   return {
     /** Counts the results on disk. A sent request without a result is unknown. */
     async count(id: string, planned: PartialRestoreCounts): Promise<PartialRestoreCounts> {
-      const { of, open } = await loadResults(files, id);
-      const results = new Map<number, { result: ResultName }>(of);
+      const { byItem, open } = await loadResults(files, id);
+      const results = new Map<number, { result: ResultName }>(byItem);
       for (const n of open) results.set(n, { result: "unknown" });
       return countResults(planned, results.values());
     },

@@ -18,7 +18,8 @@ export const storedResult = defineStoredJson(
   z.union([itemResult.extend({ n: z.number() }), z.object({ sent: z.array(z.number()), undo: z.boolean() })]),
 );
 export type Results = {
-  of: Map<number, ItemResult>;
+  /** By the number of the item. */
+  byItem: Map<number, ItemResult>;
   /** Sent requests without a result at the end of the file: at most one transaction or one record. */
   open: number[];
   openIsUndo: boolean;
@@ -29,7 +30,7 @@ const parseLine = (text: string) =>
   parseIfJson(text) === undefined ? null : storedResult.readOr(text, null);
 
 export async function loadResults(files: PartialRestoreFiles, id: string): Promise<Results> {
-  const results: Results = { of: new Map(), open: [], openIsUndo: false };
+  const results: Results = { byItem: new Map(), open: [], openIsUndo: false };
   let open = new Set<number>();
   for await (const { text } of files.lines(id, "results")) {
     const line = parseLine(text);
@@ -39,7 +40,7 @@ export async function loadResults(files: PartialRestoreFiles, id: string): Promi
       results.openIsUndo = line.undo;
     } else {
       const { n, ...result } = line;
-      results.of.set(n, result);
+      results.byItem.set(n, result);
       open.delete(n);
     }
   }
@@ -48,8 +49,8 @@ export async function loadResults(files: PartialRestoreFiles, id: string): Promi
 }
 
 /** Consul's reason for the first rejected item, or null. */
-export function findFirstRefusal({ of }: Results): string | null {
-  const refused = [...of].filter(([, { result }]) => result === "refused").sort(([a], [b]) => a - b);
+export function findFirstRefusal({ byItem }: Results): string | null {
+  const refused = [...byItem].filter(([, { result }]) => result === "refused").sort(([a], [b]) => a - b);
   return refused[0]?.[1].text ?? null;
 }
 
@@ -64,15 +65,15 @@ export async function openJournal(files: PartialRestoreFiles, id: string, isUndo
   return {
     results,
     /** Call it before sending. An empty list means that the previous request was never sent. */
-    async sent(ns: readonly number[]): Promise<void> {
-      file.addLine({ sent: ns, undo: isUndo });
+    async sent(itemNumbers: readonly number[]): Promise<void> {
+      file.addLine({ sent: itemNumbers, undo: isUndo });
       await file.sync();
     },
     async result(newResults: readonly (ItemResult & { n: number })[]): Promise<void> {
       for (const line of newResults) {
         file.addLine(line);
         const { n, ...result } = line;
-        results.of.set(n, result);
+        results.byItem.set(n, result);
       }
       await file.sync();
     },

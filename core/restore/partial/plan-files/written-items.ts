@@ -12,7 +12,7 @@ export async function* readWrittenItems(files: PartialRestoreFiles, id: string):
   const results = await loadResults(files, id);
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);
-    const result = results.of.get(item.n)?.result;
+    const result = results.byItem.get(item.n)?.result;
     if (item.want !== null && (result === "applied" || result === "matched")) yield item;
   }
 }

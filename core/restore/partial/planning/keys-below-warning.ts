@@ -12,7 +12,7 @@ import { formatQuotedNames } from "./plan-notes.ts";
 
 /** @param below only for the keys that are in the plan. */
 export async function checkKeysBelow(reading: Reading, below: KeysBelow): Promise<Words> {
-  const { missing, unreadable } = await findMissing(reading, below);
+  const { missing, unreadable } = await findMissingKeysBelow(reading, below);
   const parents = [...below]
     .filter(
       ([, { names, count }]) =>
@@ -47,14 +47,14 @@ export async function checkKeysBelow(reading: Reading, below: KeysBelow): Promis
 }
 
 /** A list is quicker for a large folder, but silently leaves out what the token can't read. So the rest is read by name. */
-async function findMissing(reading: Reading, below: KeysBelow) {
-  const unseen = new Set([...below.values()].flatMap(({ names }) => names));
+async function findMissingKeysBelow(reading: Reading, below: KeysBelow) {
+  const unlistedNames = new Set([...below.values()].flatMap(({ names }) => names));
   for (const [parent, { names }] of below)
     if (names.length > transactionOpsMax)
-      for await (const { name } of listKeys(reading, ensureTrailingSlash(parent))) unseen.delete(name);
+      for await (const { name } of listKeys(reading, ensureTrailingSlash(parent))) unlistedNames.delete(name);
   const missing = new Set<string>();
   const unreadable = new Set<string>();
-  const names = [...unseen];
+  const names = [...unlistedNames];
   for (let from = 0; from < names.length; from += transactionOpsMax) {
     const batch = names.slice(from, from + transactionOpsMax);
     const answers = await readKeys(reading, batch.map(latin1ToKey));

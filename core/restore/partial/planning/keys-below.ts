@@ -10,15 +10,16 @@ export type KeysBelow = Map<string, { names: string[]; count: number }>;
 export function createKeysBelow() {
   const below: KeysBelow = new Map();
   /** The selected keys that the current name starts with. */
-  const starts: string[] = [];
+  const selectedPrefixes: string[] = [];
   let nameCount = 0;
   return {
     below,
     take(name: string, record: KvRecord, isSelected: boolean): void {
-      while (!name.startsWith(starts.at(-1) ?? "")) starts.pop();
-      if (isSelected) starts.push(name);
-      if (isSelected || starts.length === 0 || isLock({ ...record, flags: String(record.flags) })) return;
-      for (const parent of starts.filter((start) => name.startsWith(ensureTrailingSlash(start)))) {
+      while (!name.startsWith(selectedPrefixes.at(-1) ?? "")) selectedPrefixes.pop();
+      if (isSelected) selectedPrefixes.push(name);
+      if (isSelected || selectedPrefixes.length === 0 || isLock({ ...record, flags: String(record.flags) }))
+        return;
+      for (const parent of selectedPrefixes.filter((start) => name.startsWith(ensureTrailingSlash(start)))) {
         const keys = below.get(parent) ?? { names: [], count: 0 };
         below.set(parent, keys);
         keys.count += 1;

@@ -10,21 +10,21 @@ function toRule({ Resource, Segment, Access }: Right): string {
 }
 
 /** Adds the rules to a denial that doesn't name them. */
-export function withRules(text: string, lacking: readonly Right[]): string {
-  if (!hasConsulErrorText("deniedWithoutRule", text) || lacking.length === 0) return text;
-  return `${ensureFullStop(text.trim())} The ACL token needs ${[...new Set(lacking.map(toRule))].join(" and ")}.`;
+export function withRules(text: string, missingRights: readonly Right[]): string {
+  if (!hasConsulErrorText("deniedWithoutRule", text) || missingRights.length === 0) return text;
+  return `${ensureFullStop(text.trim())} The ACL token needs ${[...new Set(missingRights.map(toRule))].join(" and ")}.`;
 }
 
 /** Asks Consul which of these permissions the token lacks, and adds their rules to a denial. */
 export async function withMissingRules(
   reading: Reading,
   text: string,
-  needed: readonly Right[],
+  neededRights: readonly Right[],
 ): Promise<string> {
   if (!hasConsulErrorText("deniedWithoutRule", text)) return text;
-  const allowed = await readRights(reading.client, reading, needed).catch(nullIfExpected);
+  const allowed = await readRights(reading.client, reading, neededRights).catch(nullIfExpected);
   return withRules(
     text,
-    needed.filter((_, at) => allowed?.[at] === false),
+    neededRights.filter((_, at) => allowed?.[at] === false),
   );
 }

@@ -33,25 +33,25 @@ export async function updateOlderPlan(deps: Deps, selections: readonly Selection
   const isLeftOut = choice.prefixes.length === 0 ? () => false : await readLocks(deps, choice);
   const counts = { ...facts.counts };
   const remainingLines: string[] = [];
-  const locks: string[] = [];
+  const lockLabels: string[] = [];
   for await (const { text } of files.lines(id, "items")) {
     const { kind, id: keyId, label, action } = parsePlanItem(text);
     if (kind === "kv" && isLeftOut(keyToLatin1(Buffer.from(keyId, "base64url")))) {
       counts[action] -= 1;
-      locks.push(label);
+      lockLabels.push(label);
     } else remainingLines.push(text);
   }
-  if (locks.length > 0) await files.replaceItems(id, remainingLines);
+  if (lockLabels.length > 0) await files.replaceItems(id, remainingLines);
   const notes =
-    locks.length === 0
+    lockLabels.length === 0
       ? facts.notes
-      : [describeLeftOutLocks(locks), ...facts.notes.filter((note) => !olderLockNote.test(note))];
+      : [describeLeftOutLocks(lockLabels), ...facts.notes.filter((note) => !olderLockNote.test(note))];
   return { ...facts, counts, notes: choice.hasAcls ? [linksNote, ...notes] : notes };
 }
 
 async function readLocks({ archive, reading }: Deps, choice: Choice): Promise<(name: string) => boolean> {
-  const nowhere: ValueSink = { add: () => [0, 0], isFull: () => false, flush: async () => undefined };
-  const wanted = await readWanted(await archive(), choice, nowhere, reading.signal);
-  const live = await readLive(reading, choice, wanted, nowhere);
+  const discardingSink: ValueSink = { add: () => [0, 0], isFull: () => false, flush: async () => undefined };
+  const wanted = await readWanted(await archive(), choice, discardingSink, reading.signal);
+  const live = await readLive(reading, choice, wanted, discardingSink);
   return (name) => isLockIn(name, wanted, live) && !choice.isNamed(name);
 }

@@ -47,12 +47,13 @@ function checkChangedSettings(records: PlannedRecords): Words {
 
 function checkUnwrittenFields({ dropped }: PlannedRecords): Words {
   if (dropped.length === 0) return null;
-  const more = dropped.length - warnedNamesMax;
+  const remainingCount = dropped.length - warnedNamesMax;
   return {
     title: "The plan drops stored fields",
-    detail: [...dropped.slice(0, warnedNamesMax), ...(more > 0 ? [`The plan drops ${more} more.`] : [])].join(
-      " ",
-    ),
+    detail: [
+      ...dropped.slice(0, warnedNamesMax),
+      ...(remainingCount > 0 ? [`The plan drops ${remainingCount} more.`] : []),
+    ].join(" "),
     todo: "If programs need them, write these records manually, or restore the whole snapshot. An undo doesn't restore them.",
     accept: "These fields may be lost",
   };
@@ -78,9 +79,9 @@ export function checkLiftedDenies({ records }: Planned): Words {
         .filter(isDeny)
         .map(({ name }) => name),
     );
-    return extractIntentions(wanted.body).flatMap((intention) =>
-      !isDeny(intention) && denied.has(intention.name) ? intention.name : [],
-    );
+    return extractIntentions(wanted.body)
+      .filter((intention) => !isDeny(intention) && denied.has(intention.name))
+      .map(({ name }) => name);
   });
   const overriding = groupChangesByItem(records, "deny");
   const names = [

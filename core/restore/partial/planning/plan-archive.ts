@@ -61,7 +61,7 @@ export const hashPlanValue = (value: Uint8Array): string =>
 
 /**
  * Reads the selected data from an archive and verifies it in the same pass. Values go into the plan's file, so memory
- * only holds a few words per key.
+ * only holds a few fields per key.
  * @throws AppError `archive_invalid`, `too_large`.
  */
 export async function readWanted(
@@ -92,23 +92,24 @@ export async function readWanted(
   };
   const vaults = createVaultFinder();
   let plannedBytes = 0;
-  const kv = (record: KvRecord): void => {
+  const visitKey = (record: KvRecord): void => {
     const name = keyToLatin1(record.key);
-    const isHere = !isEnterpriseOnly(record);
-    if (isHere) wanted.allKeys += 1;
+    const isInDefaultNamespace = !isEnterpriseOnly(record);
+    if (isInDefaultNamespace) wanted.allKeys += 1;
     vaults.take(record.key);
     absent.keys.delete(toListedKeyName(name));
     for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
-    for (const { has } of choice.keysToFind) if (isHere && has(record.key)) absent.lostKeys -= 1;
+    for (const { has } of choice.keysToFind)
+      if (isInDefaultNamespace && has(record.key)) absent.lostKeys -= 1;
     const isSelected = choice.wantsKey(name);
-    if (isHere) keysBelow.take(name, record, isSelected);
+    if (isInDefaultNamespace) keysBelow.take(name, record, isSelected);
     if (!isSelected) return;
-    if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
-    if (!isHere) {
+    if (isInDefaultNamespace ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
+    if (!isInDefaultNamespace) {
       if (elsewhere.size >= plannedKeysMax) throw createSelectionTooLargeError();
       elsewhere.add(name);
     }
-    if (!isHere || ambiguous.has(name)) return;
+    if (!isInDefaultNamespace || ambiguous.has(name)) return;
     plannedBytes += record.valueBytes;
     if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax)
       throw createSelectionTooLargeError();
@@ -122,7 +123,7 @@ export async function readWanted(
       isLock: isLock({ session: record.session, flags: value.flags, lockIndex: record.lockIndex }),
     });
   };
-  const other = (record: OtherRecord): void => {
+  const visitOtherRecord = (record: OtherRecord): void => {
     const isWanted = choice.wantsRecord(record);
     const isAcl = choice.hasAcls && isAclKind(record.kind);
     const hasIntentions = record.kind === "intention" || record.identity.startsWith("service-intentions/");
@@ -136,7 +137,12 @@ export async function readWanted(
       wanted.wildcards.push(...extractIntentions(body).filter(hasWildcard));
     }
   };
-  await visitArchive(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
+  await visitArchive(
+    archive,
+    choice.hasKeys ? { kv: visitKey, other: visitOtherRecord } : { other: visitOtherRecord },
+    plan,
+    signal,
+  );
   return { ...wanted, vaults: vaults.result() };
 }
 

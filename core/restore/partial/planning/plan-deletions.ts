@@ -74,8 +74,8 @@ async function* planKeyDeletions(
       if (live === "absent") continue;
       const id = key.toString("base64url");
       const label = toShortName(id).text;
-      const why = findKeyDeletionObstacle(key, live);
-      if (why !== null) yield { label, why };
+      const obstacle = findKeyDeletionObstacle(key, live);
+      if (obstacle !== null) yield { label, why: obstacle };
       else if (typeof live === "object" && !listCheck.skips({ kind: "kv", id, label, index: live.index }))
         yield {
           ...deletion,

@@ -55,14 +55,15 @@ export async function readLive(
     liveOnly: 0,
   };
   let plannedBytes = 0;
-  const take = (name: string, want: WantedKey, live: LiveKey): void => {
+  const compareKey = (name: string, snapshotKey: WantedKey, live: LiveKey): void => {
     if (!choice.mayChange(name)) {
       liveKeys.left.add(name);
       return;
     }
     const parts: string[] = [];
-    if (live.value.length !== want.bytes || hashPlanValue(live.value) !== want.digest) parts.push("value");
-    if (live.flags !== want.value.flags) parts.push("flags");
+    if (live.value.length !== snapshotKey.bytes || hashPlanValue(live.value) !== snapshotKey.digest)
+      parts.push("value");
+    if (live.flags !== snapshotKey.value.flags) parts.push("flags");
     plannedBytes += parts.length > 0 ? live.value.length : 0;
     if (plannedBytes > plannedBytesMax) throw createSelectionTooLargeError();
     const before = parts.length === 0 ? null : { at: plan.add(live.value), flags: live.flags };
@@ -78,24 +79,24 @@ export async function readLive(
   const deleted = new Set(choice.deletions.keys.map(keyToLatin1));
   for (const prefix of choice.prefixes) {
     for await (const { name, live } of listKeys(reading, prefix)) {
-      const want = wanted.keys.get(name);
-      if (want !== undefined) take(name, want, live);
+      const snapshotKey = wanted.keys.get(name);
+      if (snapshotKey !== undefined) compareKey(name, snapshotKey, live);
       else if (choice.wantsKey(name) && !deleted.has(name)) liveKeys.liveOnly += 1;
       if (plan.isFull()) await plan.flush();
     }
   }
-  const single = [...wanted.keys.keys()].filter(
+  const unlistedNames = [...wanted.keys.keys()].filter(
     (name) => !liveKeys.matches.has(name) && !liveKeys.left.has(name),
   );
-  for (let from = 0; from < single.length; from += transactionOpsMax) {
-    const names = single.slice(from, from + transactionOpsMax);
+  for (let from = 0; from < unlistedNames.length; from += transactionOpsMax) {
+    const names = unlistedNames.slice(from, from + transactionOpsMax);
     const answers = await readKeys(reading, names.map(latin1ToKey));
     for (const [at, name] of names.entries()) {
       const live = answers[at] ?? "hidden";
-      const want = wanted.keys.get(name);
+      const snapshotKey = wanted.keys.get(name);
       if (live === "hidden") liveKeys.hidden.add(name);
       else if (live === "refused") liveKeys.refused.add(name);
-      else if (live !== "absent" && want !== undefined) take(name, want, live);
+      else if (live !== "absent" && snapshotKey !== undefined) compareKey(name, snapshotKey, live);
     }
     await plan.flush();
   }

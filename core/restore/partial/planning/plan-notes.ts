@@ -31,21 +31,24 @@ const namesMax = 10;
 
 /** `"a", "b", 3 more` */
 export function formatQuotedNames(names: readonly string[]): string {
-  const more = names.length - namesMax;
+  const remainingCount = names.length - namesMax;
   const quotedNameList = names.slice(0, namesMax).map((name) => JSON.stringify(name));
-  return [...quotedNameList, ...(more > 0 ? [`${more.toLocaleString("en-US")} more`] : [])].join(", ");
+  return [
+    ...quotedNameList,
+    ...(remainingCount > 0 ? [`${remainingCount.toLocaleString("en-US")} more`] : []),
+  ].join(", ");
 }
 
 /** `3 keys are left out, <why>: "a", "b", "c".` */
-const describeLeftOutKeys = (names: readonly string[], why: string): string =>
-  `${formatKeyCount(names.length, "is", "are")} not included, ${why}: ${formatQuotedNames(names)}.`;
+const describeLeftOutKeys = (names: readonly string[], reason: string): string =>
+  `${formatKeyCount(names.length, "is", "are")} not included, ${reason}: ${formatQuotedNames(names)}.`;
 
 export const describeLeftOutLocks = (locks: readonly string[]): string =>
   `${describeLeftOutKeys(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is a released lock or a semaphore of Consul. To restore a lock anyway, select it by its full name.`;
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {
-  const { locks, liveOnly, left, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
+  const { locks, liveOnly, left: existingCount, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
   const { ambiguous, hidden, refused, unreachable, absentLostKeys } = notes;
   const lines: [number, string][] = [
     [locks.length, describeLeftOutLocks(locks)],
@@ -53,7 +56,10 @@ export function toNotes(notes: PlanNotes): string[] {
       liveOnly,
       `${formatKeyCount(liveOnly, "exists", "exist")} only in the live data. A partial restore doesn't delete or change them.`,
     ],
-    [left, `${formatKeyCount(left, "still exists", "still exist")} in the live data and won't be changed.`],
+    [
+      existingCount,
+      `${formatKeyCount(existingCount, "still exists", "still exist")} in the live data and won't be changed.`,
+    ],
     [
       missing.length,
       `${formatKeyCount(missing.length, "you selected isn't", "you selected aren't")} in the snapshot.`,
@@ -85,11 +91,11 @@ export function toNotes(notes: PlanNotes): string[] {
     ],
   ];
   // What is left out matters more than a race that is rare.
-  const race =
+  const raceNotes =
     withoutCas > 0
       ? [
           "Consul has no check-and-set for ACL records, prepared queries and intentions. A change made at the same moment could be overwritten.",
         ]
       : [];
-  return [...lines.filter(([count]) => count > 0).map(([, text]) => text), ...notes.records, ...race];
+  return [...lines.filter(([count]) => count > 0).map(([, text]) => text), ...notes.records, ...raceNotes];
 }

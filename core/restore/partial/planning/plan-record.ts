@@ -37,7 +37,7 @@ export type LeftOut = {
   mayBeRevoked?: boolean;
 };
 
-type Comparing = {
+type CompareRecordOptions = {
   mayChange: boolean;
   /** The record is already known to be missing, so Consul isn't asked. */
   isMissing: boolean;
@@ -57,41 +57,54 @@ export const isWritten = ({ live, parts }: Compared): boolean => live === null |
 export async function compareRecord(
   reading: Reading,
   selected: WantedRecord,
-  full: PlainFields,
-  how: Comparing,
+  fullBody: PlainFields,
+  options: CompareRecordOptions,
 ): Promise<Compared | LeftOut | null> {
   const { fields, ...record } = selected;
   const endpoint = getKindEndpoint(record.kind, record.isEntryItem);
   const ref = getPlainText(fields, "ID");
   async function explainUnreadableRecord(error: unknown): Promise<LeftOut> {
     if (!isAppError(error) || (error.code !== "consul_denied" && error.code !== "consul_error")) throw error;
-    return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(full))}` };
+    return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(fullBody))}` };
   }
-  let live = how.isMissing ? null : await endpoint.find(reading, full, ref).catch(explainUnreadableRecord);
+  let live = options.isMissing
+    ? null
+    : await endpoint.find(reading, fullBody, ref).catch(explainUnreadableRecord);
   if (live !== null && "why" in live) return live;
-  if (live !== null && !how.mayChange) return null;
-  live &&= { ...live, body: how.renameLinks(live.body) };
-  const label = endpoint.label(full);
+  if (live !== null && !options.mayChange) return null;
+  live &&= { ...live, body: options.renameLinks(live.body) };
+  const label = endpoint.label(fullBody);
   const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
-  const unwritten = findUnwrittenFields(fields, full, live?.unknown ?? {});
+  const unwritten = findUnwrittenFields(fields, fullBody, live?.unknown ?? {});
   const dropped = unwritten.map(
     (name) => `${label} doesn't get its ${name} back, because Snapkeep doesn't know this field.`,
   );
-  const same = { ...record, label, wanted: { body: full, ref, atCreation }, live, parts: [], dropped };
-  if (live !== null && findDifferingFields(full, live.body).length === 0) return same;
+  const unchangedRecord = {
+    ...record,
+    label,
+    wanted: { body: fullBody, ref, atCreation },
+    live,
+    parts: [],
+    dropped,
+  };
+  if (live !== null && findDifferingFields(fullBody, live.body).length === 0) return unchangedRecord;
   const obstacle = await endpoint.whyUnwritable?.(reading);
   if (obstacle) return toLeftOut(obstacle);
-  const writable = await endpoint.writable?.(reading, { ...full, ...atCreation }, live);
-  const fit = await adaptToConsulVersion(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
-  if ("refusal" in fit) return toLeftOut(fit.refusal);
-  const body = without(fit.body, new Set(Object.keys(atCreation)));
+  const writable = await endpoint.writable?.(reading, { ...fullBody, ...atCreation }, live);
+  const adapted = await adaptToConsulVersion(
+    endpoint,
+    reading,
+    writable?.body ?? { ...fullBody, ...atCreation },
+  );
+  if ("refusal" in adapted) return toLeftOut(adapted.refusal);
+  const body = without(adapted.body, new Set(Object.keys(atCreation)));
   const parts = live === null ? [] : findDifferingFields(body, live.body);
-  const surroundings = await compareSurroundings(reading, selected, body, how.wildcards).catch(
+  const surroundings = await compareSurroundings(reading, selected, body, options.wildcards).catch(
     explainUnreadableRecord,
   );
   if (surroundings !== null && "why" in surroundings) return surroundings;
   return {
-    ...same,
+    ...unchangedRecord,
     wanted: { body, ref, atCreation, ...(surroundings !== null && { surroundings }) },
     parts,
     dropped: [...dropped, ...(writable?.dropped ?? [])],

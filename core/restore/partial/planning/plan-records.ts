@@ -55,10 +55,14 @@ export async function planRecords(
   const { reading, listCheck } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
   const forwarding = wanted.records.length === 0 ? null : await findForwarding(reading);
-  const { records, compared, remarks, leftOut, withheld, existing } = await compareAll(
-    { reading, choice, acls, forwarding, listCheck },
-    wanted,
-  );
+  const {
+    records,
+    compared,
+    remarks,
+    leftOut,
+    withheld,
+    existing: existingCount,
+  } = await compareAll({ reading, choice, acls, forwarding, listCheck }, wanted);
   const { links, losing, unlinked, notes } = await acls.links(records, compared, forwarding !== null);
   const linked = new Set(links.map(({ kind, identity }) => toKindAndIdentity(kind, identity)));
   const withoutLinked = compared.filter(
@@ -73,9 +77,9 @@ export async function planRecords(
   const notInSnapshot = [...new Set([...choice.records, ...choice.lostRecords])].filter(
     (key) => !inSnapshot.has(key),
   );
-  const counted = [
+  const countNotes = [
     [notInSnapshot.length, "you selected isn't in the snapshot", "you selected aren't in the snapshot"],
-    [existing, "still exists in the live data", "still exist in the live data"],
+    [existingCount, "still exists in the live data", "still exist in the live data"],
   ] as const;
   return {
     items,
@@ -88,9 +92,11 @@ export async function planRecords(
     leftOut: [...leftOut, ...unlinked],
     withheld,
     notes: [
-      ...counted.flatMap(([count, singular, plural]) =>
-        count > 0 ? `${pluralize(count, `record ${singular}`, `records ${plural}`)}.` : [],
-      ),
+      ...countNotes
+        .filter(([count]) => count > 0)
+        .map(
+          ([count, singular, plural]) => `${pluralize(count, `record ${singular}`, `records ${plural}`)}.`,
+        ),
       ...toSentences(remarks),
       ...notes,
     ],
@@ -107,25 +113,25 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     remarks.push({ label, why: ` is not included${why}` });
     if (!isNeedless) (mayBeRevoked ? withheld : leftOut).push(label);
   }
-  let existing = 0;
+  let existingCount = 0;
   // The loop adds the records that others depend on. The value is the label of the dependent record, or null if it was selected.
   const queue = new Map<WantedRecord, string | null>(
     sortInWriteOrder(wanted.records).map((selected) => [withWantedItems(selected, choice), null]),
   );
-  const lost = new Set<WantedRecord>();
+  const lostPolicies = new Set<WantedRecord>();
   for (const [record, neededBy] of queue) {
     reading.signal.throwIfAborted();
     const endpoint = getKindEndpoint(record.kind, record.isEntryItem);
     const body = endpoint.toBody(record.fields, acls.names);
     const label = endpoint.label(body);
-    const result = await compare(planning, record, body, wanted.wildcards);
+    const result = await compareSelectedRecord(planning, record, body, wanted.wildcards);
     if (result === null) {
       const items = toLostItemRecords(record, choice);
       for (const item of items) queue.set(item, null);
-      existing += neededBy === null && items.length === 0 ? 1 : 0;
+      existingCount += neededBy === null && items.length === 0 ? 1 : 0;
       // A dependency that exists isn't part of the plan, so no tokens are linked to it. The exception is a policy that a
       // needed role has lost its link to.
-      if (neededBy !== null && !lost.has(record)) queue.delete(record);
+      if (neededBy !== null && !lostPolicies.has(record)) queue.delete(record);
     } else if ("why" in result) {
       leaveOut(label, result);
     } else if (
@@ -135,11 +141,11 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       // It gets no links either.
       queue.delete(record);
     } else {
-      const { rest, warned } = isUnattended(record, choice)
+      const { rest: remainingRecord, warned } = isUnattended(record, choice)
         ? withoutWarnedItems(result)
         : { rest: result, warned: [] };
       for (const item of warned) leaveOut(item.label, item);
-      if (rest !== null) compared.push(rest);
+      if (remainingRecord !== null) compared.push(remainingRecord);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
       for (const intended of isWritten(result) ? acls.findIntendedDependencies(record) : [])
@@ -147,10 +153,13 @@ async function compareAll(planning: Planning, wanted: Wanted) {
           label,
           why: ` is restored without ${intended}, whose deletion was marked as intended.`,
         });
-      const needs = findAclDependencies(record.kind, body, acls.snapshot);
-      const ofRoles = needs.flatMap((needed) => findLostPolicies(needed, acls.snapshot, acls.live));
-      for (const policy of ofRoles) lost.add(policy);
-      for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
+      const dependencies = findAclDependencies(record.kind, body, acls.snapshot);
+      const rolePolicies = dependencies.flatMap((dependency) =>
+        findLostPolicies(dependency, acls.snapshot, acls.live),
+      );
+      for (const policy of rolePolicies) lostPolicies.add(policy);
+      for (const dependency of [...dependencies, ...rolePolicies])
+        if (!queue.has(dependency)) queue.set(dependency, label);
     }
   }
   return {
@@ -159,7 +168,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     remarks,
     leftOut,
     withheld,
-    existing,
+    existing: existingCount,
   };
 }
 
@@ -187,7 +196,7 @@ function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
 const toLostItemRecords = (record: WantedRecord, choice: Choice): WantedRecord[] =>
   isEntry(record) ? [...choice.getLostItems(record)].map((name) => toEntryItem(record, name)) : [];
 
-async function compare(
+async function compareSelectedRecord(
   { reading, choice, acls, forwarding }: Planning,
   record: WantedRecord,
   body: PlainFields,
@@ -199,7 +208,7 @@ async function compare(
   const owner = findRecordOwner(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))
-    return toLeftOut(describeForwardingReason(forwarding), await isInPlace(reading, record, body));
+    return toLeftOut(describeForwardingReason(forwarding), await isEqualToLive(reading, record, body));
   if (owner === "consul") return toLeftOut("Consul creates it automatically", true);
   if (owner === "elsewhere") return toLeftOut("it is in an Enterprise namespace or partition");
   if (owner === "issuer" && choice.isOnlyLost(kind, identity))
@@ -225,7 +234,7 @@ async function compare(
  * Whether the live record already equals the snapshot's. A user may select such a policy of the primary datacenter only
  * to link local tokens to it, so it doesn't count as missing.
  */
-async function isInPlace(
+async function isEqualToLive(
   reading: Reading,
   { kind, identity }: WantedRecord,
   body: PlainFields,

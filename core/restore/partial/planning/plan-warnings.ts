@@ -62,7 +62,7 @@ const hasWritesInFolder = (folder: string, { written }: PlannedKeys): boolean =>
 
 function describeTables(path: string, keys: PlannedKeys): string[] {
   const texts: string[] = [];
-  const leftOut: string[] = [];
+  const omittedTables: string[] = [];
   for (const { folder, table, mounts } of mountTables) {
     const key = `${path}${table}`;
     if (keys.written.includes(key))
@@ -70,11 +70,11 @@ function describeTables(path: string, keys: PlannedKeys): string[] {
         `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`,
       );
     else if (!keys.unchanged.includes(key) && hasWritesInFolder(`${path}${folder}`, keys))
-      leftOut.push(`${key} (the list of ${mounts})`);
+      omittedTables.push(`${key} (the list of ${mounts})`);
   }
-  if (leftOut.length > 0)
+  if (omittedTables.length > 0)
     texts.push(
-      `This plan leaves out ${leftOut.join(" and ")}. If a mount was removed or replaced, Vault won't find its restored data until you follow the steps in the docs.`,
+      `This plan leaves out ${omittedTables.join(" and ")}. If a mount was removed or replaced, Vault won't find its restored data until you follow the steps in the docs.`,
     );
   return texts;
 }
@@ -116,8 +116,8 @@ const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Wor
 export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
   const warnings: PlanWarning[] = [];
   for (const [name, check] of checks) {
-    const words = await check(facts);
-    if (words !== null) warnings.push({ name, ...words });
+    const texts = await check(facts);
+    if (texts !== null) warnings.push({ name, ...texts });
   }
   return warnings;
 }
@@ -133,13 +133,13 @@ function checkWrittenLocks({ keys: { writtenLocks } }: PlanFacts): Words {
 }
 
 function checkOtherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFacts): Words {
-  const words = createOriginWarning(route);
-  if (words?.name !== name || keys.written.length + records.restored.length === 0) return null;
+  const texts = createOriginWarning(route);
+  if (texts?.name !== name || keys.written.length + records.restored.length === 0) return null;
   return {
-    title: words.title,
-    detail: words.detail,
+    title: texts.title,
+    detail: texts.detail,
     todo: "Continue only if you want to copy the data to this datacenter.",
-    accept: `I want to copy data from ${words.sourceName}`,
+    accept: `I want to copy data from ${texts.sourceName}`,
   };
 }
 
@@ -148,10 +148,10 @@ function checkDatacenterName({ route, reading: { datacenter: to }, records }: Pl
   const archived = createArchived();
   for (const { kind, identity, wanted } of records.restored)
     archived.take(kind, { identity, fields: wanted.body });
-  const words = createDatacenterNameWarning(archived.result().bound, { from, to });
-  if (words === null) return null;
+  const texts = createDatacenterNameWarning(archived.result().bound, { from, to });
+  if (texts === null) return null;
   return {
-    ...words,
+    ...texts,
     todo: `Add ${to} to these records afterwards.`,
     accept: `These permissions may be denied in ${to}`,
   };
@@ -161,15 +161,16 @@ function checkLackingAuthMethods({ snapshotVersion, choice, records: { acls } }:
   const { snapshot } = acls;
   const isWanted = (method: string) =>
     choice.wantsRecord({ kind: "acl-auth-method", identity: method, fields: {} });
-  const lacking = snapshot
+  const rulesWithoutMethod = snapshot
     .of("acl-binding-rule")
     .map((rule) => ({ rule, method: getPlainText(rule.fields, "AuthMethod") }))
     .filter(({ rule, method }) => isWanted(method) || choice.wantsRecord(rule))
     .filter(({ method }) => snapshot.named("acl-auth-method", method) === undefined);
-  if (lacking.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion))) return null;
+  if (rulesWithoutMethod.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion)))
+    return null;
   return {
     title: "The snapshot lacks auth methods",
-    detail: `${formatShortList([...new Set(lacking.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,
+    detail: `${formatShortList([...new Set(rulesWithoutMethod.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,
     todo: "If they were deleted, create them manually first. Consul rejects their binding rules until then.",
     accept: "These auth methods aren't restored",
   };
@@ -193,10 +194,10 @@ async function checkOwnToken({ reading, records: { restored, acls } }: PlanFacts
   const self =
     changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(nullIfExpected);
   if (self === null) return null;
-  const ofRoles = getAclLinkIds(self).flatMap((id) =>
+  const rolePolicyIds = getAclLinkIds(self).flatMap((id) =>
     getAclLinkIds(acls.live?.get("acl-role", id)?.fields ?? {}),
   );
-  const ownIds = new Set([getPlainText(self, "AccessorID"), ...getAclLinkIds(self), ...ofRoles]);
+  const ownIds = new Set([getPlainText(self, "AccessorID"), ...getAclLinkIds(self), ...rolePolicyIds]);
   const labels = changed.filter(({ live }) => ownIds.has(live?.ref ?? "")).map(({ label }) => label);
   if (labels.length === 0) return null;
   return {

@@ -49,7 +49,7 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
     throw error;
   });
   const counts = { create: 0, update: 0, delete: 0, unchanged: 0 };
-  const add = async (item: NewItem): Promise<void> => {
+  const addItem = async (item: NewItem): Promise<void> => {
     items.addLine({ n: countWrites(counts) + counts.unchanged, ...item });
     counts[item.action] += 1;
     if (items.isFull()) await items.flush();
@@ -58,13 +58,15 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
     const wanted = await readWanted(archive, choice, plan, reading.signal);
     const listCheck = createListCheck(choice);
     const live = await readLive(reading, choice, wanted, plan);
-    const keys = await planKeys({ choice, wanted, live, listCheck }, add);
-    const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, add);
+    const keys = await planKeys({ choice, wanted, live, listCheck }, addItem);
+    const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, addItem);
     const records = await planRecords({ reading, nowMs, readLiveAcls, listCheck }, choice, wanted, plan);
-    for (const item of records.items) await add(item);
+    for (const item of records.items) await addItem(item);
     const warnings = await findWarnings({ reading, route, snapshotVersion, choice, wanted, keys, records });
-    const listed = warnings.some(({ folders }) => folders !== undefined) ? toListedBytes(choice) : null;
-    const listedAt = listed && plan.add(listed);
+    const listedChoiceBytes = warnings.some(({ folders }) => folders !== undefined)
+      ? toListedBytes(choice)
+      : null;
+    const listedAt = listedChoiceBytes && plan.add(listedChoiceBytes);
     await plan.close();
     await items.close();
     const written = records.items.filter(({ want }) => want !== null);
@@ -124,7 +126,7 @@ function groupMissingByCause(
  */
 async function planKeys(
   { choice, wanted, live, listCheck }: KeySources,
-  add: (item: NewItem) => Promise<void>,
+  addItem: (item: NewItem) => Promise<void>,
 ) {
   const written: string[] = [];
   const unchanged: string[] = [];
@@ -133,7 +135,7 @@ async function planKeys(
   const locks: string[] = [];
   const refused: string[] = [];
   const unreachable: string[] = [];
-  for (const name of [...wanted.keys.keys()].sort(byBytes)) {
+  for (const name of [...wanted.keys.keys()].sort(compareByBytes)) {
     if (live.hidden.has(name) || live.left.has(name)) continue;
     const isLock = isLockIn(name, wanted, live);
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
@@ -141,7 +143,7 @@ async function planKeys(
     else if (item === null)
       (isPathKey(latin1ToKey(name)) ? refused : unreachable).push(formatLatin1KeyLabel(name));
     else if (item.want === null || !listCheck.skips(item)) {
-      await add(item);
+      await addItem(item);
       const keysBelow = wanted.below.get(name);
       if (keysBelow !== undefined) below.set(name, keysBelow);
       (item.want === null ? unchanged : written).push(item.label);
@@ -169,10 +171,10 @@ export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean 
 
 /** Returns null for a key that can be written neither in a transaction nor by path. */
 function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
-  const want = wanted.keys.get(name);
+  const snapshotKey = wanted.keys.get(name);
   const key = latin1ToKey(name);
-  if (want === undefined) return null;
-  const fits = isTransactionKey(key) && want.bytes <= transactionValueBytesMax;
+  if (snapshotKey === undefined) return null;
+  const fits = isTransactionKey(key) && snapshotKey.bytes <= transactionValueBytesMax;
   if (!fits && !isPathKey(key)) return null;
   const match = live.matches.get(name);
   const text = formatLatin1KeyLabel(name);
@@ -182,14 +184,23 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
     label: text,
     closed: findCredentialRule(text),
   };
-  const snapshotBytes = want.bytes;
+  const snapshotBytes = snapshotKey.bytes;
   if (match === undefined) {
     const none = { index: 0, liveBytes: null, parts: [], before: null };
-    return { ...common, action: "create", snapshotBytes, want: want.value, ...none };
+    return { ...common, action: "create", snapshotBytes, want: snapshotKey.value, ...none };
   }
   const { index, bytes: liveBytes, parts, before } = match;
   const action = before === null ? "unchanged" : "update";
-  return { ...common, action, index, liveBytes, snapshotBytes, parts, want: before && want.value, before };
+  return {
+    ...common,
+    action,
+    index,
+    liveBytes,
+    snapshotBytes,
+    parts,
+    want: before && snapshotKey.value,
+    before,
+  };
 }
 
-const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const compareByBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

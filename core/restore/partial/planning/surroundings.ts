@@ -27,12 +27,13 @@ const findDifferingSettings = (older: PlainFields, live: PlainFields): string[] 
 /** @param entry of the snapshot, with only this item. A listener that is gone comes back with its settings. */
 async function fetchChangedSettings(reading: Reading, entry: PlainFields): Promise<Change[]> {
   const live = (await configEntry.find(reading, entry, ""))?.body ?? entry;
-  const ofListeners = getPlainList(entry, "Listeners").flatMap((listener) => {
-    const now = getPlainList(live, "Listeners").find(({ Port }) => Port === listener.Port) ?? listener;
-    return findDifferingSettings(listener, now).map((field) => `${field} of port ${listener.Port}`);
+  const listenerFields = getPlainList(entry, "Listeners").flatMap((listener) => {
+    const liveListener =
+      getPlainList(live, "Listeners").find(({ Port }) => Port === listener.Port) ?? listener;
+    return findDifferingSettings(listener, liveListener).map((field) => `${field} of port ${listener.Port}`);
   });
   const [item = ""] = listEntryItemNames(entry);
-  return [...findDifferingSettings(entry, live), ...ofListeners].map((name) => ({
+  return [...findDifferingSettings(entry, live), ...listenerFields].map((name) => ({
     item,
     type: "setting",
     name,
@@ -44,9 +45,12 @@ async function findChanges(
   body: PlainFields,
   { entry, wildcards }: Omit<Surroundings, "changes">,
 ): Promise<Change[]> {
-  const allowing = extractIntentions(body).filter((intention) => !isDeny(intention));
-  const live = allowing[0] === undefined ? [] : await readIntentionsTo(reading, allowing[0].destination);
-  const denies = allowing.flatMap((intention) =>
+  const allowingIntentions = extractIntentions(body).filter((intention) => !isDeny(intention));
+  const live =
+    allowingIntentions[0] === undefined
+      ? []
+      : await readIntentionsTo(reading, allowingIntentions[0].destination);
+  const denies = allowingIntentions.flatMap((intention) =>
     findNewerDenies(intention, live, wildcards).map(
       ({ name }): Change => ({ item: intention.name, type: "deny", name }),
     ),
@@ -83,6 +87,8 @@ export async function hasNewSurroundings(
 ): Promise<boolean> {
   if (surroundings === undefined) return false;
   const toChangeKey = ({ item, type, name }: Change): string => `${item}\n${type}\n${name}`;
-  const warned = new Set(surroundings.changes.map(toChangeKey));
-  return (await findChanges(reading, body, surroundings)).some((change) => !warned.has(toChangeKey(change)));
+  const warnedKeys = new Set(surroundings.changes.map(toChangeKey));
+  return (await findChanges(reading, body, surroundings)).some(
+    (change) => !warnedKeys.has(toChangeKey(change)),
+  );
 }

@@ -7,14 +7,14 @@ import { filterItems } from "../records/entry-items.ts";
 import { type Compared, toLeftOut } from "./plan-record.ts";
 import type { Change } from "./surroundings.ts";
 
-const words: Record<Change["type"], (names: string) => string> = {
+const changeTexts: Record<Change["type"], (names: string) => string> = {
   deny: (names) => `it would allow what ${names} has denied since the snapshot`,
   setting: (names) => `its config entry has changed since the snapshot (${names})`,
 };
 
 function describeLeftOutReason(changes: readonly Change[]): string {
   const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
-    words[type](formatAndList(changesOfType.map(({ name }) => name))),
+    changeTexts[type](formatAndList(changesOfType.map(({ name }) => name))),
   );
   return toLeftOut(
     `${reasons.join(", and ")}. To restore it anyway, use the datacenter's page, or set onlyMissing to false`,

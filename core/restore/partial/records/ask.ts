@@ -6,13 +6,20 @@ import type { ConsulResponse, PlainFields } from "./kind.ts";
 
 const plain: z.ZodType<PlainFields> = z.record(z.string(), z.json());
 
-const withDc = ({ datacenter }: Reading, path: string): string =>
+const addDatacenterQuery = ({ datacenter }: Reading, path: string): string =>
   `${path}${path.includes("?") ? "&" : "?"}dc=${encodeURIComponent(datacenter)}`;
 
 /** Reads from the leader, if the endpoint supports it. */
-function get(reading: Reading, path: string, keepOfItem?: (item: unknown) => unknown): Promise<unknown> {
+function fetchFromLeader(
+  reading: Reading,
+  path: string,
+  keepOfItem?: (item: unknown) => unknown,
+): Promise<unknown> {
   const consistentPath = `${path}${path.includes("?") ? "&" : "?"}consistent=`;
-  return reading.client.getJson(withDc(reading, consistentPath), { token: reading.token, keepOfItem });
+  return reading.client.getJson(addDatacenterQuery(reading, consistentPath), {
+    token: reading.token,
+    keepOfItem,
+  });
 }
 
 /** Reads a list of any length, and keeps only the wanted records in memory. */
@@ -21,14 +28,14 @@ export async function getList(
   path: string,
   isWanted: (record: PlainFields) => boolean = () => true,
 ): Promise<PlainFields[]> {
-  const wanted = await get(reading, path, (item) =>
+  const records = await fetchFromLeader(reading, path, (item) =>
     isWanted(parseAs(plain, item, path)) ? item : undefined,
   );
-  return parseAs(z.array(plain).nullable(), wanted, path) ?? [];
+  return parseAs(z.array(plain).nullable(), records, path) ?? [];
 }
 
 export async function getOne(reading: Reading, path: string): Promise<PlainFields> {
-  return parseAs(plain, await get(reading, path), path);
+  return parseAs(plain, await fetchFromLeader(reading, path), path);
 }
 
 export function send(
@@ -39,7 +46,7 @@ export function send(
   address?: string,
 ): Promise<ConsulResponse> {
   const { client, token, signal } = reading;
-  return client.change(withDc(reading, path), {
+  return client.change(addDatacenterQuery(reading, path), {
     method,
     address,
     token,

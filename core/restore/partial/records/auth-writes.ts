@@ -33,7 +33,7 @@ export const sendRouted = (
 
 /** Keeps records out of a plan if they would go to another datacenter. If that is unknown, a 200 isn't enough. */
 export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
-  async function confirm(
+  async function confirmWriteArrived(
     reading: Reading,
     response: ConsulResponse,
     body: PlainFields,
@@ -43,7 +43,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
       return response;
     const isUnchanged = await endpoint
       .find(reading, body, before?.ref ?? "")
-      .then((now) => hasVersion(now, before?.index ?? 0), nullIfExpected);
+      .then((liveRecord) => hasVersion(liveRecord, before?.index ?? 0), nullIfExpected);
     // As with a lost response, the result is unknown. A refusal would say that nothing was written.
     return isUnchanged ? { status: 0, text: describeWriteNotArrived(reading.datacenter) } : response;
   }
@@ -53,7 +53,9 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
       const destination = await getOrCreateAuthRoute(reading).destination();
       return destination.state === "wrong" ? destination.reason : null;
     },
-    put: async (reading, body, live) => confirm(reading, await endpoint.put(reading, body, live), body, live),
-    remove: async (reading, live) => confirm(reading, await endpoint.remove(reading, live), live.body, live),
+    put: async (reading, body, live) =>
+      confirmWriteArrived(reading, await endpoint.put(reading, body, live), body, live),
+    remove: async (reading, live) =>
+      confirmWriteArrived(reading, await endpoint.remove(reading, live), live.body, live),
   };
 }

@@ -23,13 +23,13 @@ import {
 } from "./old-intentions.ts";
 
 /** Set by Consul, and refused or pointless when sent. */
-const ofConsul = new Set(["CreateIndex", "ModifyIndex", "RaftIndex", "EnterpriseMeta", "Hash", "Status"]);
+const consulFields = new Set(["CreateIndex", "ModifyIndex", "RaftIndex", "EnterpriseMeta", "Hash", "Status"]);
 /** Embedded in structures of Consul, which its API doesn't show. */
-const inside = new Set(["EnterpriseMeta", "RaftIndex"]);
-const ofConsulInSources = new Set(["LegacyID", "LegacyCreateTime", "LegacyUpdateTime", "Precedence"]);
+const embeddedFields = new Set(["EnterpriseMeta", "RaftIndex"]);
+const consulSourceFields = new Set(["LegacyID", "LegacyCreateTime", "LegacyUpdateTime", "Precedence"]);
 
 function toSource(fields: PlainFields): PlainFields {
-  const { LegacyMeta, ...source } = without(fields, ofConsulInSources);
+  const { LegacyMeta, ...source } = without(fields, consulSourceFields);
   return isFields(LegacyMeta) && Object.keys(LegacyMeta).length > 0 ? { ...source, LegacyMeta } : source;
 }
 
@@ -40,7 +40,7 @@ export const unwrapSnapshotEntry = (fields: PlainFields): PlainFields => ({
 });
 
 function toEntry(kind: string, fields: PlainFields): PlainFields {
-  const entry = withoutNulls(without(fields, ofConsul), inside);
+  const entry = withoutNulls(without(fields, consulFields), embeddedFields);
   const body: PlainFields = isFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
   if (kind === "service-intentions") body.Sources = getPlainList(body, "Sources").map(toSource);
   if (kind === "mesh") body.Name = "mesh";
@@ -54,10 +54,11 @@ const buildEntryPath = (body: PlainFields): string =>
 
 const highestIndex = "18446744073709551615";
 
-function put(reading: Reading, body: PlainFields, cas: string): Promise<ConsulResponse> {
+function putEntry(reading: Reading, body: PlainFields, cas: string): Promise<ConsulResponse> {
   // The `mesh` entry is sent without its name, which Consul rejects.
-  const sent = getPlainText(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
-  return send(reading, "PUT", `/v1/config?cas=${cas}`, sent);
+  const requestBody =
+    getPlainText(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
+  return send(reading, "PUT", `/v1/config?cas=${cas}`, requestBody);
 }
 
 const collectServiceNames = (value: Json): string[] =>
@@ -70,7 +71,7 @@ const collectServiceNames = (value: Json): string[] =>
     : [];
 
 /** As of Consul 1.11. Later versions name the missing permission themselves. */
-function rights(body: PlainFields): Right[] {
+function listEntryWriteRights(body: PlainFields): Right[] {
   const kind = getPlainText(body, "Kind");
   const Segment = getPlainText(body, "Name");
   if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
@@ -86,7 +87,7 @@ export const configEntry: KindEndpoint = {
   toBody: (fields) => toEntry(getPlainText(fields, "Kind"), unwrapSnapshotEntry(fields)),
   atCreation: (fields) => extractOldApiFacts(unwrapSnapshotEntry(fields)).atCreation ?? {},
   label: (body) => `Config entry ${getPlainText(body, "Kind")}/${getPlainText(body, "Name")}`,
-  rights,
+  rights: listEntryWriteRights,
   find: async (reading, body) => {
     try {
       const stored = await getOne(reading, buildEntryPath(body));
@@ -105,11 +106,11 @@ export const configEntry: KindEndpoint = {
     }
   },
   writable: async (_, body, live) => toWritableEntry(withSharedMeta(body, live), live),
-  tryOut: (reading, body) => put(reading, body, highestIndex),
+  tryOut: (reading, body) => putEntry(reading, body, highestIndex),
   put: (reading, body, live) =>
     shouldUseOldApi(body, live)
       ? putOldIntentions(reading, body, live)
-      : put(reading, body, String(live?.index ?? 0)),
+      : putEntry(reading, body, String(live?.index ?? 0)),
   // Consul supports check-and-set for deletions since 1.12. Older versions ignore the parameter.
   remove: (reading, live) => send(reading, "DELETE", `${live.ref}?cas=${live.index}`),
   newIdText: "",

@@ -18,7 +18,7 @@ export function toComparable(a: PlainFields, b: PlainFields): [PlainFields, Plai
   const right = withSortedItems(b);
   const convert = (record: PlainFields, compared: PlainFields): PlainFields =>
     Object.fromEntries(
-      Object.entries(record).map(([name, value]) => [name, asStored(name, value, compared[name])]),
+      Object.entries(record).map(([name, value]) => [name, toStoredForm(name, value, compared[name])]),
     );
   return [convert(left, right), convert(right, left)];
 }
@@ -37,20 +37,20 @@ function withSortedItems(body: PlainFields): PlainFields {
 /** Snapshots have these zeros and the API doesn't, in a block where all other zeros count. */
 const zerosOfHealthChecks = { Interval: 0, MaxFailures: 0 };
 /** Consul stores what users write there as it is. */
-const opaque = new Set(["Config", "Arguments"]);
+const opaqueFields = new Set(["Config", "Arguments"]);
 
 /**
  * A value as a snapshot has it, where Consul's API writes it in another way.
  * @param compared the other record's value, which shows whether a text is a duration.
  */
-function asStored(name: string, value: Json, compared: Json | undefined): Json {
-  if (opaque.has(name)) return value;
+function toStoredForm(name: string, value: Json, compared: Json | undefined): Json {
+  if (opaqueFields.has(name)) return value;
   if (typeof value === "string" && typeof compared === "number") return toNanoseconds(value) ?? value;
   // The weight of a split has 32 bits.
   if (typeof value === "number" && name === "Weight" && !Number.isInteger(value)) return Math.fround(value);
   if (Array.isArray(value))
     return value.map((element, at) =>
-      asStored("", element, Array.isArray(compared) ? compared[at] : undefined),
+      toStoredForm("", element, Array.isArray(compared) ? compared[at] : undefined),
     );
   if (!isFields(value)) return value;
   const fields = Object.entries(name === "PassiveHealthCheck" ? { ...zerosOfHealthChecks, ...value } : value);
@@ -59,7 +59,7 @@ function asStored(name: string, value: Json, compared: Json | undefined): Json {
   return Object.fromEntries(
     fields.map(([field, inner]) => [
       field,
-      asStored(field, inner, isFields(compared) ? compared[field] : undefined),
+      toStoredForm(field, inner, isFields(compared) ? compared[field] : undefined),
     ]),
   );
 }

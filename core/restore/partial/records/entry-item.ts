@@ -42,20 +42,20 @@ function withListenerSettings(planned: PlainFields): PlainFields {
   return Listeners.length === 0 ? body : { ...body, Listeners };
 }
 
-const erasesIds: ConsulResponse = {
+const erasesIdsResponse: ConsulResponse = {
   status: 409,
   text: "the other intentions of its destination are from the old API, and would lose their IDs. Select the whole config entry",
 };
 
 /** Tries or writes the live entry with the item. */
-function add(
+function writeMergedEntry(
   entry: LiveRecord,
   body: PlainFields,
   write: (merged: PlainFields) => Promise<ConsulResponse>,
 ): Promise<ConsulResponse> {
   const merged = withItems(entry.body, withListenerSettings(body));
   return entry.intentionIds !== undefined && !shouldUseOldApi(merged, entry)
-    ? Promise.resolve(erasesIds)
+    ? Promise.resolve(erasesIdsResponse)
     : write(merged);
 }
 
@@ -91,19 +91,24 @@ export const entryItem: KindEndpoint = {
   writable: async (reading, body) => toWritableEntry(body, await findEntry(reading, body)),
   tryOut: async (reading, body) => {
     // Consul names an unknown field by its position, so the item is tried alone first.
-    const alone = await configEntry.tryOut(reading, withListenerSettings(body));
-    const entry = alone.status === 200 ? await findEntry(reading, body) : null;
-    return entry === null ? alone : add(entry, body, (merged) => configEntry.tryOut(reading, merged));
+    const itemResponse = await configEntry.tryOut(reading, withListenerSettings(body));
+    const entry = itemResponse.status === 200 ? await findEntry(reading, body) : null;
+    return entry === null
+      ? itemResponse
+      : writeMergedEntry(entry, body, (merged) => configEntry.tryOut(reading, merged));
   },
   put: (reading, body) =>
     writeEntryWithCas(reading, body, null, (entry) =>
-      add(entry, body, (merged) => configEntry.put(reading, merged, entry)),
+      writeMergedEntry(entry, body, (merged) => configEntry.put(reading, merged, entry)),
     ),
   remove: (reading, live) =>
     writeEntryWithCas(reading, live.body, live, (entry) => {
-      const rest = filterItems(entry.body, (name) => name !== getItemName(live.body));
-      const isLastSource = toEntryItemKind(rest) === "intention" && listEntryItemNames(rest).length === 0;
-      return isLastSource ? configEntry.remove(reading, entry) : configEntry.put(reading, rest, entry);
+      const remainingEntry = filterItems(entry.body, (name) => name !== getItemName(live.body));
+      const isLastSource =
+        toEntryItemKind(remainingEntry) === "intention" && listEntryItemNames(remainingEntry).length === 0;
+      return isLastSource
+        ? configEntry.remove(reading, entry)
+        : configEntry.put(reading, remainingEntry, entry);
     }),
   newIdText: "",
 };

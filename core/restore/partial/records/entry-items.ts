@@ -64,6 +64,7 @@ export function describeItemChanges(wanted: PlainFields, live: PlainFields): str
     Deletes: findDeletedItemNames(wanted, live),
   };
   return Object.entries(changes)
-    .flatMap(([verb, names]) => (names.length === 0 ? [] : `${verb} ${formatShortList(names, namesMax)}.`))
+    .filter(([, names]) => names.length > 0)
+    .map(([verb, names]) => `${verb} ${formatShortList(names, namesMax)}.`)
     .join(" ");
 }

@@ -26,17 +26,17 @@ export async function adaptToConsulVersion(
   body: PlainFields,
 ): Promise<{ body: PlainFields } | { refusal: string }> {
   const response = await endpoint.tryOut(reading, body);
-  const smaller = structuredClone(body);
+  const reducedBody = structuredClone(body);
   const { paths, name } = parseUnknownFields(response.text);
-  const gone = paths.filter((path) => removeEmptyField(smaller, path.split(/[.[\]]+/)));
-  if (gone.length > 0 || (name !== undefined && removeNamed(smaller, name)))
-    return adaptToConsulVersion(endpoint, reading, smaller);
+  const removedPaths = paths.filter((path) => removeEmptyField(reducedBody, path.split(/[.[\]]+/)));
+  if (removedPaths.length > 0 || (name !== undefined && removeEmptyFieldsByName(reducedBody, name)))
+    return adaptToConsulVersion(endpoint, reading, reducedBody);
   if (isAcceptable(response)) return { body };
-  const unknown = name === undefined ? paths : [name];
+  const unknownFields = name === undefined ? paths : [name];
   return {
     refusal:
-      unknown.length > 0
-        ? `this Consul version doesn't support ${unknown.sort().join(", ")}`
+      unknownFields.length > 0
+        ? `this Consul version doesn't support ${unknownFields.sort().join(", ")}`
         : `this Consul rejects it: ${cleanText(withoutForwarding(response.text))}`,
   };
 }
@@ -68,14 +68,16 @@ function removeEmptyField(from: Json, [name = "", ...rest]: readonly string[]): 
 }
 
 /** In these maps, users choose the names. */
-const maps = new Set(["Meta", "NodeMeta", "ServiceMeta"]);
+const userMapFields = new Set(["Meta", "NodeMeta", "ServiceMeta"]);
 
 /** Consul may only report the name. Removes all empty fields with it. */
-function removeNamed(from: Json, name: string): boolean {
-  if (Array.isArray(from)) return from.filter((element) => removeNamed(element, name)).length > 0;
+function removeEmptyFieldsByName(from: Json, name: string): boolean {
+  if (Array.isArray(from)) return from.filter((element) => removeEmptyFieldsByName(element, name)).length > 0;
   if (!isFields(from)) return false;
-  const isGone = name in from && isZero(from[name] ?? null);
-  if (isGone) delete from[name];
-  const inner = Object.entries(from).filter(([key, value]) => !maps.has(key) && removeNamed(value, name));
-  return isGone || inner.length > 0;
+  const isRemoved = name in from && isZero(from[name] ?? null);
+  if (isRemoved) delete from[name];
+  const inner = Object.entries(from).filter(
+    ([key, value]) => !userMapFields.has(key) && removeEmptyFieldsByName(value, name),
+  );
+  return isRemoved || inner.length > 0;
 }

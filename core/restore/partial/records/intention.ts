@@ -96,20 +96,20 @@ export const intention: KindEndpoint = {
  * @throws AppError `consul_denied`
  */
 async function assertNotHidden(reading: Reading, body: PlainFields): Promise<void> {
-  const ask = (by: string, name: string) =>
+  const fetchMatches = (by: string, name: string) =>
     getOne(reading, `/v1/connect/intentions/match?by=${by}&name=${encodeURIComponent(name)}`);
   try {
-    await ask("destination", getPlainText(body, "DestinationName"));
+    await fetchMatches("destination", getPlainText(body, "DestinationName"));
   } catch (error) {
     if (!isHidden(error)) throw error;
-    await ask("source", getPlainText(body, "SourceName"));
+    await fetchMatches("source", getPlainText(body, "SourceName"));
   }
 }
 
 function buildExactIntentionPath(body: PlainFields): string {
-  const encodeServiceName = (which: "Source" | "Destination") => {
-    const namespace = getPlainText(body, `${which}NS`);
-    const service = getPlainText(body, `${which}Name`);
+  const encodeServiceName = (side: "Source" | "Destination") => {
+    const namespace = getPlainText(body, `${side}NS`);
+    const service = getPlainText(body, `${side}Name`);
     return encodeURIComponent(
       namespace === "" || namespace === "default" ? service : `${namespace}/${service}`,
     );

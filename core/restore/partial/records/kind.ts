@@ -94,10 +94,9 @@ export function isFields(value: Json | undefined): value is PlainFields {
 /** Copies the named fields of a record if they are set. */
 export function pick(fields: PlainFields, names: readonly string[]): PlainFields {
   return Object.fromEntries(
-    names.flatMap((name) => {
-      const value = withoutNulls(fields[name] ?? null);
-      return isZero(value) ? [] : [[name, value]];
-    }),
+    names
+      .map((name) => [name, withoutNulls(fields[name] ?? null)] as const)
+      .filter(([, value]) => !isZero(value)),
   );
 }
 
@@ -109,9 +108,9 @@ export function withoutNulls(value: Json, leftOut: ReadonlySet<string> = new Set
   if (Array.isArray(value)) return value.map((element) => withoutNulls(element, leftOut));
   if (!isFields(value)) return value;
   return Object.fromEntries(
-    Object.entries(value).flatMap(([name, inner]) =>
-      inner === null || leftOut.has(name) ? [] : [[name, withoutNulls(inner, leftOut)]],
-    ),
+    Object.entries(value)
+      .filter(([name, inner]) => inner !== null && !leftOut.has(name))
+      .map(([name, inner]) => [name, withoutNulls(inner, leftOut)]),
   );
 }
 

@@ -8,12 +8,12 @@ const addressCache = new WeakMap<Reading, Promise<string | null>>();
  * agent would write a local token into its own datacenter.
  */
 export function findLocalAgent(reading: Reading): Promise<string | null> {
-  const address = addressCache.get(reading) ?? find(reading);
+  const address = addressCache.get(reading) ?? searchLocalAgent(reading);
   addressCache.set(reading, address);
   return address;
 }
 
-async function find(reading: Reading): Promise<string | null> {
+async function searchLocalAgent(reading: Reading): Promise<string | null> {
   for await (const { address, datacenter } of fetchRespondingAgents(reading.client, reading))
     if (datacenter === reading.datacenter) return address;
   return null;

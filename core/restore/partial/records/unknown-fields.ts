@@ -2,7 +2,7 @@ import { findDifferingFields } from "./differences.ts";
 import { isZero, type PlainFields, without } from "./kind.ts";
 
 /** Consul sets them itself with every write. */
-const ofConsul = [
+const consulFields = [
   "ID",
   "Hash",
   "CreateTime",
@@ -16,10 +16,10 @@ const ofConsul = [
 ];
 
 export const pickUnknownFields = (record: PlainFields, knownNames: readonly string[]): PlainFields =>
-  without(record, new Set([...knownNames, ...ofConsul]));
+  without(record, new Set([...knownNames, ...consulFields]));
 
 /** Known fields. A request only omits them if they have their default, link to a deleted record, or can't be changed. */
-const handled = [
+const handledFields = [
   "EnterpriseMeta",
   "Namespace",
   "Partition",
@@ -38,6 +38,6 @@ const handled = [
 export function findUnwrittenFields(stored: PlainFields, body: PlainFields, live: PlainFields): string[] {
   // A config entry is written with all its fields.
   if ("Entry" in stored) return [];
-  const unknown = pickUnknownFields(stored, [...Object.keys(body), ...handled]);
+  const unknown = pickUnknownFields(stored, [...Object.keys(body), ...handledFields]);
   return findDifferingFields(unknown, live).filter((name) => !isZero(unknown[name] ?? null));
 }

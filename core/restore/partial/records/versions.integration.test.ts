@@ -46,7 +46,7 @@ it.each([
   ["1.21", 1, 21],
   ["2.1", 2, 1],
 ])(
-  "every record of Consul %s comes back whole or is left out in words, and goes again",
+  "every record of Consul %s is restored completely or left out with a reason, and can be undone",
   async (version, major, minor) => {
     const { chosen, ...words } = await snapshotOf(version);
     const plan = await words.plan(chosen);

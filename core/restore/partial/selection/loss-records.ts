@@ -50,13 +50,13 @@ export type LossRecords = {
   notes: string[];
 };
 
-const matchAllOrNone = (answer: boolean, ...notes: string[]): LossRecords => ({
-  hasKey: () => answer,
-  hasRecord: () => answer,
-  filterEntryItems: ({ fields }) => (answer ? listEntryItemNames(fields) : []),
+const matchAllOrNone = (isMatch: boolean, ...notes: string[]): LossRecords => ({
+  hasKey: () => isMatch,
+  hasRecord: () => isMatch,
+  filterEntryItems: ({ fields }) => (isMatch ? listEntryItemNames(fields) : []),
   records: [],
   keysToFind: 0,
-  hasIssuedTokens: answer,
+  hasIssuedTokens: isMatch,
   intendedAclIds: [],
   notes,
 });
@@ -89,10 +89,12 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
     hasKey: (key) => hasKey(keys, key),
     hasRecord: (kind, identity) => records.has(`${kind}:${identity}`),
     filterEntryItems({ identity, fields }) {
-      const lost = records.get(`config-entry:${identity}`) ?? [];
-      const lostNames = new Set(lost.flatMap(({ isItem, names }) => (isItem ? names.slice(-1) : [])));
+      const lostRecords = records.get(`config-entry:${identity}`) ?? [];
+      const lostNames = new Set(
+        lostRecords.filter(({ isItem }) => isItem).flatMap(({ names }) => names.slice(-1)),
+      );
       // A loss can't list the items of a very large entry.
-      const hasAll = lost.length > 0 && lostNames.size === 0 && isCutInIndex(fields);
+      const hasAll = lostRecords.length > 0 && lostNames.size === 0 && isCutInIndex(fields);
       return listEntryItemNames(fields).filter((name) => hasAll || lostNames.has(name));
     },
     records: missing.records,
@@ -130,7 +132,7 @@ export async function assertNotIntended(
     );
     if (newMarks.length === 0) continue;
     const createdAcls = await readCreatedAcls();
-    const labels = newMarks.flatMap(({ id }) => createdAcls.get(id) ?? []);
+    const labels = newMarks.map(({ id }) => createdAcls.get(id)).filter((label) => label !== undefined);
     if (labels.length > 0)
       throw createConflictError(
         `The deletion of ${formatShortList(labels)} was marked as intended after this plan was created. Create a new plan.`,

@@ -15,7 +15,7 @@ export function formatSelectionNames(selections: readonly PlannedSelection[]): s
   });
 }
 
-type Aim = {
+type LabelParts = {
   snapshotId: string;
   datacenter: string;
   clusterName: string;
@@ -25,7 +25,12 @@ type Aim = {
 const labelNamesMax = 3;
 
 /** The target of the audit entries of a partial restore. */
-export function formatPartialRestoreLabel({ snapshotId, datacenter, clusterName, selections }: Aim): string {
+export function formatPartialRestoreLabel({
+  snapshotId,
+  datacenter,
+  clusterName,
+  selections,
+}: LabelParts): string {
   const names = formatSelectionNames(selections).map((name) => cleanText(name, 120));
   return `part of ${snapshotId} (${formatShortList(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
 }

@@ -68,6 +68,10 @@ export type Deletions = { keys: readonly Buffer[]; configEntries: readonly strin
 
 export const toKindAndIdentity = (kind: string, identity: string): string => `${kind}:${identity}`;
 
+/** Whether it names keys or records itself, and not a group of a list of differences. */
+export const isDirectSelection = (selection: PlannedSelection): selection is Selection =>
+  !("differences" in selection);
+
 export const hasAclSelection = (selections: readonly PlannedSelection[]): boolean =>
   selections.some((selection) => "kind" in selection && isAclKind(selection.kind));
 
@@ -81,9 +85,9 @@ export function toChoice(
   losses: ReadonlyMap<string, LossRecords> = new Map(),
 ): Choice {
   const filterByLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
-  const plain = toPart(filterByLoss(undefined), allRecords);
-  const lost = [...losses].map(([id, loss]) => toPart(filterByLoss(id), loss));
-  const parts = [plain, ...lost];
+  const plainPart = toPart(filterByLoss(undefined), allRecords);
+  const lossParts = [...losses].map(([id, loss]) => toPart(filterByLoss(id), loss));
+  const parts = [plainPart, ...lossParts];
   const keys = toKeys(selections);
   return {
     ...keys,
@@ -91,34 +95,35 @@ export function toChoice(
     hasAcls: hasAclSelection(selections),
     wantsKey: (name) =>
       parts.some(({ selected, loss }) => selected.wantsKey(name) && loss.hasKey(latin1ToKey(name))),
-    mayChange: plain.changing.wantsKey,
+    mayChange: plainPart.changing.wantsKey,
     wantsRecord: (record) =>
       parts.some(
-        ({ selected, loss }) => selected.wantsRecord(record.kind, record.identity) && isIn(loss, record),
+        ({ selected, loss }) =>
+          selected.wantsRecord(record.kind, record.identity) && isPartOfLoss(loss, record),
       ),
-    mayChangeRecord: plain.changing.wantsRecord,
-    isOnlyLost: (kind, identity) => !plain.selected.wantsRecord(kind, identity),
+    mayChangeRecord: plainPart.changing.wantsRecord,
+    isOnlyLost: (kind, identity) => !plainPart.selected.wantsRecord(kind, identity),
     isUnattended: (kind, identity) =>
-      !plain.selected.wantsRecord(kind, identity) &&
-      !lost.some(
+      !plainPart.selected.wantsRecord(kind, identity) &&
+      !lossParts.some(
         ({ changing, loss }) => changing.wantsRecord(kind, identity) && loss.hasRecord(kind, identity),
       ),
     getWantedItems: (entry) => collectEntryItems(parts, entry),
-    getLostItems: (entry) => collectEntryItems(lost, entry),
-    lostRecords: new Set(lost.flatMap(getSelectedRecordKeys)),
-    keysToFind: lost.flatMap(({ selected, loss }) =>
-      selected.hasKeys && loss.keysToFind > 0 ? { count: loss.keysToFind, has: loss.hasKey } : [],
-    ),
-    records: plain.selected.records,
-    intendedAclIds: lost.flatMap(({ loss }) => loss.intendedAclIds),
-    notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
+    getLostItems: (entry) => collectEntryItems(lossParts, entry),
+    lostRecords: new Set(lossParts.flatMap(getSelectedRecordKeys)),
+    keysToFind: lossParts
+      .filter(({ selected, loss }) => selected.hasKeys && loss.keysToFind > 0)
+      .map(({ loss }) => ({ count: loss.keysToFind, has: loss.hasKey })),
+    records: plainPart.selected.records,
+    intendedAclIds: lossParts.flatMap(({ loss }) => loss.intendedAclIds),
+    notes: [...new Set(lossParts.flatMap(({ loss }) => loss.notes))],
     deletions: { keys: [], configEntries: [] },
     listedIndexes: new Map(),
     listed: null,
   };
 }
 
-const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
+const isPartOfLoss = (loss: LossRecords, record: SelectedRecord): boolean =>
   findRecordOwner(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
 
 const collectEntryItems = (parts: readonly Part[], entry: Entry): Set<string> =>
@@ -129,10 +134,11 @@ const collectEntryItems = (parts: readonly Part[], entry: Entry): Set<string> =>
   );
 
 const getSelectedRecordKeys = ({ selected, loss }: Part): string[] =>
-  loss.records.flatMap(({ kind, identity, names, isItem }) => {
-    if (!selected.wantsRecord(isItem ? "config-entry" : kind, identity)) return [];
-    return toKindAndIdentity(kind, isItem ? (names.at(-1) ?? "") : identity);
-  });
+  loss.records
+    .filter(({ kind, identity, isItem }) => selected.wantsRecord(isItem ? "config-entry" : kind, identity))
+    .map(({ kind, identity, names, isItem }) =>
+      toKindAndIdentity(kind, isItem ? (names.at(-1) ?? "") : identity),
+    );
 
 type Part = ReturnType<typeof toPart>;
 
@@ -144,9 +150,9 @@ function toPart(selections: readonly Selection[], loss: LossRecords) {
 
 function toMatcher(selections: readonly Selection[]) {
   const records = new Set(
-    selections.flatMap((selection) =>
-      "identity" in selection ? toKindAndIdentity(selection.kind, selection.identity) : [],
-    ),
+    selections
+      .filter((selection) => "identity" in selection)
+      .map(({ kind, identity }) => toKindAndIdentity(kind, identity)),
   );
   const wholeKinds = selections.flatMap((selection) =>
     "kind" in selection && !("identity" in selection)
@@ -186,17 +192,17 @@ export function toBulkChoice(
 function toKeys(
   selections: readonly Selection[],
 ): Pick<Choice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
-  const wanted = selections.flatMap((selection) =>
-    "prefix" in selection ? [keyToLatin1(Buffer.from(selection.prefix))] : [],
-  );
-  const prefixes = [...new Set(wanted)].filter(
-    (prefix) => !wanted.some((other) => other !== prefix && prefix.startsWith(other)),
+  const selectedPrefixes = selections
+    .filter((selection) => "prefix" in selection)
+    .map(({ prefix }) => keyToLatin1(Buffer.from(prefix)));
+  const prefixes = [...new Set(selectedPrefixes)].filter(
+    (prefix) => !selectedPrefixes.some((other) => other !== prefix && prefix.startsWith(other)),
   );
   const isBelow = (name: string) => prefixes.some((prefix) => name.startsWith(prefix));
   const selectedKeyNames = new Set(
-    selections.flatMap((selection) =>
-      "keyId" in selection ? [toListedKeyName(keyToLatin1(toKey(selection.keyId)))] : [],
-    ),
+    selections
+      .filter((selection) => "keyId" in selection)
+      .map(({ keyId }) => toListedKeyName(keyToLatin1(toKey(keyId)))),
   );
   const keys = new Set([...selectedKeyNames].filter((name) => !isBelow(name)));
   const isNamed = (name: string) => selectedKeyNames.has(toListedKeyName(name));

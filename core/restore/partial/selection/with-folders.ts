@@ -4,7 +4,7 @@ import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { assertReadable, parseFacts, parseSelections } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { parseListedChoice } from "./listed-choice.ts";
-import type { Choice } from "./selection.ts";
+import { type Choice, isDirectSelection } from "./selection.ts";
 
 export type Choose = (input: PlanInput) => Promise<Choice>;
 
@@ -32,9 +32,7 @@ export function withFolders(files: PartialRestoreFiles, plan: PartialRestoreReco
   return {
     ...request,
     async choose(): Promise<Choice> {
-      const selections = request.selections.flatMap((selection) =>
-        "differences" in selection ? [] : [selection],
-      );
+      const selections = request.selections.filter(isDirectSelection);
       if (listedAt === null) return choose({ ...request, selections });
       const values = await files.openValues(plan.id);
       return parseListedChoice(await values.read(listedAt).finally(values.close), added);

@@ -46,7 +46,7 @@ type Deps = {
   fingerprintKey: string;
 };
 
-/** The values wait for Consul's answer, although they don't need it. */
+/** Short, because the response with the values waits for Consul, too. */
 const liveTimeoutMs = 5_000;
 
 const toUnknownItem = (text: string): LiveItem => ({ state: "unknown", text });
@@ -97,20 +97,20 @@ export function createPlanValues(deps: Deps) {
     };
   }
 
-  async function askConsul(
+  async function fetchLiveState(
     plan: PartialRestoreRecord,
     item: PlanItem,
     values: ValueReader,
   ): Promise<LiveItem> {
     const signal = AbortSignal.timeout(liveTimeoutMs);
-    const ask = async () => {
+    const fetchLiveItem = async () => {
       // After a full restore or on other servers, an equal index says nothing.
       await guard.assertMayApply(plan, db.prisma);
       const client = await createPlanClient(deps, plan, { token: undefined, isUndo: false });
       return readLiveItem({ client, datacenter: plan.datacenter, token: undefined, signal }, item, values);
     };
     const timeout = once(signal, "abort").then(() => toUnknownItem("Consul didn't respond in time."));
-    return Promise.race([timeout, ask()]).catch((error: unknown) => {
+    return Promise.race([timeout, fetchLiveItem()]).catch((error: unknown) => {
       if (!isAppError(error)) throw error;
       return toUnknownItem(error.userMessage);
     });
@@ -121,7 +121,7 @@ export function createPlanValues(deps: Deps) {
 
     read: (plan: PartialRestoreRecord, key: string, disclosure: Disclosure): Promise<ItemValues> =>
       withItem(plan, key, async (item, values) => {
-        const live = plan.state === "planned" ? await askConsul(plan, item, values) : null;
+        const live = plan.state === "planned" ? await fetchLiveState(plan, item, values) : null;
         if (item.kind === "kv") return { ...(await readKey(item, values, disclosure)), fields: null, live };
         const readRecordBody = async (stored: StoredValue | null) =>
           stored === null ? {} : (await values.readRecord(stored.at)).body;
@@ -165,28 +165,28 @@ async function readLiveItem(reading: Reading, item: PlanItem, values: ValueReade
 function buildChangedFields(
   kind: RestorableKind,
   bodies: [before: PlainFields, after: PlainFields],
-  fingerprintOf: Fingerprinter,
+  computeFingerprint: Fingerprinter,
   disclosure: Disclosure,
 ): NonNullable<ItemValues["fields"]> {
   const names = findDifferingFields(...bodies);
   const [before, after] = toComparable(...bodies);
   // The rules for comparing know a config entry by the wrapper that it has in a snapshot.
   const redact = (Entry: PlainFields) => {
-    const fields = redactFields(kind, { Entry }, fingerprintOf);
-    return disclosure === "masked" ? redactTextsWithSecrets(fields, fingerprintOf) : fields;
+    const fields = redactFields(kind, { Entry }, computeFingerprint);
+    return disclosure === "masked" ? redactTextsWithSecrets(fields, computeFingerprint) : fields;
   };
   // An address with a password is secret, and the same address with a typo must not give it away.
-  const show = (value: Json, otherSide: Json | undefined): Json =>
+  const toShownValue = (value: Json, otherSide: Json | undefined): Json =>
     isRedactedValue(otherSide) && !isRedactedValue(value)
-      ? redactValue(value, fingerprintOf)
+      ? redactValue(value, computeFingerprint)
       : withoutNulls(value);
   return diffFields(redact(before), redact(after))
     .filter(({ path }) => names.includes(String(path[1])))
     .map((field) => toFieldDifference({ ...field, path: field.path.slice(1) }))
     .map((field) => ({
       path: field.path,
-      ...(field.before !== undefined && { before: show(field.before, field.after) }),
-      ...(field.after !== undefined && { after: show(field.after, field.before) }),
+      ...(field.before !== undefined && { before: toShownValue(field.before, field.after) }),
+      ...(field.after !== undefined && { after: toShownValue(field.after, field.before) }),
       churn: false,
     }));
 }

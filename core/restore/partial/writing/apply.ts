@@ -21,7 +21,7 @@ export async function applyPlan(
     await values.close();
     throw error;
   });
-  const writing = createWriting(deps, journal, onResults, toResult);
+  const writer = createWriting(deps, journal, onResults, toResult);
   const chunks = createChunks();
   const records: PlanItem[] = [];
   try {
@@ -34,13 +34,12 @@ export async function applyPlan(
         continue;
       }
       const change = await toApplyChange(item, values);
-      const stoppedBy = change === null ? null : await writing.keys(chunks.add(change));
+      const stoppedBy = change === null ? null : await writer.keys(chunks.add(change));
       if (stoppedBy !== null) return { stoppedBy };
     }
-    const keysStoppedBy = isStopping() ? null : await writing.keys(chunks.rest());
+    const keysStoppedBy = isStopping() ? null : await writer.keys(chunks.rest());
     return {
-      stoppedBy:
-        keysStoppedBy ?? (await writing.records(records, (item) => putRecord(reading, item, values))),
+      stoppedBy: keysStoppedBy ?? (await writer.records(records, (item) => putRecord(reading, item, values))),
     };
   } finally {
     await journal.close().finally(values.close);

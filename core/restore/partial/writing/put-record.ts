@@ -67,7 +67,7 @@ export async function readRecordState(
   const { wanted, find } = await readItemRecords(reading, item, values);
   const live = await find();
   if (hasVersion(live, item.index) && !(await hasNewSurroundings(reading, wanted))) return "unchanged";
-  const isDone = item.action === "delete" ? live === null : isBack(live, wanted);
+  const isDone = item.action === "delete" ? live === null : isAlreadyRestored(live, wanted);
   return isDone ? "matched" : "changed";
 }
 
@@ -88,41 +88,44 @@ export async function putRecord(
     );
   return refusedOnError(async () => {
     if (await hasNewSurroundings(reading, wanted))
-      return isBack(await find(), wanted) ? matched : { ...skipped, text: newSurroundingsText };
+      return isAlreadyRestored(await find(), wanted)
+        ? matchedResult
+        : { ...skippedResult, text: newSurroundingsText };
     const body = { ...wanted.body, ...wanted.atCreation };
     const attempt = await writeIfUnchanged(item.index, find, (live) => endpoint.put(reading, body, live));
-    if (attempt === null) return isBack(await find(), wanted) ? matched : skipped;
+    if (attempt === null) return isAlreadyRestored(await find(), wanted) ? matchedResult : skippedResult;
     const { live, response } = attempt;
-    const now = await find(parseResponseId(response)).catch(nullIfExpected);
-    const isThere = isWritten(now, wanted, item.index);
+    const liveRecord = await find(parseResponseId(response)).catch(nullIfExpected);
+    const isThere = isWritten(liveRecord, wanted, item.index);
     if (response.status !== 200 && !isThere) return toFailedResult(response, "unknown");
-    const hasId = endpoint.newIdText !== "" && now !== null && !now.ref.startsWith("/");
-    const isNew = live === null && hasId && now.ref !== wanted.ref;
+    const hasId = endpoint.newIdText !== "" && liveRecord !== null && !liveRecord.ref.startsWith("/");
+    const isNew = live === null && hasId && liveRecord.ref !== wanted.ref;
     // Without a response, the current record may be from someone else and must not be undone.
     const isOurs = isThere && response.status === 200;
-    const newId = isNew ? `Consul assigned a new ID, ${now.ref}. ${endpoint.newIdText}` : "";
+    const newId = isNew ? `Consul assigned a new ID, ${liveRecord.ref}. ${endpoint.newIdText}` : "";
     // If someone else has changed the record in the meantime, it can't be undone.
     const text = isOurs ? newId : [newId, unknownIndexText].filter((part) => part !== "").join(" ");
     return {
       result: "applied",
-      index: isOurs && now !== null ? getLiveRecordVersion(now) : 0,
+      index: isOurs && liveRecord !== null ? getLiveRecordVersion(liveRecord) : 0,
       text,
-      ref: now?.ref ?? wanted.ref,
+      ref: liveRecord?.ref ?? wanted.ref,
     };
   });
 }
 
-const deleted: ItemResult = { result: "applied", index: 0, text: "" };
-const matched: ItemResult = { result: "matched", index: 0, text: matchedText };
-const skipped: ItemResult = { result: "conflict", index: 0, text: movedText };
+const deletedResult: ItemResult = { result: "applied", index: 0, text: "" };
+const matchedResult: ItemResult = { result: "matched", index: 0, text: matchedText };
+const skippedResult: ItemResult = { result: "conflict", index: 0, text: movedText };
 const newSurroundingsText =
   "Skipped, because a wildcard intention or the settings of its config entry changed after the plan was created.";
 
 /** Whether someone else has already restored the record. A token also needs its old secret, which applications use. */
-function isBack(now: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {
+function isAlreadyRestored(liveRecord: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {
   const secret = atCreation?.SecretID;
-  if (now === null || (secret !== undefined && secret !== now.atCreation?.SecretID)) return false;
-  return findDifferingFields(now.body, body).length === 0;
+  if (liveRecord === null || (secret !== undefined && secret !== liveRecord.atCreation?.SecretID))
+    return false;
+  return findDifferingFields(liveRecord.body, body).length === 0;
 }
 
 async function deleteIfUnchanged(
@@ -133,8 +136,8 @@ async function deleteIfUnchanged(
   const attempt = await writeIfUnchanged(version, find, async (live) =>
     live === null ? accepted : remove(live),
   );
-  if (attempt === null) return (await find()) === null ? matched : skipped;
-  return attempt.response.status === 200 ? deleted : toFailedResult(attempt.response, "unknown");
+  if (attempt === null) return (await find()) === null ? matchedResult : skippedResult;
+  return attempt.response.status === 200 ? deletedResult : toFailedResult(attempt.response, "unknown");
 }
 
 /** Undoes a record: deletes a new one, and restores the previous contents of a changed one. */
@@ -156,18 +159,21 @@ export async function undoRecord(
     // With the index of the original write, so that an unknown result can be checked again.
     if (written.response.status !== 200)
       return { ...applied, ...toFailedResult(written.response, "unknown"), index: applied.index };
-    const now = item.deadLinks === undefined ? null : await findOurs().catch(nullIfExpected);
-    return toUndoneResult(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
+    const liveRecord = item.deadLinks === undefined ? null : await findOurs().catch(nullIfExpected);
+    return toUndoneResult(
+      applied,
+      before !== null && isWritten(liveRecord, before, applied.index) ? liveRecord : null,
+    );
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
   return result.result === "refused" ? { ...result, ...applied, text: result.text } : result;
 }
 
 /** Keeps the record's ID and new index, with which `readEarlierPlans` finds the links that the undo has erased. */
-const toUndoneResult = (applied: ItemResult, now: LiveRecord | null): ItemResult => ({
+const toUndoneResult = (applied: ItemResult, liveRecord: LiveRecord | null): ItemResult => ({
   ...applied,
   result: "undone",
-  index: now?.index ?? 0,
+  index: liveRecord?.index ?? 0,
   text: "",
 });
 
@@ -182,19 +188,19 @@ export async function settleRecord(
   applied: ItemResult | undefined,
 ): Promise<ItemResult | null> {
   const { wanted, before, find } = await readItemRecords(reading, item, values);
-  const now = await find(applied?.ref);
+  const liveRecord = await find(applied?.ref);
   if (applied !== undefined) {
-    if (hasVersion(now, applied.index)) return { ...applied, result: "applied", text: "" };
-    const isUndone = before === null ? now === null : isWritten(now, before, applied.index);
+    if (hasVersion(liveRecord, applied.index)) return { ...applied, result: "applied", text: "" };
+    const isUndone = before === null ? liveRecord === null : isWritten(liveRecord, before, applied.index);
     return isUndone
-      ? toUndoneResult(applied, now)
+      ? toUndoneResult(applied, liveRecord)
       : { result: "undo_conflict", index: 0, text: movedSinceText };
   }
-  if (item.action === "delete" && now === null) return deleted;
-  if (item.action !== "delete" && isWritten(now, wanted, item.index))
-    return { result: "applied", index: 0, text: unknownIndexText, ref: now?.ref ?? wanted.ref };
-  if (hasVersion(now, item.index)) return null;
-  return skipped;
+  if (item.action === "delete" && liveRecord === null) return deletedResult;
+  if (item.action !== "delete" && isWritten(liveRecord, wanted, item.index))
+    return { result: "applied", index: 0, text: unknownIndexText, ref: liveRecord?.ref ?? wanted.ref };
+  if (hasVersion(liveRecord, item.index)) return null;
+  return skippedResult;
 }
 
 /**
@@ -216,9 +222,11 @@ async function writeIfUnchanged(
   }
 }
 
-function isWritten(now: LiveRecord | null, wanted: StoredRecord, indexBefore: number): boolean {
+function isWritten(liveRecord: LiveRecord | null, wanted: StoredRecord, indexBefore: number): boolean {
   return (
-    now !== null && !hasVersion(now, indexBefore) && findDifferingFields(now.body, wanted.body).length === 0
+    liveRecord !== null &&
+    !hasVersion(liveRecord, indexBefore) &&
+    findDifferingFields(liveRecord.body, wanted.body).length === 0
   );
 }
 
@@ -235,6 +243,6 @@ function toLostResponse(error: unknown): ConsulResponse {
 function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {
   if (status === 0 || hasConsulErrorText("serverLost", text))
     return { result: otherwise, index: 0, text: cleanText(text) };
-  const words = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;
-  return { result: "refused", index: 0, text: words };
+  const message = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;
+  return { result: "refused", index: 0, text: message };
 }

@@ -12,21 +12,25 @@ export type RetryOptions = {
 
 /** A client that waits if Consul asks to slow down, and then repeats the request. */
 export function createRetryingClient(client: ConsulClient, { stopped, onWait }: RetryOptions): ConsulClient {
-  const sayWaiting = () => onWait("Consul is rate-limiting requests. Snapkeep waits and then continues.");
-  const retryOnRateLimit = <T>(ask: () => Promise<T>, isRefused?: (answer: T) => boolean): Promise<T> =>
-    waitOutRateLimit(ask, { patienceMs, signal: stopped, isRefused, onWait: sayWaiting }).finally(() =>
-      onWait(null),
+  const reportWaiting = () => onWait("Consul is rate-limiting requests. Snapkeep waits and then continues.");
+  const retryOnRateLimit = <T>(
+    sendRequest: () => Promise<T>,
+    isRefused?: (answer: T) => boolean,
+  ): Promise<T> =>
+    waitOutRateLimit(sendRequest, { patienceMs, signal: stopped, isRefused, onWait: reportWaiting }).finally(
+      () => onWait(null),
     );
 
   // The client's own wait is turned off, because the page wouldn't show it.
   return {
     ...client,
     getJson: (path, options) => retryOnRateLimit(() => client.getJson(path, { ...options, patienceMs: 0 })),
-    change: (path, wanted) => retryOnRateLimit(() => client.change(path, wanted), isRateLimited),
-    getItems: async function* (path, wanted) {
+    change: (path, requestOptions) =>
+      retryOnRateLimit(() => client.change(path, requestOptions), isRateLimited),
+    getItems: async function* (path, requestOptions) {
       // A list can only be requested again before its first item.
       const { items, first } = await retryOnRateLimit(async () => {
-        const items = client.getItems(path, { ...wanted, patienceMs: 0 });
+        const items = client.getItems(path, { ...requestOptions, patienceMs: 0 });
         return { items, first: await items.next() };
       });
       if (first.done) return;

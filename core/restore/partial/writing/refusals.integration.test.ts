@@ -81,7 +81,7 @@ async function addCluster(name: string, restoreApproval: "none" | "second-person
 }
 
 describe("a restore of the same datacenter", () => {
-  it("keeps a recovery from starting while it runs, and makes plans and ways back of before worthless", async () => {
+  it("blocks partial restores while it runs, and invalidates earlier plans and undos", async () => {
     const applied = await fixture.plan(selections);
     await fixture.apply(applied.id);
     await deleteTree(fixture.target, "held/");

@@ -21,8 +21,8 @@ export const movedSinceText = "Skipped, because it changed after it was restored
 export const unknownIndexText =
   "It is unknown whether Snapkeep wrote the current value, so it can't be undone safely.";
 
-type Counted = Exclude<keyof PartialRestoreCounts, "create" | "update" | "delete" | "unchanged">;
-const countOf: Record<ResultName, Counted> = {
+type ResultCountName = Exclude<keyof PartialRestoreCounts, "create" | "update" | "delete" | "unchanged">;
+const countNamesByResult: Record<ResultName, ResultCountName> = {
   applied: "applied",
   matched: "matched",
   conflict: "conflict",
@@ -53,6 +53,6 @@ export function countResults(
 ): PartialRestoreCounts {
   const { create, update, unchanged } = planned;
   const counts = { ...noCounts, create, update, delete: planned.delete, unchanged };
-  for (const { result } of results) counts[countOf[result]] += 1;
+  for (const { result } of results) counts[countNamesByResult[result]] += 1;
   return counts;
 }

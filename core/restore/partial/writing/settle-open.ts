@@ -44,17 +44,19 @@ export async function settleOpen(deps: SettleDeps): Promise<Journal["results"]> 
 
 /** Before undoing: results that were unknown after applying may be known now. */
 export async function settleUnknown(deps: SettleDeps, journal: Journal, values: ValueReader): Promise<void> {
-  const { of, open } = journal.results;
-  const answers = [...of].flatMap(([n, { result }]) => (result === "unknown" ? [n] : []));
-  const unknown = [...new Set([...answers, ...open])];
-  if (unknown.length === 0) return;
-  const before = new Map(unknown.map((n) => [n, of.get(n)]));
+  const { byItem, open } = journal.results;
+  const unknownResults = [...byItem].filter(([, { result }]) => result === "unknown").map(([n]) => n);
+  const unknownNumbers = [...new Set([...unknownResults, ...open])];
+  if (unknownNumbers.length === 0) return;
+  const before = new Map(unknownNumbers.map((n) => [n, byItem.get(n)]));
   // An unknown result of an undo keeps the index of the original write.
-  const undone = unknown.filter((n) => (before.get(n)?.index ?? 0) !== 0);
-  await settleItems(deps, { journal, values }, { all: new Set(unknown), undone: new Set(undone) });
+  const undone = unknownNumbers.filter((n) => (before.get(n)?.index ?? 0) !== 0);
+  await settleItems(deps, { journal, values }, { all: new Set(unknownNumbers), undone: new Set(undone) });
   // Reading this datacenter says nothing about a write that may have gone to another one.
   const elsewhereText = cleanText(describeWriteNotArrived(deps.reading.datacenter));
-  const unwritten = unknown.filter((n) => of.get(n) === before.get(n) && of.get(n)?.text !== elsewhereText);
+  const unwritten = unknownNumbers.filter(
+    (n) => byItem.get(n) === before.get(n) && byItem.get(n)?.text !== elsewhereText,
+  );
   const text = "Consul didn't respond, and nothing was written.";
   await journal.result(unwritten.map((n) => ({ n, result: "refused", index: 0, text })));
 }
@@ -68,19 +70,22 @@ async function settleItems(
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);
     if (!all.has(item.n)) continue;
-    const before = undone.has(item.n) ? journal.results.of.get(item.n) : undefined;
+    const before = undone.has(item.n) ? journal.results.byItem.get(item.n) : undefined;
     if (item.kind === "kv") (before === undefined ? keys.apply : keys.undo).push(item);
     else await saveResults([item], async () => [await settleRecord(reading, item, values, before)]);
   }
   await saveResults(keys.apply, () => readAppliedResults(reading, keys.apply, values));
   await saveResults(keys.undo, () => readUndoneResults(reading, keys.undo, values, journal));
 
-  async function saveResults(items: readonly PlanItem[], ask: () => Promise<KnownResult[]>): Promise<void> {
-    const answers = await ask().catch((error: unknown): KnownResult[] => {
+  async function saveResults(
+    items: readonly PlanItem[],
+    readResults: () => Promise<KnownResult[]>,
+  ): Promise<void> {
+    const answers = await readResults().catch((error: unknown): KnownResult[] => {
       const text = `Snapkeep stopped before Consul responded, and could not check afterwards: ${toAppError(error).userMessage}`;
       return items.map(({ n }) => ({
         result: "unknown",
-        index: journal.results.of.get(n)?.index ?? 0,
+        index: journal.results.byItem.get(n)?.index ?? 0,
         text,
       }));
     });
@@ -136,13 +141,13 @@ async function readUndoneResults(
 ): Promise<KnownResult[]> {
   const changes: KeyChange[] = [];
   for (const item of items) {
-    const applied = results.of.get(item.n);
+    const applied = results.byItem.get(item.n);
     if (applied !== undefined) changes.push(await toUndoChange(item, applied, values));
   }
   const settled = await readSettledChanges(reading, changes);
   return items.map(({ n }): KnownResult => {
     const state = settled.get(n);
-    const applied = results.of.get(n);
+    const applied = results.byItem.get(n);
     if (state === undefined || applied === undefined) return null;
     switch (state.kind) {
       case "done":
@@ -164,10 +169,10 @@ async function readSettledChanges(
   reading: Reading,
   changes: readonly KeyChange[],
 ): Promise<Map<number, Settled>> {
-  const now = await readKeys(
+  const liveKeys = await readKeys(
     reading,
     changes.map(({ key }) => key),
   );
-  const settled = settleTogether(changes, now);
+  const settled = settleTogether(changes, liveKeys);
   return new Map(changes.flatMap(({ n }, at) => (settled[at] ? [[n, settled[at]] as const] : [])));
 }

@@ -25,28 +25,28 @@ export async function undoPlan(
     throw error;
   });
   const records: AppliedItem[] = [];
-  const writing = createWriting(deps, journal, onResults, toResult);
+  const writer = createWriting(deps, journal, onResults, toResult);
   const chunks = createChunks();
   try {
     await settleUnknown(deps, journal, values);
     for await (const { text } of files.lines(id, "items")) {
       if (isStopping()) return { stoppedBy: null };
       const item = parsePlanItem(text);
-      const applied = journal.results.of.get(item.n);
+      const applied = journal.results.byItem.get(item.n);
       if (applied?.result !== "applied") continue;
       // After a deletion, the index 0 means that the item must still be absent.
       if (applied.index === 0 && item.action !== "delete") {
         await journal.result([{ n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText }]);
       } else if (item.kind === "kv") {
-        const stoppedBy = await writing.keys(chunks.add(await toUndoChange(item, applied, values)));
+        const stoppedBy = await writer.keys(chunks.add(await toUndoChange(item, applied, values)));
         if (stoppedBy !== null) return { stoppedBy };
       } else records.push({ ...item, applied });
     }
-    const keysStoppedBy = isStopping() ? null : await writing.keys(chunks.rest());
+    const keysStoppedBy = isStopping() ? null : await writer.keys(chunks.rest());
     if (keysStoppedBy !== null) return { stoppedBy: keysStoppedBy };
     const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
     // Roles are deleted before their policies.
-    return { stoppedBy: await writing.records(records.reverse(), undo) };
+    return { stoppedBy: await writer.records(records.reverse(), undo) };
   } finally {
     await journal.close().finally(values.close);
   }
@@ -62,7 +62,7 @@ function toResult({ change, kind, text }: ChangeOutcome, journal: Journal): Item
       return { n, result: "undo_conflict", index: 0, text: movedSinceText };
     case "refused": {
       // The item is still there, and another token may succeed.
-      const applied = journal.results.of.get(n) ?? { result: "applied", index: 0, text };
+      const applied = journal.results.byItem.get(n) ?? { result: "applied", index: 0, text };
       return { n, ...applied, text };
     }
     case "unknown":

@@ -204,6 +204,6 @@ describe.each([
     const fixture = await plan(newSubject(), before);
     await inTurn(...steps)(fixture);
     expect((await fixture.read())?.text ?? null).toBe(after);
-    expect((await loadResults(files, fixture.id)).of.get(0)?.result ?? null).toBe(result);
+    expect((await loadResults(files, fixture.id)).byItem.get(0)?.result ?? null).toBe(result);
   });
 });

@@ -21,10 +21,10 @@ export function createWriting(
     onOutcomes: (outcomes) =>
       journal.result(outcomes.map((outcome) => toResult(addRequiredRules(outcome), journal))),
   };
-  let done = 0;
-  const count = async (items: number): Promise<void> => {
-    done += items;
-    onProgress(done);
+  let doneCount = 0;
+  const reportProgress = async (items: number): Promise<void> => {
+    doneCount += items;
+    onProgress(doneCount);
     await onResults(journal);
   };
   return {
@@ -32,7 +32,7 @@ export function createWriting(
     async keys(chunk: readonly KeyChange[]): Promise<string | null> {
       if (chunk.length === 0) return null;
       const stoppedBy = await sendChunk(sender, chunk);
-      await count(chunk.length);
+      await reportProgress(chunk.length);
       return stoppedBy;
     },
     /**
@@ -52,7 +52,7 @@ export function createWriting(
           await journal.sent([item.n]);
           const { stops = false, isRefused = false, ...result } = await write(item);
           await journal.result([{ n: item.n, ...result }]);
-          await count(round === items ? 1 : 0);
+          await reportProgress(round === items ? 1 : 0);
           if (stops) return result.text;
           if (item.kind !== "config-entry") continue;
           if (isRefused) refused.push(item);
