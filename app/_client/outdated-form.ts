@@ -1,4 +1,5 @@
-import { isRecord, listFieldEdits } from "#core/kernel/edits.ts";
+import { listFieldEdits } from "#core/kernel/edits.ts";
+import { isRecord } from "#core/kernel/is-record.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
 
 /** A form's values: those it started with, those it has now, and those that are saved now. */

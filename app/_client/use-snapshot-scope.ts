@@ -1,12 +1,9 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import { pickScope, type Scope } from "#core/kernel/scope.ts";
 import { snapshotDetailQuery } from "./snapshot-queries.ts";
 
 /** The datacenter of a snapshot, if the page has already loaded it. Sends no request. */
 export function useSnapshotScope(id: string): Scope | undefined {
-  return useQuery({ ...snapshotDetailQuery(id), enabled: false, select: toScope }).data;
+  return useQuery({ ...snapshotDetailQuery(id), enabled: false, select: pickScope }).data;
 }
-
-const toScope = ({ clusterId, datacenter }: SnapshotDetail): Scope => ({ clusterId, datacenter });

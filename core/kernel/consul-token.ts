@@ -11,3 +11,7 @@ function tidyToken(text: string): string {
 
 /** An ACL token of Consul in the input of an operation. */
 export const consulToken = z.string().trim().max(4096).overwrite(tidyToken);
+
+/** `3f2a…91c0` */
+export const shortenAccessorId = (accessorId: string): string =>
+  `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;

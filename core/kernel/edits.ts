@@ -1,4 +1,5 @@
 import { type Changes, changedSecret } from "./audit-changes.ts";
+import { isRecord } from "./is-record.ts";
 
 type Edit = { field: string; label: string; before: string | null; after: string };
 
@@ -49,9 +50,6 @@ export function listFieldEdits({ changes }: { changes: Changes | null }): Edit[]
 
 const toFieldLabel = (name: string): string =>
   labels.get(name) ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-
-export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 function flatten(fields: Record<string, unknown>, path: readonly string[]): [string, unknown][] {
   return Object.entries(fields).flatMap(([stored, text]): [string, unknown][] => {

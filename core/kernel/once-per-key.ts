@@ -1,13 +1,21 @@
 /** Remembers each result for as long as the returned function lives, so create it for one request. */
 export function memoizeByKey<Input extends unknown[], Result>(
-  keyOf: (...input: Input) => string,
+  keyOf: (...input: Input) => unknown,
   calculate: (...input: Input) => Result,
 ): (...input: Input) => Result {
-  const results = new Map<string, { result: Result }>();
+  const results = new Map<unknown, { result: Result }>();
   return (...input) => {
     const key = keyOf(...input);
     const entry = results.get(key) ?? { result: calculate(...input) };
     results.set(key, entry);
     return entry.result;
   };
+}
+
+/** The same for a function whose only argument is the key. */
+export function memoize<Key, Result>(calculate: (key: Key) => Result): (key: Key) => Result {
+  return memoizeByKey(
+    (key: Key) => key,
+    (key) => calculate(key),
+  );
 }

@@ -1,16 +1,16 @@
 /**
- * Runs background work, at most one job per key, so that a stuck job only blocks its own key. There is no queue: a job
- * for a busy key is dropped, and the caller's next round offers it again.
+ * Runs at most one job per key, so that a stuck job only blocks its own key. There is no queue: a call for a busy key
+ * joins the running job, and gets its result or its failure.
  */
-export function createOneJobPerKey() {
-  const running = new Map<string, Promise<void>>();
+export function createOneJobPerKey<Result = void>() {
+  const running = new Map<string, Promise<Result>>();
   return {
     /**
      * Does nothing if the last job of this key is still running.
-     * @param work must not reject.
+     * @param work must not reject if nobody awaits the job.
      * @returns the running job.
      */
-    startUnlessBusy(key: string, work: () => Promise<void>): Promise<void> {
+    startUnlessBusy(key: string, work: () => Promise<Result>): Promise<Result> {
       const runningJob = running.get(key);
       if (runningJob !== undefined) return runningJob;
       const job = work().finally(() => running.delete(key));
@@ -18,6 +18,9 @@ export function createOneJobPerKey() {
       return job;
     },
     isBusy: (key: string): boolean => running.has(key),
+    /** Waits for the running jobs, and rejects as soon as one of them does. */
     idle: async (): Promise<void> => void (await Promise.all(running.values())),
+    /** Waits for all running jobs, also if some fail. */
+    settled: async (): Promise<void> => void (await Promise.allSettled(running.values())),
   };
 }

@@ -9,3 +9,9 @@ export const toScopeKey = ({ clusterId, datacenter }: Scope): string => `${clust
 
 /** For objects without a cluster, such as users, and for those that concern all clusters. */
 export const everywhere: Scope = { clusterId: null, datacenter: null };
+
+/** Drops all other fields, which a query's filter would refuse, and an audit entry would store. */
+export const pickScope = <Source extends Scope>({
+  clusterId,
+  datacenter,
+}: Source): Pick<Source, keyof Scope> => ({ clusterId, datacenter });

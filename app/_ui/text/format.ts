@@ -54,11 +54,6 @@ export function formatDuration(ms: number | null | undefined): string {
   return formatInUnits(ms, 2);
 }
 
-/** Adds a full stop if there is none, because Consul's messages don't end with one. */
-export function formatSentence(text: string): string {
-  return text === "" || /[.…!?]$/.test(text) ? text : `${text}.`;
-}
-
 /** An age, rounded down: `42 min`, `3 h`, `6 d`. With two units: `1 h 52 min`. */
 export function formatAge(ms: number | null | undefined, options: { units?: 1 | 2 } = {}): string {
   if (ms === null || ms === undefined) return unknownText;

@@ -2,6 +2,7 @@ import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
+import { pickScope } from "#core/kernel/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -29,7 +30,6 @@ const auditFields = [
 ];
 const ruleFields = [...ruleNames, "leastDays", "timeZone", "enabled"] as const;
 
-type Somewhere = { clusterId: string; datacenter: string | null };
 type Rules = Awaited<ReturnType<RetentionService["findOwnRules"]>>;
 
 /** A schedule and the retention rules that change with it, for the audit log. */
@@ -37,7 +37,6 @@ function toEntry(schedule: object | null, rules: Rules): object | null {
   if (rules === null) return schedule;
   return { ...schedule, retention: Object.fromEntries(ruleFields.map((field) => [field, rules[field]])) };
 }
-const toScope = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterId, datacenter });
 
 export function createScheduleOperations(deps: {
   schedules: ScheduleService;
@@ -99,7 +98,7 @@ export function createScheduleOperations(deps: {
       target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
         const { retention: retentionInput, ...schedule } = input;
-        const scope = toScope(input);
+        const scope = pickScope(input);
         const rules = retentionInput === undefined ? null : { ...retentionInput, ...scope };
         const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
         const savedRetention =
@@ -129,7 +128,7 @@ export function createScheduleOperations(deps: {
       }),
       run: async (context, input) => {
         const { id } = input;
-        const scope = toScope(await schedules.find(id));
+        const scope = pickScope(await schedules.find(id));
         const rules = input.retention === "keep" ? null : await retention.findOwnRules(scope, context.tx);
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);

@@ -1,5 +1,6 @@
 import type { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import type Sqlite from "better-sqlite3";
+import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
 
 type Factory = InstanceType<typeof PrismaBetterSqlite3>;
 type Statement = Sqlite.Statement<unknown[]>;
@@ -36,11 +37,7 @@ function cacheStatements(connection: Sqlite.Database): void {
   function prepareCached(sql: string): CachedStatement {
     const cached = cache.get(sql) ?? { statement: prepare<unknown[]>(sql), columns: null };
     if (everyColumn.test(sql)) return cached;
-    // Inserting it again keeps the map in the order of use, so the least recently used one is removed.
-    cache.delete(sql);
-    cache.set(sql, cached);
-    const [oldest] = cache.keys();
-    if (cache.size > cacheSizeMax && oldest !== undefined) cache.delete(oldest);
+    setRecentlyUsed(cache, sql, cached, cacheSizeMax);
     return cached;
   }
 

@@ -1,4 +1,5 @@
 import { ignoreDamagedIndex } from "#core/engine/archive/contents-index/index.ts";
+import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
 
 const answersMax = 20;
 
@@ -12,10 +13,8 @@ export function createAnswers<Answer>(isFinal = (_: Answer) => true) {
     const key = JSON.stringify(question);
     const pending = answers.get(key) ?? find().catch(ignoreDamagedIndex);
     const forget = () => answers.delete(key);
-    forget();
-    answers.set(key, pending);
+    setRecentlyUsed(answers, key, pending, answersMax);
     pending.then((answer) => (answer !== null && isFinal(answer)) || forget(), forget);
-    for (const old of [...answers.keys()].slice(0, -answersMax)) answers.delete(old);
     return pending;
   };
 }

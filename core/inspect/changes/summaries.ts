@@ -14,6 +14,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { isMislabelled } from "#core/restore/origin/index.ts";
 import { toWatchedPrefixes } from "./names.ts";
@@ -60,7 +61,7 @@ export function createSummaries(deps: SummariesDeps) {
   const unsearched = new Map<string, { dc: Datacenter; againAtMs: number }>();
   /** The earliest time to create the next missing index. */
   let nextIndexCreationMs = 0;
-  let working: Promise<void> = Promise.resolve();
+  const turns = createTurns();
   let hasChanges = true;
 
   /** null: the index is missing, and it can't be created yet. */
@@ -139,8 +140,7 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** Runs one comparison at a time, for all callers. */
   function compareAllInTurn(): Promise<void> {
-    working = working.catch(() => undefined).then(compareAll);
-    return working;
+    return turns.inTurn(compareAll);
   }
 
   /** A newly watched folder is compared with its earlier contents. */

@@ -3,6 +3,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { type ErrorCode, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 
 /** Each needs a thread. With two, a large datacenter doesn't hold up the others. */
@@ -26,7 +27,7 @@ export function createDueIndexes(deps: {
   const stopping = new AbortController();
   const { signal } = stopping;
   const turns = createJobQueue(parallelCreationsMax);
-  const creations = new Map<string, Promise<void>>();
+  const creations = createOneJobPerKey();
   const pausedUntilMs = new Map<string, number>();
 
   async function createInTurn(archive: StoredArchive): Promise<void> {
@@ -46,14 +47,12 @@ export function createDueIndexes(deps: {
       const { id, store } = archive;
       if (clock.monotonicMs() < (pausedUntilMs.get(id) ?? Number.NEGATIVE_INFINITY)) return false;
       if ((await store.stat(id)) === null || !(await snapshots.isIndexDue(id))) return false;
-      const creation = creations.get(id) ?? createInTurn(archive).finally(() => creations.delete(id));
-      creations.set(id, creation);
-      await creation;
+      await creations.startUnlessBusy(id, () => createInTurn(archive));
       return true;
     },
     async stop(): Promise<void> {
       stopping.abort();
-      await Promise.all(creations.values());
+      await creations.idle();
     },
   };
 }

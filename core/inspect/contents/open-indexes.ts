@@ -1,5 +1,6 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
 
 /** Indexes stay open that were looked into last; each holds its directory and some decoded blocks. */
 const openIndexesMax = 4;
@@ -11,15 +12,12 @@ export function createOpenIndexes(open: (archive: StoredArchive) => Promise<Cont
     open(archive: StoredArchive): Promise<ContentsIndex> {
       const cachedIndex = indexesById.get(archive.id);
       const index = cachedIndex ?? open(archive);
-      // Moves the index to the end, so that the least recently used one is closed first.
-      indexesById.delete(archive.id);
-      indexesById.set(archive.id, index);
+      setRecentlyUsed(indexesById, archive.id, index, openIndexesMax);
       if (cachedIndex === undefined) {
         index.catch(() => {
           if (indexesById.get(archive.id) === index) indexesById.delete(archive.id);
         });
       }
-      for (const id of [...indexesById.keys()].slice(0, -openIndexesMax)) indexesById.delete(id);
       return index;
     },
     forget: (id: string): void => {

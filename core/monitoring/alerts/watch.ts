@@ -4,6 +4,7 @@ import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { ConditionContext } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { findConditions } from "./find-conditions.ts";
@@ -46,7 +47,7 @@ export type WatchDeps = {
  */
 export function createWatch(deps: WatchDeps) {
   const { store, deliveries, clock, log } = deps;
-  let last: Promise<unknown> = Promise.resolve();
+  const turns = createTurns();
   let news: NodeJS.Timeout | null = null;
   let isStopped = false;
   let tookMs = 0;
@@ -54,9 +55,7 @@ export function createWatch(deps: WatchDeps) {
 
   /** One check at a time: an older one must not overwrite the result of a newer one. */
   function check(): Promise<SystemStatus> {
-    const next = last.then(checkNow, checkNow);
-    last = next;
-    return next;
+    return turns.inTurn(checkNow);
   }
 
   async function checkNow(): Promise<SystemStatus> {
@@ -175,7 +174,7 @@ export function createWatch(deps: WatchDeps) {
       isStopped = true;
       if (news !== null) clearTimeout(news);
       await Promise.all([rounds.stop(), watchdog.stop()]);
-      await last.catch(() => undefined);
+      await turns.idle();
       // Pings have no state to save, so they can end here.
       await deliveries.stop();
     },

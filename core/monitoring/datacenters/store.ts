@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope } from "#core/kernel/scope.ts";
 import { createApprovalReader } from "#core/platform/audit/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { listUndos } from "#core/restore/partial/index.ts";
@@ -21,7 +21,6 @@ const listed = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
 };
 const toTimeFilter = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {} : { lt: until }) });
-const toDatacenterWhere = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about datacenters. Lists are newest first. */
 export function createDatacenterStore(db: Database) {
@@ -32,7 +31,7 @@ export function createDatacenterStore(db: Database) {
     ...createWeekStore(db),
     snapshots: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshot.findMany({
-        where: { ...toDatacenterWhere(dc), ...listed, takenAt: toTimeFilter(period) },
+        where: { ...pickScope(dc), ...listed, takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
         select: {
@@ -56,21 +55,21 @@ export function createDatacenterStore(db: Database) {
     countSnapshots: (dc: Datacenter, period: Period) =>
       prisma.snapshot.count({
         where: {
-          ...toDatacenterWhere(dc),
+          ...pickScope(dc),
           state: { in: ["verified", "stale"] },
           takenAt: toTimeFilter(period),
         },
       }),
     changes: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshotChange.findMany({
-        where: { ...toDatacenterWhere(dc), takenAt: toTimeFilter(period) },
+        where: { ...pickScope(dc), takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
       }),
     /** The first summary from a time on. */
     nextChange: (dc: Datacenter, from: Date) =>
       prisma.snapshotChange.findFirst({
-        where: { ...toDatacenterWhere(dc), takenAt: { gte: from } },
+        where: { ...pickScope(dc), takenAt: { gte: from } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
       }),
     /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
@@ -90,7 +89,7 @@ export function createDatacenterStore(db: Database) {
       }),
     drills: (dc: Datacenter, period: Period, take: number) =>
       prisma.drill.findMany({
-        where: { ...toDatacenterWhere(dc), state: { not: "cancelled" }, startedAt: toTimeFilter(period) },
+        where: { ...pickScope(dc), state: { not: "cancelled" }, startedAt: toTimeFilter(period) },
         orderBy: { startedAt: "desc" },
         take,
         select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
@@ -99,7 +98,7 @@ export function createDatacenterStore(db: Database) {
     async restores(dc: Datacenter, period: Period, take: number) {
       const restores = await prisma.restore.findMany({
         where: {
-          ...toDatacenterWhere(dc),
+          ...pickScope(dc),
           OR: [
             { firstByteSentAt: toTimeFilter(period) },
             { firstByteSentAt: null, startedAt: toTimeFilter(period) },
@@ -125,7 +124,7 @@ export function createDatacenterStore(db: Database) {
     /** Without plans that were never applied. */
     async partialRestores(dc: Datacenter, period: Period, take: number) {
       const rows = await prisma.recovery.findMany({
-        where: { ...toDatacenterWhere(dc), appliedAt: toTimeFilter(period) },
+        where: { ...pickScope(dc), appliedAt: toTimeFilter(period) },
         orderBy: { appliedAt: "desc" },
         take,
         select: {
@@ -145,7 +144,7 @@ export function createDatacenterStore(db: Database) {
     async listUndos(dc: Datacenter, period: Period, take: number) {
       const rows = await prisma.recovery.findMany({
         where: {
-          ...toDatacenterWhere(dc),
+          ...pickScope(dc),
           undoneAt: { gte: period.from },
           ...(period.until !== null && { appliedAt: { lt: period.until } }),
         },

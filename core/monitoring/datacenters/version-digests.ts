@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ContentsService, readValue } from "#core/inspect/contents/index.ts";
+import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
 
 export type VersionDigestDeps = {
   contents: Pick<ContentsService, "openWhole">;
@@ -30,10 +31,7 @@ export function createVersionDigests({ contents, snapshots }: VersionDigestDeps)
   return async function readDigest(snapshotId: string, name: string): Promise<string | null> {
     const cacheKey = `${snapshotId} ${name}`;
     const reading = digests.get(cacheKey) ?? readFromArchive(snapshotId, name).catch(() => null);
-    digests.delete(cacheKey);
-    digests.set(cacheKey, reading);
-    const [leastRecentKey = ""] = digests.keys();
-    if (digests.size > digestsMax) digests.delete(leastRecentKey);
+    setRecentlyUsed(digests, cacheKey, reading, digestsMax);
     const digest = await reading;
     if (digest === null) digests.delete(cacheKey);
     return digest;

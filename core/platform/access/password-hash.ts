@@ -1,4 +1,5 @@
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
+import { createTurns } from "#core/kernel/turns.ts";
 
 /** scrypt's parameters, with N = 2^ln. A hash takes 128 · N · r bytes of memory, and time in proportion to N · r · p. */
 export type ScryptCost = { ln: number; r: number; p: number };
@@ -18,12 +19,10 @@ export type PasswordHasher = ReturnType<typeof createPasswordHasher>;
  */
 export function createPasswordHasher(cost: ScryptCost = owaspCost) {
   const prefix = `$scrypt$ln=${cost.ln},r=${cost.r},p=${cost.p}$`;
-  let last: Promise<unknown> = Promise.resolve();
+  const turns = createTurns();
 
   function derive(password: string, salt: string, using: ScryptCost): Promise<Buffer> {
-    const key = last.then(() => deriveNow(password, salt, using));
-    last = key.catch(() => undefined);
-    return key;
+    return turns.inTurn(() => deriveNow(password, salt, using));
   }
 
   return {

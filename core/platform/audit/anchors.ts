@@ -7,6 +7,7 @@ import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { Seals } from "./canonical.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import type { AuditStore, SegmentRow } from "./store.ts";
@@ -54,7 +55,7 @@ export function createAnchors(deps: {
   const noteKey = (file: string) =>
     deps.folderFiles.resolveSettingKey(`${isOfFile}${file === ownFile ? "own" : path.resolve(file)}`);
   const posted = { entry: 0 };
-  let round: Promise<unknown> = Promise.resolve();
+  const turns = createTurns();
 
   /** The database stores one line of each file, to distinguish a deleted file from one that never existed. */
   function describeAnchorFileFault(
@@ -166,9 +167,7 @@ export function createAnchors(deps: {
 
   /** One round after the other, so that no line is written twice. */
   function queueAnchorRound(): Promise<boolean> {
-    const next = round.then(saveHeadAnchor);
-    round = next;
-    return next;
+    return turns.inTurn(saveHeadAnchor);
   }
 
   const rounds = createRounds(queueAnchorRound, {

@@ -1,8 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
 
 export type JsonObject = Record<string, unknown>;
-export const isObject = (value: unknown): value is JsonObject =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The documentation lists every key, so users leave unused ones empty. */
 export const isUnset = (value: unknown): boolean =>

@@ -1,6 +1,7 @@
 import { noRules } from "#core/backup/retention/names.ts";
 import { readCaFromFile, readCaFromFolder, readPem } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { isRecord } from "#core/kernel/is-record.ts";
 import {
   agentDestinations,
   convertAgentDestination,
@@ -11,7 +12,6 @@ import {
   suggestDestinationName,
 } from "./agent-destinations.ts";
 import {
-  isObject,
   isUnset,
   type JsonObject,
   parseAgentCount,
@@ -68,8 +68,8 @@ export function readAgentFile(file: string, name: string, knownCluster?: KnownCl
   } catch (error) {
     throw refuse(`can't be read: ${error instanceof Error ? error.message : String(error)}.`);
   }
-  const { snapshot_agent: agent, ...others } = isObject(json.value) ? json.value : {};
-  if (!isObject(agent)) throw refuse("has no snapshot_agent object.");
+  const { snapshot_agent: agent, ...others } = isRecord(json.value) ? json.value : {};
+  if (!isRecord(agent)) throw refuse("has no snapshot_agent object.");
   try {
     const translation = new Translation(name, knownCluster);
     for (const [key, value] of flattenSettings(agent)) translation.read(key, value);
@@ -100,7 +100,7 @@ function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
   return Object.entries(agent).flatMap(([key, value]): [string, unknown][] => {
     const name = `${prefix}${normalizeKey(key)}`;
     const isGroup =
-      isObject(value) && !agentDestinations.includes(normalizeKey(key)) && name !== "login.meta";
+      isRecord(value) && !agentDestinations.includes(normalizeKey(key)) && name !== "login.meta";
     if (isGroup && !isUnset(value)) return flattenSettings(value, `${name}.`);
     if (groups.includes(name) && !isUnset(value))
       throw new AppError({ code: "invalid_input", userMessage: `${name} must be an object.` });
@@ -148,7 +148,7 @@ class Translation {
   }
 
   #takeDestination(kind: string, rawSettings: unknown): void {
-    if (!isObject(rawSettings))
+    if (!isRecord(rawSettings))
       throw new AppError({
         code: "invalid_input",
         userMessage: `${kind} must be an object or a list of them.`,

@@ -1,4 +1,4 @@
-import { isObject } from "./agent-values.ts";
+import { isRecord } from "#core/kernel/is-record.ts";
 import type { JsonFile } from "./read-json.ts";
 
 export type Entry = { name: string } | { cluster: string; datacenter: string | null };
@@ -38,7 +38,7 @@ export function describeUnknownFields(
     return rawValue.flatMap((rawItem, index) =>
       describeUnknownFields(rawItem, read[index], lines, [...at, String(index)]),
     );
-  if (!isObject(rawValue) || !isObject(read)) return [];
+  if (!isRecord(rawValue) || !isRecord(read)) return [];
   return Object.entries(rawValue).flatMap(([name, value]) => {
     if (Object.hasOwn(read, name)) return describeUnknownFields(value, read[name], lines, [...at, name]);
     const path = [...at, name].join(".");

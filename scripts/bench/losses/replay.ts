@@ -1,10 +1,10 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
 import { isNotice } from "#core/inspect/changes/losses/loss.ts";
-import { memoize } from "#core/inspect/changes/remembered.ts";
 import { type Lesson, learnedMs, listCandidateGroups, youngMs } from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
+import { memoize } from "#core/kernel/once-per-key.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { Accident } from "./accidents.ts";
 import { type Cluster, day, existsAt, lastHour, type MadeRecord, raftIndexAt } from "./cluster.ts";

@@ -1,8 +1,8 @@
+import { isRecord } from "#core/kernel/is-record.ts";
 import { buildEndpointCurl } from "./curl.ts";
 import {
   type Content,
   type Field,
-  isObject,
   type Json,
   toArrayOrEmpty,
   toField,
@@ -35,7 +35,7 @@ export function toSections(document: Json): Section[] {
   for (const [path, item] of Object.entries(toObjectOrEmpty(document.paths))) {
     for (const method of methods) {
       const operation = toObjectOrEmpty(item)[method];
-      if (!isObject(operation)) continue;
+      if (!isRecord(operation)) continue;
       const tag = toStringOrEmpty(toArrayOrEmpty(operation.tags)[0]);
       sections.set(tag, [
         ...(sections.get(tag) ?? []),
@@ -52,7 +52,7 @@ function toEndpoint(method: string, path: string, operation: Json, { base, docum
   const parameters = toArrayOrEmpty(operation.parameters).map((value) =>
     toParameter(toObjectOrEmpty(value), document),
   );
-  const body = isObject(operation.requestBody) ? toContentView(operation.requestBody, document) : null;
+  const body = isRecord(operation.requestBody) ? toContentView(operation.requestBody, document) : null;
   const answer = toResponseView(toObjectOrEmpty(operation.responses), document);
   return {
     id: `${method}-${path.replace(/[{}]/g, "").split("/").filter(Boolean).join("-")}`,

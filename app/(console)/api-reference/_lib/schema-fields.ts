@@ -1,3 +1,5 @@
+import { isRecord } from "#core/kernel/is-record.ts";
+
 /** `fields` is empty for bytes, and for JSON that has none. */
 export type Content = { types: string[]; fields: Field[] };
 /** A field of a body, a response or the query, in words. */
@@ -17,16 +19,14 @@ export type Json = Record<string, unknown>;
 /** Deeper than any response. Ends recursive schemas. */
 const depthMax = 8;
 
-export const isObject = (value: unknown): value is Json =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-export const toObjectOrEmpty = (value: unknown): Json => (isObject(value) ? value : {});
+export const toObjectOrEmpty = (value: unknown): Json => (isRecord(value) ? value : {});
 export const toArrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 export const toStringOrEmpty = (value: unknown): string => (typeof value === "string" ? value : "");
 
 /** The fields of an object's JSON schema, or an empty list for other types. */
 export function toFields(schema: Json, root: Json = schema, depth = 0): Field[] {
   const target = resolveSchemaRef(schema, root);
-  if (depth > depthMax || !isObject(target.properties)) return [];
+  if (depth > depthMax || !isRecord(target.properties)) return [];
   const required = toArrayOrEmpty(target.required);
   return Object.entries(target.properties).map(([name, value]) =>
     toField(name, toObjectOrEmpty(value), required.includes(name), root, depth),
@@ -63,15 +63,15 @@ function listInnerObjects(schema: Json, root: Json, within: readonly unknown[] =
   const target = resolveSchemaRef(schema, root);
   const options = listAlternatives(target);
   if (options.length > 0) return options.flatMap((option) => listInnerObjects(option, root, inside));
-  if (isObject(target.items)) return listInnerObjects(target.items, root, inside);
-  if (isObject(target.properties)) return [target];
-  return isObject(target.additionalProperties)
+  if (isRecord(target.items)) return listInnerObjects(target.items, root, inside);
+  if (isRecord(target.properties)) return [target];
+  return isRecord(target.additionalProperties)
     ? listInnerObjects(target.additionalProperties, root, inside)
     : [];
 }
 
 const listAlternatives = (schema: Json): Json[] =>
-  [...toArrayOrEmpty(schema.anyOf), ...toArrayOrEmpty(schema.oneOf)].filter(isObject);
+  [...toArrayOrEmpty(schema.anyOf), ...toArrayOrEmpty(schema.oneOf)].filter(isRecord);
 
 /** Resolves a reference within the schema. An invalid one allows any value. */
 function resolveSchemaRef(schema: Json, root: Json): Json {
@@ -98,7 +98,7 @@ function describeType(schema: Json, root: Json, within: readonly unknown[] = [])
     return [...new Set(options.map((option) => describeType(option, root, inside)))].join(" or ");
   if (Array.isArray(target.type)) return target.type.map(String).join(" or ");
   if (target.type === "array") return describeArrayType(target, root, inside);
-  if (target.type === "object" && isObject(target.additionalProperties)) {
+  if (target.type === "object" && isRecord(target.additionalProperties)) {
     return `object of ${pluralizeType(describeType(target.additionalProperties, root, inside))} by name`;
   }
   if (target.format === "date-time") return "time";
@@ -107,7 +107,7 @@ function describeType(schema: Json, root: Json, within: readonly unknown[] = [])
 }
 
 function describeArrayType(target: Json, root: Json, within: readonly unknown[]): string {
-  const parts = toArrayOrEmpty(target.prefixItems).filter(isObject);
+  const parts = toArrayOrEmpty(target.prefixItems).filter(isRecord);
   if (parts.length > 0) return `[${parts.map((part) => describeType(part, root, within)).join(", ")}]`;
   return `list of ${pluralizeType(describeType(toObjectOrEmpty(target.items), root, within))}`;
 }

@@ -1,3 +1,5 @@
+import { isRecord } from "#core/kernel/is-record.ts";
+
 type Fields = Readonly<Record<string, unknown>>;
 /** A line of a record. A heading has no value, so it never counts as a changed field. */
 export type FieldLine = { text: string; heading: boolean };
@@ -40,8 +42,4 @@ function formatInlineYaml(value: unknown): string {
       .join(", ")}}`;
   }
   return JSON.stringify(value) ?? "null";
-}
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

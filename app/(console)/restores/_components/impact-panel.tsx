@@ -8,9 +8,10 @@ import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
-import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { describeImpact } from "../_lib/impact-text.ts";
 import { describePreflightPhase, isTargetEmpty } from "../_lib/preflight-words.ts";
@@ -98,7 +99,7 @@ function explainUnknown(preflight: Preflight | undefined): string {
     lines.find(({ name, result }) => name === "impact" && result !== "pass") ??
     lines.find(({ result }) => result === "block");
   const reason = failureText ?? cause?.title;
-  return `Could not compare with the live data.${reason === undefined ? "" : ` ${formatSentence(reason)}`}`;
+  return `Could not compare with the live data.${reason === undefined ? "" : ` ${ensureFullStop(reason)}`}`;
 }
 
 function Progress({ preflight }: Pick<Props, "preflight">) {

@@ -11,7 +11,6 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatSentence } from "#app/_ui/text/format.ts";
 import {
   fetchCluster,
   toClusterDraft,
@@ -19,6 +18,7 @@ import {
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
 import { testConnection, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { ClusterInput, ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { toMove } from "../_lib/move.ts";
 import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";
@@ -121,8 +121,8 @@ function Fields({
       )}
       {move.isError && <ErrorNote title="Could not save the addresses." error={move.error} />}
       {move.data && (
-        <Note tone="warn" role="alert" title={formatSentence(move.data.title)}>
-          {formatSentence(move.data.detail)} The cluster hasn't changed.
+        <Note tone="warn" role="alert" title={ensureFullStop(move.data.title)}>
+          {ensureFullStop(move.data.detail)} The cluster hasn't changed.
         </Note>
       )}
       <div className="row between">

@@ -3,8 +3,8 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatSentence } from "#app/_ui/text/format.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { isOutdated } from "../_lib/preflight-words.ts";
@@ -19,7 +19,7 @@ export function Obstacles({ preflight, again, onToken }: CheckActions & { prefli
     <>
       {preflight.state === "failed" && (
         <Note tone="bad" role="alert" title="The preflight failed.">
-          {formatSentence(preflight.failureText ?? "")} No data was changed. Run the preflight again.
+          {ensureFullStop(preflight.failureText ?? "")} No data was changed. Run the preflight again.
         </Note>
       )}
       {preflight.state === "ready" && isOutdated(preflight, now) && (

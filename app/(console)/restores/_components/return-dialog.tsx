@@ -10,8 +10,8 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatSentence } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
@@ -87,7 +87,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
               </Button>
             }
           >
-            {formatSentence(line.detail)} <b>{line.todo}</b>
+            {ensureFullStop(line.detail)} <b>{line.todo}</b>
           </Note>
         ))}
       <SafetyField

@@ -9,6 +9,7 @@ import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { type AppError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
@@ -90,7 +91,7 @@ export function createCopier(deps: CopierDeps) {
   });
   const repair = createRepair({ snapshots, clock, log, fromCopies });
   const lanes = createOneJobPerKey();
-  let lastRound: Promise<void> = Promise.resolve();
+  const roundTurns = createTurns();
   const getNow = (): Date => new Date(clock.nowMs());
   const createFailureLogger =
     ({ name }: DestinationRecord) =>
@@ -219,9 +220,7 @@ export function createCopier(deps: CopierDeps) {
 
   /** One round at a time, because two would plan the same copy twice. */
   function runRound(): Promise<void> {
-    const round = lastRound.then(startAll);
-    lastRound = round.catch(() => undefined);
-    return round;
+    return roundTurns.inTurn(startAll);
   }
 
   const rounds = createRounds(runRound, {
@@ -235,7 +234,7 @@ export function createCopier(deps: CopierDeps) {
   return {
     runRound,
     /** Resolves when nothing is being copied. */
-    idle: (): Promise<void> => lastRound.then(lanes.idle),
+    idle: (): Promise<void> => roundTurns.idle().then(lanes.idle),
     start: rounds.start,
     async stop(): Promise<void> {
       stopping.abort();

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import { resolveRealFolder } from "#core/engine/storage/index.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import type { LostWith } from "../names.ts";
 
 /** A folder on an unavailable file server never responds. */
@@ -37,17 +38,12 @@ export function findMountInTable(folder: string, table: string): Mount | null {
 
 /** Finds the file system of a folder. Only Linux shows it. */
 export function createMountFinder() {
-  const pendingLookups = new Map<string, Promise<string>>();
+  const pendingLookups = createOneJobPerKey<string>();
 
   /** Follows links. Pages ask often, so they share one request per folder. */
   function resolveRealPath(folder: string): Promise<string> {
     const typed = path.resolve(folder);
-    const asking =
-      pendingLookups.get(typed) ??
-      resolveRealFolder(typed)
-        .catch(() => typed)
-        .finally(() => pendingLookups.delete(typed));
-    pendingLookups.set(typed, asking);
+    const asking = pendingLookups.startUnlessBusy(typed, () => resolveRealFolder(typed).catch(() => typed));
     return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
   }
 

@@ -5,6 +5,7 @@ import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
@@ -51,7 +52,7 @@ type Fault = { code: "archive_invalid" | typeof missingCode; text: string };
 export function createIntegrity(deps: IntegrityDeps) {
   const { store, archives, mountCheck, saveEnd, clock, log, fingerprintKey } = deps;
   const everyMs = deps.checksEveryMs ?? everyMsDefault;
-  const checking = new Map<string, Promise<void>>();
+  const checking = createOneJobPerKey();
   /**
    * The size and time of each damaged file at its last check. If the disk's clock is ahead, a file always looks changed
    * since that check, and would be read again in every round.
@@ -153,9 +154,7 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   /** Verifies a whole archive and saves the result. Parallel calls share one check. */
   function check(id: string): Promise<void> {
-    const work = checking.get(id) ?? verifyArchive(id).finally(() => checking.delete(id));
-    checking.set(id, work);
-    return work;
+    return checking.startUnlessBusy(id, () => verifyArchive(id));
   }
 
   async function compareSizes(): Promise<void> {
@@ -236,7 +235,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     async stop(): Promise<void> {
       await rounds.stop();
       await settling;
-      await Promise.allSettled(checking.values());
+      await checking.settled();
     },
   };
 }

@@ -1,3 +1,4 @@
+import { isRecord } from "#core/kernel/is-record.ts";
 import type { SnapshotMeta, SnapshotServer } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
 
@@ -17,7 +18,7 @@ export function parseSnapshotMeta(text: string): SnapshotMeta {
     throw createInvalidMetaError(`Version is ${version}; raft restores versions 0 to 1.`);
   }
   const configuration = getOptional(meta, "Configuration");
-  if (configuration !== null && !isObject(configuration)) {
+  if (configuration !== null && !isRecord(configuration)) {
     throw createInvalidMetaError("Configuration isn't an object.");
   }
   return {
@@ -44,10 +45,6 @@ export function decodeMetaText(bytes: Buffer): string | null {
 
 type JsonObject = { readonly [key: string]: unknown };
 
-function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 function parseObject(text: string): JsonObject {
   let value: unknown;
   try {
@@ -55,7 +52,7 @@ function parseObject(text: string): JsonObject {
   } catch (error) {
     throw createInvalidMetaError(error instanceof Error ? `${error.message}.` : "It isn't valid JSON.");
   }
-  if (!isObject(value)) {
+  if (!isRecord(value)) {
     throw createInvalidMetaError("It isn't a JSON object.");
   }
   return value;
@@ -120,7 +117,7 @@ function parseServers(configuration: JsonObject): SnapshotServer[] {
     throw createInvalidMetaError("Configuration.Servers isn't an array.");
   }
   return list.map((server: unknown) => {
-    if (!isObject(server)) {
+    if (!isRecord(server)) {
       throw createInvalidMetaError("A server in the configuration isn't an object.");
     }
     const suffrage = suffrages[requireInteger(server, "Suffrage")];

@@ -13,8 +13,8 @@ import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents
 import { findRecordOwner, getListField, getTextField, isFields } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { memoize } from "#core/kernel/once-per-key.ts";
 import type { LossKind } from "../names.ts";
-import { memoize } from "../remembered.ts";
 import { toCountName } from "./lost-counts.ts";
 import { countForeign, isForeign } from "./owners.ts";
 import { readLinkedAclIds, readNamedRecords, readRecordNameSet } from "./record-names.ts";

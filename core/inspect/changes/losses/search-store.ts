@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope, toScopeKey } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { liveCheck } from "../contract.ts";
 import { parseKinds, toPaths } from "../rows.ts";
@@ -22,7 +22,6 @@ const unsearchedMax = 100;
 const betweenMax = 2_000;
 const idsAtOnce = 500;
 
-const toDatacenterKey = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 const toSearchableSnapshot = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null }): Taken => ({
   ...row,
   seenAt: row.seenAt ?? row.takenAt,
@@ -31,15 +30,15 @@ const toSearchableSnapshot = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null
 /** Reads the snapshots and summaries that are searched for losses, and remembers how far that has come. */
 export function createSearchStore({ prisma }: Database) {
   const findReport = (dc: Datacenter, tx: Tx = prisma) =>
-    tx.lossReport.findUnique({ where: { clusterId_datacenter: toDatacenterKey(dc) } });
+    tx.lossReport.findUnique({ where: { clusterId_datacenter: pickScope(dc) } });
   const putReport = (
     dc: Datacenter,
     update: { checkJson?: string; foundJson?: string; searchedAt?: Date },
     tx: Tx = prisma,
   ) =>
     tx.lossReport.upsert({
-      where: { clusterId_datacenter: toDatacenterKey(dc) },
-      create: { ...toDatacenterKey(dc), checkJson: "null", foundJson: "null", ...update },
+      where: { clusterId_datacenter: pickScope(dc) },
+      create: { ...pickScope(dc), checkJson: "null", foundJson: "null", ...update },
       update,
     });
 
@@ -66,7 +65,7 @@ export function createSearchStore({ prisma }: Database) {
       const isAhead = searchedMs > seenMs;
       const rows = await prisma.snapshot.findMany({
         where: {
-          ...toDatacenterKey(dc),
+          ...pickScope(dc),
           ...takenBySnapkeep,
           seenAt: { gt: new Date(isAhead ? 0 : searchedMs), lte: new Date(seenMs) },
         },
@@ -91,14 +90,14 @@ export function createSearchStore({ prisma }: Database) {
 
     /** The latest snapshot that Snapkeep took up to a running time. */
     async takenUntil(dc: Datacenter, seenMs: number): Promise<Taken | null> {
-      const where = { ...toDatacenterKey(dc), ...takenBySnapkeep, seenAt: { lte: new Date(seenMs) } };
+      const where = { ...pickScope(dc), ...takenBySnapkeep, seenAt: { lte: new Date(seenMs) } };
       const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
       return row && toSearchableSnapshot(row);
     },
     /** The snapshots that Snapkeep took between two times, oldest first. */
     takenBetween: (dc: Datacenter, since: Date, until: Date) =>
       prisma.snapshot.findMany({
-        where: { ...toDatacenterKey(dc), ...takenBySnapkeep, takenAt: { gte: since, lte: until } },
+        where: { ...pickScope(dc), ...takenBySnapkeep, takenAt: { gte: since, lte: until } },
         orderBy: { takenAt: "asc" },
         take: betweenMax,
         select,
@@ -106,7 +105,7 @@ export function createSearchStore({ prisma }: Database) {
     /** All snapshots that Snapkeep took of a datacenter, newest first. */
     allTaken: (dc: Datacenter) =>
       prisma.snapshot.findMany({
-        where: { ...toDatacenterKey(dc), ...takenBySnapkeep },
+        where: { ...pickScope(dc), ...takenBySnapkeep },
         orderBy: { takenAt: "desc" },
         select,
       }),
@@ -131,7 +130,7 @@ export function createSearchStore({ prisma }: Database) {
     async history(dc: Datacenter, since: Date, until?: Date): Promise<(Summary & { id: string })[]> {
       const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
       const rows = await prisma.snapshotChange.findMany({
-        where: { ...toDatacenterKey(dc), isTaken: true, takenAt, beforeAt: { not: null } },
+        where: { ...pickScope(dc), isTaken: true, takenAt, beforeAt: { not: null } },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         select: {
           id: true,

@@ -1,7 +1,7 @@
 // Says which deleted records are young or recurring, and what their deletion teaches.
 import { dayMs } from "#core/kernel/durations.ts";
+import { memoize } from "#core/kernel/once-per-key.ts";
 import type { LossKind } from "../names.ts";
-import { memoize } from "../remembered.ts";
 import { toTwoLevelFolder } from "./amounts.ts";
 import { fewerLeast } from "./counts.ts";
 

@@ -1,12 +1,12 @@
 // Looks up in earlier snapshots since when a name has existed.
 import { isAmong, type KeyTest, readIndexKeyNames } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { memoize } from "#core/kernel/once-per-key.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import { wasLargeAtTime } from "../losses/loss.ts";
 import { type MissingRecord, toMissingRecordKey } from "../losses/missing.ts";
 import { readRecordNameSet } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
-import { memoize } from "../remembered.ts";
 import { youngMs } from "../rule/ages.ts";
 import type { Absent } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";

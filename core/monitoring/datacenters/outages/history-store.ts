@@ -6,7 +6,7 @@ import {
 } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { hasCommonServerId } from "#core/kernel/consul-servers.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope } from "#core/kernel/scope.ts";
 import type { OutageSnapshots, RaftSnapshot } from "./standing.ts";
 
 export type OutageKey = Datacenter & { since: Date };
@@ -21,7 +21,6 @@ export type TakenSnapshot = Pick<RaftSnapshot, "id" | "raftIndex" | "serverIds">
 const staleRowsMax = 100;
 /** More snapshots of a datacenter than these never run at once. */
 const overlappingMax = 10;
-export const toDatacenterWhere = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 const raftColumns = {
   id: true,
   takenAt: true,
@@ -40,7 +39,7 @@ export function createHistoryStore({ prisma }: Database) {
 
   async function listRaftSnapshots(outage: OutageKey, filter: SnapshotFilter): Promise<RaftSnapshot[]> {
     const rows = await prisma.snapshot.findMany({
-      where: { ...toDatacenterWhere(outage), state: { in: ["verified", "stale"] }, ...filter },
+      where: { ...pickScope(outage), state: { in: ["verified", "stale"] }, ...filter },
       orderBy: [{ raftIndex: "desc" }, { takenAt: "desc" }],
       take: staleRowsMax,
       select: raftColumns,
@@ -76,7 +75,7 @@ export function createHistoryStore({ prisma }: Database) {
     filter: { id: string } | { seenAt: { lt: Date } },
   ): Promise<TakenSnapshot[]> {
     const rows = await prisma.snapshot.findMany({
-      where: { ...toDatacenterWhere(dc), state: "verified", NOT: { mode: "file" }, ...filter },
+      where: { ...pickScope(dc), state: "verified", NOT: { mode: "file" }, ...filter },
       orderBy: { seenAt: "desc" },
       take: overlappingMax,
       select: { id: true, takenAt: true, seenAt: true, durationMs: true, raftIndex: true, metaJson: true },
@@ -103,7 +102,7 @@ export function createHistoryStore({ prisma }: Database) {
     async hasRestoreBetween(dc: Datacenter, { id, takenAt }: TakenSnapshot, until: Date): Promise<boolean> {
       const restores = await prisma.restore.findMany({
         where: {
-          ...toDatacenterWhere(dc),
+          ...pickScope(dc),
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
           firstByteSentAt: { not: null },
           OR: [{ safetySnapshotId: id }, { finishedAt: null }, { finishedAt: { gte: takenAt } }],
@@ -164,7 +163,7 @@ export function createHistoryStore({ prisma }: Database) {
      */
     async isRestored(outage: OutageKey, offeredId: string): Promise<boolean> {
       const restores = await prisma.restore.findMany({
-        where: { ...toDatacenterWhere(outage), state: "succeeded", firstByteSentAt: { gte: outage.since } },
+        where: { ...pickScope(outage), state: "succeeded", firstByteSentAt: { gte: outage.since } },
         select: { id: true, snapshotId: true, returnOf: true },
       });
       const rolledBackIds = restores.map(({ returnOf }) => returnOf);
@@ -179,7 +178,7 @@ export function createHistoryStore({ prisma }: Database) {
       return (
         position !== null &&
         (await prisma.snapshot.count({
-          where: { ...toDatacenterWhere(outage), id: { in: restoredIds }, ...position },
+          where: { ...pickScope(outage), id: { in: restoredIds }, ...position },
         })) > 0
       );
     },

@@ -4,6 +4,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Aftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
@@ -39,7 +40,7 @@ export function createOutages(deps: Deps) {
   const { store, clusters, clock, log } = deps;
   const tracker = createOutageTracker(deps);
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
-  const asking = new Map<string, Promise<void>>();
+  const asking = createOneJobPerKey();
   let isStopped = false;
 
   function getCachedQuorum(health: Health, maxAgeMs = quorumKeptMs): Quorum | null {
@@ -61,10 +62,7 @@ export function createOutages(deps: Deps) {
 
   /** Callers join a request that is running. */
   function askServers(health: Health): Promise<void> {
-    const key = toScopeKey(health);
-    const running = asking.get(key) ?? ask(health).finally(() => asking.delete(key));
-    asking.set(key, running);
-    return running;
+    return asking.startUnlessBusy(toScopeKey(health), () => ask(health));
   }
 
   async function runRound(): Promise<void> {

@@ -1,6 +1,6 @@
 import { buildNotReplacedSql, isFoundCopySql } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope } from "#core/kernel/scope.ts";
 
 export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 
@@ -8,7 +8,6 @@ export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 const rowsMax = 50_000;
 const restorableSql = `FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
   AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${buildNotReplacedSql('"id"')}`;
-const toDatacenterFilter = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about the snapshots and restores of a datacenter. */
 export function createChoiceStore({ prisma }: Database) {
@@ -31,21 +30,21 @@ export function createChoiceStore({ prisma }: Database) {
     /** Summaries outlive their snapshots, so they show a history that retention has thinned out. */
     summaries: (dc: Datacenter, since: Date) =>
       prisma.snapshotChange.findMany({
-        where: { ...toDatacenterFilter(dc), takenAt: { gte: since } },
+        where: { ...pickScope(dc), takenAt: { gte: since } },
         orderBy: { takenAt: "desc" },
         take: rowsMax,
         select: { id: true, takenAt: true, countsJson: true, isTaken: true },
       }),
     /** These numbers change when a snapshot is added, counted, damaged or deleted. */
     sizes: async (dc: Datacenter, since: Date) => [
-      await prisma.snapshot.count({ where: { ...toDatacenterFilter(dc), state: "verified" } }),
-      await prisma.snapshotChange.count({ where: { ...toDatacenterFilter(dc), takenAt: { gte: since } } }),
+      await prisma.snapshot.count({ where: { ...pickScope(dc), state: "verified" } }),
+      await prisma.snapshotChange.count({ where: { ...pickScope(dc), takenAt: { gte: since } } }),
     ],
     /** The restores that have replaced the data, or may have. */
     restores: (dc: Datacenter, since: Date) =>
       prisma.restore.findMany({
         where: {
-          ...toDatacenterFilter(dc),
+          ...pickScope(dc),
           firstByteSentAt: { gte: since },
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
         },
@@ -53,7 +52,7 @@ export function createChoiceStore({ prisma }: Database) {
       }),
     partialRestores: (dc: Datacenter, since: Date) =>
       prisma.recovery.findMany({
-        where: { ...toDatacenterFilter(dc), appliedAt: { gte: since } },
+        where: { ...pickScope(dc), appliedAt: { gte: since } },
         select: { snapshotId: true, appliedAt: true, undoneAt: true, countsJson: true, selectionJson: true },
       }),
   };

@@ -8,6 +8,7 @@ import {
   type ReportedPrimary,
   readRights,
 } from "#core/engine/consul/index.ts";
+import { shortenAccessorId } from "#core/kernel/consul-token.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -67,8 +68,6 @@ export async function readTokenInUse(
     return { acl: true, ...noToken, mayRestore: isDenied ? false : null, problem };
   }
 }
-
-const shortenAccessorId = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;
 
 /** The facts about the snapshot that these checks need, and the version that will load its tokens. */
 type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {

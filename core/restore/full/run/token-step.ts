@@ -1,4 +1,5 @@
 import { type ConsulClient, readTokenSelf } from "#core/engine/consul/index.ts";
+import { shortenAccessorId } from "#core/kernel/consul-token.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { ExaminationResult, Unexamined } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
@@ -69,5 +70,3 @@ async function readPreviousTokenName(store: RestoreStore, { preflightId }: Resto
     /"(Accessor [^ "]+) (?:isn't|is not) in the snapshot/.exec(preflight?.linesJson ?? "") ?? [];
   return name ?? "The previous token";
 }
-
-const shortenAccessorId = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isRecord } from "#core/kernel/is-record.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { partialRestoreItem } from "../contract.ts";
 import type { PlainFields } from "../records/kind.ts";
@@ -12,9 +13,7 @@ const storedValue = z.object({ at: byteRange, flags: z.string() });
 export type StoredValue = z.infer<typeof storedValue>;
 
 /** The fields are Consul's, and go back to it unchanged. */
-const fields = z.custom<PlainFields>(
-  (value) => typeof value === "object" && value !== null && !Array.isArray(value),
-);
+const fields = z.custom<PlainFields>(isRecord);
 
 /** What surrounded a record in the snapshot. */
 const surroundings = z.object({

@@ -5,10 +5,10 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
-import { formatSentence } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { openTakeAgain, showTakeProgress } from "../../_lib/take-store.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import classes from "./detail.module.css";
@@ -74,7 +74,7 @@ function formatFailureTitle(row: SnapshotDetail): string {
 
 function explainArchiveState(row: SnapshotDetail): string {
   // This message is Snapkeep's own, because the request to Consul had succeeded.
-  const why = formatSentence(row.failureText ?? "");
+  const why = ensureFullStop(row.failureText ?? "");
   if (isMissing(row) && !isRemoteOnly(row))
     return `${why} Put ${row.id}.snap back into the archive folder. Snapkeep then verifies it automatically.`;
   if (isMissing(row)) return `${why} It can't be restored until a copy is available.`;

@@ -14,10 +14,11 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { formatAge, formatBytes, formatNumber, formatSentence, unknownText } from "#app/_ui/text/format.ts";
+import { formatAge, formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTicking } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatConsulHeader } from "../../_lib/headers.ts";
 import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
@@ -174,7 +175,7 @@ function describeOutcome(row: SnapshotDetail): string {
   if (row.state === "verified") return `${of} verified and stored.`;
   if (row.state === "stale") return `${of} stored and marked Stale.`;
   if (row.state === "cancelled") return `${of} cancelled. Nothing was stored.`;
-  return `${of} failed. ${formatSentence(row.failureText ?? "")} Nothing was stored.`;
+  return `${of} failed. ${ensureFullStop(row.failureText ?? "")} Nothing was stored.`;
 }
 
 const shownHeaders = ["X-Consul-Index", "X-Consul-KnownLeader", "X-Consul-LastContact"];
