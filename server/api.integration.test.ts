@@ -53,7 +53,7 @@ async function call(method: string, path: string, { token, headers = {}, body, r
 }
 const as = (role: string) => ({ token: tokens.get(role) });
 
-it('an API token without "Bearer" gets the right header as an answer', async () => {
+it('an API token without "Bearer" is told the right header', async () => {
   const text = tokens.get("viewer") ?? "";
   for (const Authorization of [text, `Token ${text}`]) {
     const answer = await call("GET", "/snapshots", { headers: { Authorization } });
@@ -165,7 +165,7 @@ describe("a program", () => {
     expect((await call("GET", `/snapshots/${copy}`, as("viewer"))).json.code).toBe("not_found");
   });
 
-  it("leaves the rows of its acts, as a token with its name, role and address", async () => {
+  it("gets an audit entry for each action, with the token's name, role and address", async () => {
     const { json } = await call("GET", `/audit?q=${id}&limit=200`, as("auditor"));
     const rows = json.rows as {
       action: string;
@@ -255,7 +255,7 @@ describe("a token", () => {
     expect([take.status, take.json.detail]).toEqual([404, "This cluster doesn't exist."]);
   });
 
-  it("in the log, in the output and in the records is nowhere to be read", async () => {
+  it("doesn't appear in the audit log, the output or the database", async () => {
     const { json } = await call("GET", "/audit?limit=200", as("auditor"));
     for (const text of tokens.values()) {
       expect(JSON.stringify(json)).not.toContain(text);
@@ -265,7 +265,7 @@ describe("a token", () => {
 });
 
 describe("invalid requests", () => {
-  it("is answered as a problem with the request's id", async () => {
+  it("are answered with a problem that has the request ID", async () => {
     const cases: [string, string, Sent, number][] = [
       ["GET", "/nothing", as("viewer"), 404],
       ["PATCH", "/snapshots", as("viewer"), 405],

@@ -21,7 +21,7 @@ afterAll(async () => {
 
 const open = (headers: Record<string, string>) => fetch(`${server.origin}${changesPath}`, { headers });
 
-/** Reads until the text so far fits. @returns that text, or null when the stream ended before. */
+/** Reads until the received text matches. @returns that text, or null when the stream ended before. */
 async function readUntil({ body }: Response, wanted: (text: string) => boolean): Promise<string | null> {
   let text = "";
   const reader = body?.pipeThrough(new TextDecoderStream()).getReader();

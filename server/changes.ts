@@ -73,7 +73,7 @@ export function sendChanges(
   });
   const withinMs = Number(new URL(req.url ?? "", "http://any").searchParams.get("within") ?? 0);
   res.write(`data: ${["beat", ...runtime.events.within(withinMs)].join(" ")}\n\n`);
-  const leave = runtime.events.follow({
+  const unsubscribe = runtime.events.follow({
     onChange(topics) {
       for (const topic of topics) changedTopics.add(topic);
       if (topics.includes("account")) queueSessionCheck();
@@ -88,7 +88,7 @@ export function sendChanges(
     queueSessionCheck();
   }, beatMs);
   onResponseClosed(res, () => {
-    leave();
+    unsubscribe();
     clearInterval(beat);
     if (timer !== null) clearTimeout(timer);
   });

@@ -45,14 +45,14 @@ const statuses: Partial<Record<ErrorCode, number>> = {
 };
 
 /** Consul's own words, which come before ours. */
-const beginnings: Partial<Record<ErrorCode, string>> = {
+const consulPrefixes: Partial<Record<ErrorCode, string>> = {
   unauthenticated: "ACL not found. ",
   forbidden: "Permission denied. ",
 };
 
 /** Responds to an error like Consul: with a status and plain text. */
 export function sendFailure(res: ServerResponse, failure: AppError, requestId: string): void {
-  const text = `${beginnings[failure.code] ?? ""}${toPublicError(failure, requestId).message}`;
+  const text = `${consulPrefixes[failure.code] ?? ""}${toPublicError(failure, requestId).message}`;
   const { retryAfterS } = failure;
   const headers: Record<string, string> =
     retryAfterS === undefined ? {} : { "Retry-After": String(retryAfterS) };

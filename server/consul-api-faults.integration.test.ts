@@ -64,17 +64,20 @@ const claimDelivery = (id: string) =>
   });
 
 describe("an archive that Consul didn't send whole", () => {
-  it.each([1, 600, 1_000_000])("by %i bytes reaches no client as a whole one", async (beforeEndBytes) => {
-    await proxy.use({ kind: "cut-response", at: { beforeEndBytes }, ending: "clean" }, onSnapshot);
-    const saved = await saveWithCurl({ address: url(), token });
-    // curl's "partial file".
-    expect(saved.code).toBe(18);
-    expect(saved.archive?.length).toBeLessThan(typicalBytes - 60_000);
-    expect(await newest()).toMatchObject({ state: "failed", failureCode: "consul_broken_stream" });
-    const again = await saveWithConsul({ address: server.origin, token });
-    expect(again).toMatchObject({ code: 1, archive: null });
-    expect(again.said).toContain("unexpected EOF");
-  });
+  it.each([1, 600, 1_000_000])(
+    "and that lacks %i bytes never looks complete to a client",
+    async (beforeEndBytes) => {
+      await proxy.use({ kind: "cut-response", at: { beforeEndBytes }, ending: "clean" }, onSnapshot);
+      const saved = await saveWithCurl({ address: url(), token });
+      // curl's "partial file".
+      expect(saved.code).toBe(18);
+      expect(saved.archive?.length).toBeLessThan(typicalBytes - 60_000);
+      expect(await newest()).toMatchObject({ state: "failed", failureCode: "consul_broken_stream" });
+      const again = await saveWithConsul({ address: server.origin, token });
+      expect(again).toMatchObject({ code: 1, archive: null });
+      expect(again.said).toContain("unexpected EOF");
+    },
+  );
 
   it("is reported with an explanation if no byte was sent yet", async () => {
     await proxy.use({ kind: "cut-response", at: { afterBytes: 20_000 }, ending: "clean" }, onSnapshot);
@@ -118,7 +121,7 @@ describe("a client", () => {
     expect(saved.archive?.equals(kept)).toBe(true);
   });
 
-  it("that goes away breaks nothing, and the log says how much it got", async () => {
+  it("that disconnects breaks nothing, and the log says how much it got", async () => {
     const held = await proxy.hold("answer", onSnapshot);
     const child = spawn("curl", ["-s", "--limit-rate", "1M", "-H", `X-Consul-Token: ${token}`, url()]);
     registerChild(child);

@@ -122,7 +122,7 @@ describe("a request that is refused", () => {
     expect(written).not.toContain(token);
   });
 
-  it("hides other clusters from a token, and names the addresses to a token of several", async () => {
+  it("hides other clusters from a token, and lists the addresses if a token has several clusters", async () => {
     const { id } = await snapkeep.execute("clusters.create", { name: "other", addresses: [proxy.address] });
     const own = await ask("/consul/other/v1/snapshot", withToken(token));
     expect(own).toEqual({ status: 400, text: "This cluster doesn't exist." });

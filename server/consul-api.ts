@@ -29,14 +29,14 @@ export const isForConsul = (req: IncomingMessage): boolean =>
  */
 export async function answerConsulClient(
   exchange: ConsulExchange,
-  count: () => Promise<void>,
+  countRequest: () => Promise<void>,
 ): Promise<void> {
   const { runtime, req, res, context } = exchange;
   try {
     const request = parseConsulRequest(req);
     // Removes the token from the URL, so that it can't be logged.
     req.url = request.pathname;
-    await count();
+    await countRequest();
     await routeRequest(exchange, request);
   } catch (error) {
     const { requestId } = context;

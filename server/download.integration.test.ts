@@ -269,7 +269,7 @@ describe("a ticket", () => {
     expect((await get(url)).status).toBe(200);
   });
 
-  it("for a download opens no upload", async () => {
+  it("for a download doesn't work for an upload", async () => {
     const url = (await ticketFor(small.id)).replace("/downloads/", "/uploads/");
     const answer = await get(url, { method: "PUT", headers: { Origin: server.origin } });
     expect(answer.status).toBe(403);
@@ -290,7 +290,7 @@ describe("a ticket", () => {
   });
 });
 
-describe("a browser that goes away in the middle of a download", () => {
+describe("a browser that disconnects in the middle of a download", () => {
   /** Reads a little and then destroys the connection, as a closed tab does. */
   async function readAndLeave(url: string): Promise<void> {
     await new Promise<void>((resolve, reject) => {

@@ -184,7 +184,7 @@ describe("without a session", () => {
     expect(answer.text).not.toContain(canary);
   });
 
-  it.each(openPages)("the page %s is open, and knows nothing of the records", async (url) => {
+  it.each(openPages)("the page %s is public, and shows nothing from the database", async (url) => {
     const answer = await ask("GET", url);
     expect(answer.status).toBe(200);
     expect(answer.text).not.toContain(canary);
@@ -205,7 +205,7 @@ describe("without a session", () => {
     expect(sent.text).not.toContain("early-enter");
   });
 
-  it("the health question is answered with one word", async () => {
+  it("the health check is answered with one word", async () => {
     expect(await ask("GET", "/healthz")).toMatchObject({ status: 200, text: "ok\n" });
   });
 
@@ -249,7 +249,7 @@ it("unknown endpoints are reported to signed-in users, and hidden from others", 
 describe("every server action of the build", () => {
   const open = /sign-in\/actions|setup\/actions/;
 
-  it("answers unauthenticated without a session, unless it is there to get one", async () => {
+  it("answers unauthenticated without a session, unless it creates a session", async () => {
     const actions = actionIds();
     expect(actions.length).toBeGreaterThan(8);
     for (const [id, name] of actions) {
@@ -318,7 +318,7 @@ describe("with a session", () => {
     }
   });
 
-  it("a refusal leaves a line with its request id, through a route, an action and a stream", async () => {
+  it("a refusal is logged with its request ID, through a route, an action and a stream", async () => {
     const idOf = async (work: Promise<Answer>) => (await work).headers.get("x-request-id") ?? "no id";
     const [id = ""] = actionIds().find(([, name]) => !/sign-in|setup/.test(name)) ?? [];
     const headers = { ...ownOrigin(), "Next-Action": id, "Content-Type": "text/plain;charset=UTF-8" };

@@ -8,13 +8,13 @@ export const forwardedHeader = "x-snapkeep-forwarded";
 /** Signs with a key that only the instances of this installation know. */
 export type Sign = (text: string) => string;
 
-type Line = Pick<IncomingMessage, "method" | "url">;
+type RequestLine = Pick<IncomingMessage, "method" | "url">;
 
 // A signature is only valid for one method and path, so that a copied one is of little use.
-const buildTextToSign = ({ method, url }: Line, address: string): string =>
+const buildTextToSign = ({ method, url }: RequestLine, address: string): string =>
   `${address} ${method} ${normalizeRequestTarget(url ?? "/")}`;
 
-export const writeForwarded = (sign: Sign, req: Line, address: string): string =>
+export const writeForwarded = (sign: Sign, req: RequestLine, address: string): string =>
   `${address} ${sign(buildTextToSign(req, address))}`;
 
 /** The client's address from another instance. Null without a valid signature. */

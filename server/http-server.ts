@@ -30,7 +30,7 @@ import { onResponseClosed } from "./when-closed.ts";
 /** The timeout for small request bodies, which all except streams are. */
 const bodyMsMax = 60_000;
 
-/** Next's own limit for a server action. Its refusal looks like an action that has failed on the way. */
+/** Next's own limit for a server action. If Next refuses one itself, the page sees only a failed request. */
 const actionBytesMax = 1024 * 1024;
 
 /**
@@ -55,13 +55,13 @@ export function createConfiguredServer(listener: RequestListener): Server {
   server.requestTimeout = 0;
   server.headersTimeout = 30_000;
   server.keepAliveTimeout = keepAliveMs;
-  return server.on("clientError", answerUnreadable);
+  return server.on("clientError", respondToUnparsableRequest);
 }
 
 /** Answers all requests, including streams. */
 export function createListener(runtime: Runtime, pages: PageHandler, options: Options): RequestListener {
   const { ownOrigin, hsts, signForwarded, requestsPerMinute } = runtime.web;
-  const hopsOf = createHopCounter(runtime.web);
+  const countProxyHops = createHopCounter(runtime.web);
   const https = runtime.baseUrl.startsWith("https:");
   const rateLimit = createRateLimit(requestsPerMinute);
   // Not Next's own, which would run before the style attributes are renamed.
@@ -94,7 +94,7 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     const target = normalizeRequestTarget(req.url ?? "/");
     req.url = target ?? "/";
     const isForwarded = req.headers["x-forwarded-for"] !== undefined;
-    const identified = identify(req, hopsOf(req), signForwarded);
+    const identified = identify(req, countProxyHops(req), signForwarded);
     const { context, isFollowUp } = identified;
     if (isForwarded && !isFollowUp) runtime.web.noteProxy();
     countAnswer(res);
@@ -210,7 +210,7 @@ const formatResponseHead = (
   ].join("\r\n");
 
 /** Responds to a request that Node can't parse. Unlike Node's own response, it names the limit for URL and headers. */
-function answerUnreadable(
+function respondToUnparsableRequest(
   { code = "" }: NodeJS.ErrnoException,
   socket: Duplex & { _httpMessage?: ServerResponse | null },
 ): void {

@@ -50,7 +50,7 @@ const connections: Connection[] = [
 ];
 
 it.each(connections)(
-  "%s %s is answered with 429 when its user has enough of them",
+  "%s %s is answered with 429 when its user has reached the limit",
   async (method, path, load, by) => {
     const userId = server.user.kind === "person" ? server.user.userId : "";
     const { each, words } = limits[load];
@@ -75,7 +75,7 @@ it.each(connections)(
 );
 
 it.each(connections)(
-  "%s %s holds nothing if its client has left before it is handled",
+  "%s %s uses no slot if its client has left before it is handled",
   async (method, path, _load, by) => {
     const { runtime } = snapkeep;
     const handled: Promise<void>[] = [];
@@ -96,7 +96,7 @@ it.each(connections)(
   },
 );
 
-it("three hundred event streams of one user are ten, and a closed one makes room", async () => {
+it("a user gets ten of three hundred event streams, and closing one frees a slot", async () => {
   const open = (signal: AbortSignal) =>
     fetch(`${server.origin}${changesPath}`, { headers: { cookie: server.cookie }, signal });
   const stop = new AbortController();

@@ -8,12 +8,14 @@ type PortSetting = "SNAPKEEP_PORT" | "SNAPKEEP_METRICS_PORT";
 export const listen = (server: Server, env: Env, setting: PortSetting = "SNAPKEEP_PORT"): Promise<void> =>
   new Promise((resolve, reject) => {
     server.once("error", (cause) =>
-      reject(new AppError({ code: "internal", userMessage: listenFault(cause, env, setting), cause })),
+      reject(
+        new AppError({ code: "internal", userMessage: describeListenError(cause, env, setting), cause }),
+      ),
     );
     server.listen(env[setting], env.SNAPKEEP_HOST, resolve);
   });
 
-function listenFault(error: NodeJS.ErrnoException, env: Env, setting: PortSetting): string {
+function describeListenError(error: NodeJS.ErrnoException, env: Env, setting: PortSetting): string {
   const { SNAPKEEP_HOST: host, [setting]: port } = env;
   switch (error.code) {
     case "EADDRINUSE":

@@ -41,7 +41,7 @@ const stopGraceMs = 5_000;
 /** Signals closer together than this count as one. */
 const sameSignalMs = 1_000;
 
-function say(text: string): void {
+function printLine(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
@@ -70,10 +70,10 @@ async function preparePages(env: Env, dev: boolean): Promise<PreparedPages> {
   });
   await app.prepare();
   const pages = app.getRequestHandler();
-  const giveFile = dev ? () => false : createStaticFiles(path.join(appFolder, ".next", "static"));
+  const serveStaticFile = dev ? () => false : createStaticFiles(path.join(appFolder, ".next", "static"));
   return {
     handler: async (req, res) => {
-      if (!giveFile(req, res)) await requests.run({}, () => pages(req, res));
+      if (!serveStaticFile(req, res)) await requests.run({}, () => pages(req, res));
     },
     close: () => app.close(),
   };
@@ -103,8 +103,8 @@ async function main(): Promise<void> {
   const standby = url === null ? null : await startStandby({ env, log, url, migrationsFolder });
   if (standby !== null) stopOnSignal(standby.stop);
   // Loads the pages while this instance is waiting.
-  const early = standby === null ? null : preparePages(env, dev);
-  early?.catch(() => undefined);
+  const preloadedPages = standby === null ? null : preparePages(env, dev);
+  preloadedPages?.catch(() => undefined);
   const lease = await standby?.lease;
   const runtime = await buildRuntime({ env, log, migrationsFolder, lease }).catch(async (error: unknown) => {
     // Another instance may be able to start: this one's version or key can be the wrong one.
@@ -113,7 +113,7 @@ async function main(): Promise<void> {
   });
   removeFormerPrograms(runtime.dataFolder, here, lease !== undefined);
   shareWithNext(runtime);
-  const pages = await (early ?? preparePages(env, dev));
+  const pages = await (preloadedPages ?? preparePages(env, dev));
   const listener = createListener(runtime, pages.handler, { dev });
   const server = standby?.server ?? createConfiguredServer(listener);
   const getDatabaseFault = () => lease?.fault() ?? null;
@@ -127,8 +127,8 @@ async function main(): Promise<void> {
   }
   standby?.serveWith(listener, getDatabaseFault);
   offerCommandAccess(runtime, server, env);
-  say(`Snapkeep is ready at ${runtime.baseUrl}`);
-  for (const line of prepareSetupTokenMessage(runtime, env)) say(line);
+  printLine(`Snapkeep is ready at ${runtime.baseUrl}`);
+  for (const line of prepareSetupTokenMessage(runtime, env)) printLine(line);
   const { version, dataFolder } = runtime;
   log.info({ version, commit, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
   stopOnSignal(async () => {
@@ -164,7 +164,7 @@ function stopOnSignal(next: () => Promise<void>): void {
       stop?.().then(
         () => process.exit(0),
         (error: unknown) => {
-          say(
+          printLine(
             `Snapkeep did not shut down cleanly: ${error instanceof Error ? error.message : String(error)}`,
           );
           process.exit(1);
@@ -181,6 +181,6 @@ process.on("exit", (exitCode) => {
 main().catch((error: unknown) => {
   // It was stopped while waiting for another instance, which is no error.
   if (stoppingSinceMs !== null) return;
-  say(isAppError(error) ? error.userMessage : error instanceof Error ? error.message : String(error));
+  printLine(isAppError(error) ? error.userMessage : error instanceof Error ? error.message : String(error));
   process.exit(1);
 });

@@ -9,12 +9,12 @@ import { toWebHeaders } from "./request-context.ts";
 export const metricsPath = "/metrics";
 
 /** The number of responses by the first digit of their status. */
-const answers: Record<string, number> = { "2xx": 0, "3xx": 0, "4xx": 0, "5xx": 0 };
+const responseCounts: Record<string, number> = { "2xx": 0, "3xx": 0, "4xx": 0, "5xx": 0 };
 
 export function countAnswer(res: ServerResponse): void {
   res.once("finish", () => {
     const kind = `${Math.floor(res.statusCode / 100)}xx`;
-    answers[kind] = (answers[kind] ?? 0) + 1;
+    responseCounts[kind] = (responseCounts[kind] ?? 0) + 1;
   });
 }
 
@@ -28,22 +28,22 @@ export async function sendMetrics(
   const caller = await runtime.callerOf(toWebHeaders(req), context.address, context.requestId);
   if (caller === null)
     throw new AppError({ code: "unauthenticated", userMessage: "An API token is required." });
-  const { text, contentType } = await runtime.metrics(caller, answers);
+  const { text, contentType } = await runtime.metrics(caller, responseCounts);
   res.writeHead(200, { "Content-Type": contentType, "Cache-Control": "no-store" }).end(text);
 }
 
 /**
  * A separate port for metrics without a sign-in.
- * @param active null while this instance stands by, or has no database
+ * @param getActiveRuntime null while this instance stands by, or has no database
  */
-export function createMetricsServer(active: () => Runtime | null): Server {
+export function createMetricsServer(getActiveRuntime: () => Runtime | null): Server {
   return createServer((req, res) => {
     if (req.method !== "GET" || req.url?.split("?")[0] !== metricsPath) {
       res.writeHead(404).end();
       return;
     }
-    const runtime = active();
-    (runtime?.metrics(null, answers) ?? renderInactiveMetrics()).then(
+    const runtime = getActiveRuntime();
+    (runtime?.metrics(null, responseCounts) ?? renderInactiveMetrics()).then(
       ({ text, contentType }) => res.writeHead(200, { "Content-Type": contentType }).end(text),
       (error: unknown) => {
         runtime?.log.warn({ err: error }, "metrics could not be collected");
@@ -54,9 +54,12 @@ export function createMetricsServer(active: () => Runtime | null): Server {
 }
 
 /** @returns null without SNAPKEEP_METRICS_PORT. @throws AppError if it can't listen. */
-export async function listenForMetrics(env: Env, active: () => Runtime | null): Promise<Server | null> {
+export async function listenForMetrics(
+  env: Env,
+  getActiveRuntime: () => Runtime | null,
+): Promise<Server | null> {
   if (env.SNAPKEEP_METRICS_PORT === undefined) return null;
-  const server = createMetricsServer(active);
+  const server = createMetricsServer(getActiveRuntime);
   await listen(server, env, "SNAPKEEP_METRICS_PORT");
   return server;
 }

@@ -2,9 +2,9 @@ import type { IncomingMessage } from "node:http";
 import { AppError } from "#core/kernel/errors.ts";
 import { parseBearerToken } from "#core/runtime/index.ts";
 
-const harmless = ["GET", "HEAD", "OPTIONS"];
+const safeMethods = ["GET", "HEAD", "OPTIONS"];
 /** These requests start a session with only their body. Another site must not be able to sign a browser in. */
-const signingIn = ["/api/v1/sign-in", "/api/v1/setup"];
+const signInPaths = ["/api/v1/sign-in", "/api/v1/setup"];
 
 /**
  * Changes must come from our own pages: their Origin must be Snapkeep's address. This single rule applies to actions,
@@ -13,8 +13,8 @@ const signingIn = ["/api/v1/sign-in", "/api/v1/setup"];
  * @throws AppError `forbidden`.
  */
 export function assertSameOrigin(req: IncomingMessage, ownOrigin: string | null): void {
-  if (harmless.includes(req.method ?? "GET")) return;
-  if (isByToken(req)) return;
+  if (safeMethods.includes(req.method ?? "GET")) return;
+  if (isAuthenticatedByToken(req)) return;
   const { origin, host } = req.headers;
   if (origin !== undefined && URL.canParse(origin)) {
     if (ownOrigin === null ? new URL(origin).host === host : new URL(origin).origin === ownOrigin) return;
@@ -30,9 +30,9 @@ export function assertSameOrigin(req: IncomingMessage, ownOrigin: string | null)
  * A form on another site can make a browser send a name and password (Basic), but never an API token. Any other Bearer
  * token can come from a proxy, which also adds it to that form's request, so it doesn't count if there is a cookie.
  */
-function isByToken(req: IncomingMessage): boolean {
+function isAuthenticatedByToken(req: IncomingMessage): boolean {
   const path = (req.url ?? "/").split("?")[0] ?? "/";
-  if (!path.startsWith("/api/v1/") || signingIn.includes(path)) return false;
+  if (!path.startsWith("/api/v1/") || signInPaths.includes(path)) return false;
   const bearer = parseBearerToken(req.headers.authorization);
   return bearer !== null && (bearer.own || req.headers.cookie === undefined);
 }

@@ -14,13 +14,21 @@ const connectMs = 3_000;
 export const notActiveStatus = 421;
 
 /** Headers that are only valid for one connection. */
-const ofConnection = ["connection", "keep-alive", "proxy-connection", "upgrade", "te", "trailer", "expect"];
+const hopByHopHeaders = [
+  "connection",
+  "keep-alive",
+  "proxy-connection",
+  "upgrade",
+  "te",
+  "trailer",
+  "expect",
+];
 
 /** Another instance and the open connections to it. */
 export type Peer = { address: URL; agent: Agent };
 
 /**
- * @param address from the database, so that the network can't talk this instance out of a required tunnel
+ * @param address from the database, so that an attacker on the network can't turn off a required tunnel
  * @param onPlain called if a preferred tunnel is refused
  */
 export function createPeer(address: string, sign: Sign, onPlain: () => void): Peer {
@@ -43,41 +51,41 @@ const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers["content-length"] !== undefined || headers["transfer-encoding"] !== undefined;
 
 /** Removes headers, and keeps the order and spelling of the others. */
-function withoutHeaders(raw: readonly string[], names: readonly string[]): string[] {
+function removeHeaders(raw: readonly string[], names: readonly string[]): string[] {
   return raw.filter((_, index) => !names.includes((raw[index - (index % 2)] ?? "").toLowerCase()));
 }
 
-type Line = Pick<IncomingMessage, "method" | "url">;
+type RequestLine = Pick<IncomingMessage, "method" | "url">;
 
-function open(peer: Peer, { method, url }: Line, headers: string[]): ClientRequest {
+function openRequest(peer: Peer, { method, url }: RequestLine, headers: string[]): ClientRequest {
   const { protocol, hostname, port } = peer.address;
   const { request } = protocol === "https:" ? https : http;
   const host = hostname.replace(/^\[|\]$/g, "");
-  const sent = request({ agent: peer.agent, host, port, method, path: url, headers });
-  sent.once("socket", (socket) => {
+  const peerRequest = request({ agent: peer.agent, host, port, method, path: url, headers });
+  peerRequest.once("socket", (socket) => {
     if (!socket.connecting) return;
-    const timer = setTimeout(() => sent.destroy(new Error("no connection in time")), connectMs);
+    const timer = setTimeout(() => peerRequest.destroy(new Error("no connection in time")), connectMs);
     socket.once("connect", () => clearTimeout(timer)).once("close", () => clearTimeout(timer));
   });
-  return sent;
+  return peerRequest;
 }
 
 /** @returns null if the other instance responds and is active, else why not. */
 export function probePeerFault(peer: Peer): Promise<string | null> {
-  const sent = open(peer, { method: "GET", url: "/healthz" }, [
+  const peerRequest = openRequest(peer, { method: "GET", url: "/healthz" }, [
     "Host",
     peer.address.host,
     forwardedHeader,
     "",
   ]);
   return new Promise((resolve) => {
-    sent.setTimeout(connectMs, () => sent.destroy());
-    sent.once("close", () => resolve("no response"));
-    sent.once("response", (answer) => {
-      answer.resume();
-      resolve(answer.statusCode === notActiveStatus ? "it isn't active" : null);
+    peerRequest.setTimeout(connectMs, () => peerRequest.destroy());
+    peerRequest.once("close", () => resolve("no response"));
+    peerRequest.once("response", (peerResponse) => {
+      peerResponse.resume();
+      resolve(peerResponse.statusCode === notActiveStatus ? "it isn't active" : null);
     });
-    sent.on("error", (error) => resolve(error.message)).end();
+    peerRequest.on("error", (error) => resolve(error.message)).end();
   });
 }
 
@@ -95,18 +103,18 @@ export function passOn(
 ): Promise<Outcome> {
   // A repeated request can come after its client has left. Nothing would close it then.
   if (isClosed(res)) return Promise.resolve("broken");
-  const headers = withoutHeaders(req.rawHeaders, [...ofConnection, forwardedHeader]);
+  const headers = removeHeaders(req.rawHeaders, [...hopByHopHeaders, forwardedHeader]);
   headers.push(forwardedHeader, forwarded);
   if (!hasBody(req) && req.method !== "GET" && req.method !== "HEAD") headers.push("Content-Length", "0");
-  const sent = open(peer, req, headers);
+  const peerRequest = openRequest(peer, req, headers);
   return new Promise((resolve) => {
     let wasConnected = false;
-    const stopWaiting = onResponseClosed(res, () => sent.destroy());
+    const stopWaiting = onResponseClosed(res, () => peerRequest.destroy());
     const settle = (outcome: Outcome) => {
       if (outcome !== "answered") stopWaiting();
       resolve(outcome);
     };
-    sent.once("socket", (socket) => {
+    peerRequest.once("socket", (socket) => {
       wasConnected = !socket.connecting;
       // A reused connection would gather a listener per request.
       if (!wasConnected)
@@ -115,31 +123,31 @@ export function passOn(
         });
     });
     // Can also happen after the response: an instance that rejects an upload closes the connection early.
-    sent.on("error", () => settle(wasConnected ? "broken" : "not-active"));
-    sent.once("response", (answer) => {
-      if (answer.statusCode === notActiveStatus) {
-        answer.resume();
+    peerRequest.on("error", () => settle(wasConnected ? "broken" : "not-active"));
+    peerRequest.once("response", (peerResponse) => {
+      if (peerResponse.statusCode === notActiveStatus) {
+        peerResponse.resume();
         return settle("not-active");
       }
-      sendAnswer(answer, req, res);
+      relayResponse(peerResponse, req, res);
       settle("answered");
     });
-    if (hasBody(req)) req.pipe(sent);
-    else sent.end();
+    if (hasBody(req)) req.pipe(peerRequest);
+    else peerRequest.end();
   });
 }
 
-function sendAnswer(answer: IncomingMessage, req: IncomingMessage, res: ServerResponse): void {
-  const headers = withoutHeaders(answer.rawHeaders, [...ofConnection, "transfer-encoding"]);
+function relayResponse(peerResponse: IncomingMessage, req: IncomingMessage, res: ServerResponse): void {
+  const headers = removeHeaders(peerResponse.rawHeaders, [...hopByHopHeaders, "transfer-encoding"]);
   // The rest of a rejected upload would look like the next request.
   if (!req.complete && hasBody(req)) headers.push("Connection", "close");
-  res.writeHead(answer.statusCode ?? 502, answer.statusMessage, headers);
+  res.writeHead(peerResponse.statusCode ?? 502, peerResponse.statusMessage, headers);
   // A stream of events can be silent at first, and the client must know that it is open.
   res.flushHeaders();
-  answer.pipe(res, { end: false });
-  answer.once("close", () => {
+  peerResponse.pipe(res, { end: false });
+  peerResponse.once("close", () => {
     req.unpipe();
-    if (answer.complete) endWhenSent(res);
+    if (peerResponse.complete) endWhenSent(res);
     else res.destroy();
   });
 }

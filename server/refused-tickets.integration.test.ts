@@ -86,7 +86,7 @@ const kinds = [
 ] as const;
 
 describe.each(kinds)("the ticket of an %s", (_kind, action, ask) => {
-  it("opens it once; used again it is refused, with a row and a line", async () => {
+  it("works once, and a second use is refused, audited and logged", async () => {
     const address = fresh();
     const { url } = await ask();
     expect(await open(url, address)).toMatchObject({ status: 200 });
@@ -99,7 +99,7 @@ describe.each(kinds)("the ticket of an %s", (_kind, action, ask) => {
     expect(lineOf(again.id)).toEqual([["info", "ticket_invalid"]]);
   });
 
-  it("is refused once its minute is over", async () => {
+  it("expires after a minute", async () => {
     const address = fresh();
     const { url } = await ask();
     offsetMs += 60_000;
@@ -176,7 +176,7 @@ describe("an export", () => {
     expect((await outcomes()).at(-1)).toBe("ok");
   });
 
-  it("of the log that breaks off is failed in it", async () => {
+  it("of the log that is interrupted is recorded as failed", async () => {
     await withRecordsFile(snapkeep.dataFolder, fillLog);
     const address = fresh();
     const { url } = await snapkeep.execute("audit.export", { format: "jsonl" }, server.user);
@@ -215,7 +215,7 @@ function readAndLeave(url: string, address: string): Promise<void> {
   });
 }
 
-describe("an API token that is no good any more", () => {
+describe("an API token that is no longer valid", () => {
   const use = (text: string, address: string) =>
     open("/api/v1/audit/export?format=csv", address, { Authorization: `Bearer ${text}` });
   const made = async (lifeDays: number | null) => {
@@ -224,7 +224,7 @@ describe("an API token that is no good any more", () => {
     return { text: noteSecret(text), id: token.id };
   };
 
-  it("leaves a row with its name when it is used, one a day however often", async () => {
+  it("gets an audit entry with its name when it is used, at most once a day", async () => {
     const address = fresh();
     const { text, id } = await made(null);
     await snapkeep.execute("tokens.revoke", { id }, server.user);

@@ -45,11 +45,11 @@ export function identify(
   trustedHops: number,
   signForwarded: Sign | null = null,
 ): Identified {
-  const first = parseSignedValues(req);
-  const seenElsewhere = signForwarded === null ? null : readForwarded(signForwarded, req);
-  const { requestId, address } = first ?? {
+  const originalRequest = parseSignedValues(req);
+  const addressFromInstance = signForwarded === null ? null : readForwarded(signForwarded, req);
+  const { requestId, address } = originalRequest ?? {
     requestId: newRequestId(),
-    address: seenElsewhere ?? resolveClientAddress(req, trustedHops),
+    address: addressFromInstance ?? resolveClientAddress(req, trustedHops),
   };
   delete req.headers[forwardedHeader];
   // Also with proxies: Next and the sign-in library would believe the first entry, which the client wrote.
@@ -59,7 +59,7 @@ export function identify(
   req.headers[sealHeader] = signRequestValues(requestId, address);
   req.headers[pathHeader] = req.url ?? "/";
   const userAgent = req.headers["user-agent"]?.slice(0, 300) ?? null;
-  return { context: { requestId, address, userAgent, door: "stream" }, isFollowUp: first !== null };
+  return { context: { requestId, address, userAgent, door: "stream" }, isFollowUp: originalRequest !== null };
 }
 
 function signRequestValues(requestId: string, address: string): string {
@@ -87,11 +87,11 @@ export function resolveClientAddress(req: IncomingMessage, trustedHops: number):
   const peer = stripIpv6Mapping(req.socket.remoteAddress ?? "unknown");
   if (trustedHops === 0) return peer;
   const forwarded = [req.headers["x-forwarded-for"] ?? []].flat().join(",");
-  const seen = forwarded
+  const forwardedAddresses = forwarded
     .split(",")
     .map((part) => part.trim())
     .filter((part) => part !== "");
-  const client = withoutPort(seen.at(-trustedHops) ?? seen[0] ?? peer);
+  const client = stripPort(forwardedAddresses.at(-trustedHops) ?? forwardedAddresses[0] ?? peer);
   // Invalid addresses don't count, because a client could use a new one each time.
   return isIP(client) === 0 ? peer : client;
 }
@@ -99,12 +99,12 @@ export function resolveClientAddress(req: IncomingMessage, trustedHops: number):
 const stripIpv6Mapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, "");
 
 /** Some proxies add the port, which changes with each connection. */
-function withoutPort(text: string): string {
+function stripPort(text: string): string {
   const bracketed = /^\[([^\]]+)\](?::\d+)?$/.exec(text)?.[1];
   return stripIpv6Mapping(bracketed ?? text.replace(/^(\d+\.\d+\.\d+\.\d+):\d+$/, "$1"));
 }
 
-/** Node's headers as the web's, for the session check. */
+/** Converts Node's headers to a `Headers` object, for the session check. */
 export function toWebHeaders(req: IncomingMessage): Headers {
   const headers = new Headers();
   for (const [name, value] of Object.entries(req.headers)) {

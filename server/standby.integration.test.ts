@@ -87,7 +87,7 @@ async function upload(body: Buffer) {
   return { url: `${origin}${url}`, snapshotId };
 }
 
-it("hands on uploads, downloads and open streams as they are", async () => {
+it("forwards uploads, downloads and open streams unchanged", async () => {
   for (const name of ["a", "b", "c"]) await writeKey(consul.target(), name, seedBytes(name, 500_000));
   const body = await fetchArchive(consul.target());
   const { url, snapshotId } = await upload(body);
@@ -244,7 +244,7 @@ it("names the database's fault while it waits, and while it is active without it
   expect(await ask(`${origin}/page`)).toEqual([200, "served here"]);
 });
 
-it("an address that is no longer the active one's ends with an error and doesn't go round", async () => {
+it("an address that is no longer the active one's causes an error instead of a forwarding loop", async () => {
   standby.follow({ active: origin, fault: null });
   const [status, said] = await ask(`${origin}/page`);
   expect([status, JSON.parse(said).detail]).toEqual([
@@ -283,7 +283,7 @@ it("open connections end when another instance becomes the active one", async ()
   await expect(rest).rejects.toThrow();
 });
 
-it("reuses its connections, and gathers nothing on them", async () => {
+it("reuses its connections, and leaks no listeners on them", async () => {
   const warnings: string[] = [];
   const note = ({ message }: Error) => void warnings.push(message);
   process.on("warning", note);

@@ -19,7 +19,7 @@ const retryAfterS = 5;
 
 const isPage = ({ method, headers }: IncomingMessage): boolean =>
   method === "GET" && headers.accept?.includes("text/html") === true;
-const isHarmless = ({ method }: IncomingMessage): boolean => method === "GET" || method === "HEAD";
+const isReadRequest = ({ method }: IncomingMessage): boolean => method === "GET" || method === "HEAD";
 
 const createUnavailableError = (userMessage: string) =>
   new AppError({ code: "stopping", userMessage, retryable: true, retryAfterS });
@@ -47,58 +47,59 @@ export type StandbyOptions = ProxySettings & {
 };
 
 /** Answers requests while this instance waits, by passing them on to the active one, and while it has no database. */
-export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
-  const hopsOf = createHopCounter(proxies);
-  let seen: Seen = { active: null, fault: null };
+export function createStandby({ signature: getSigner, log, ...proxies }: StandbyOptions) {
+  const countProxyHops = createHopCounter(proxies);
+  let activeStatus: Seen = { active: null, fault: null };
   let peer: Peer | null = null;
   let activeHere: { listener: RequestListener; fault: () => string | null } | null = null;
   const getWorkingListener = () => (activeHere?.fault() === null ? activeHere.listener : null);
-  const getDatabaseFault = () => activeHere?.fault() ?? seen.fault;
+  const getDatabaseFault = () => activeHere?.fault() ?? activeStatus.fault;
 
   function getOrCreateActivePeer(): Peer | null {
-    const sign = signature();
-    if (seen.active !== null && sign !== null) peer ??= createPeer(seen.active, sign, warnOfPlain);
+    const sign = getSigner();
+    if (activeStatus.active !== null && sign !== null)
+      peer ??= createPeer(activeStatus.active, sign, warnAboutPlainHttp);
     return peer;
   }
 
-  let plainTo: Peer | null = null;
-  function warnOfPlain(): void {
-    if (plainTo === peer) return;
-    plainTo = peer;
+  let peerWarnedAsPlain: Peer | null = null;
+  function warnAboutPlainHttp(): void {
+    if (peerWarnedAsPlain === peer) return;
+    peerWarnedAsPlain = peer;
     log.warn(
       { address: peer?.address.origin },
       "requests to the active instance aren't encrypted, because CONNECT is refused on the way. With a proxy or a service mesh between instances, set SNAPKEEP_INSTANCE_ENCRYPTION=false. Otherwise, set it to true",
     );
   }
 
-  let warnedOf: Peer | null = null;
-  function warnOnce(unreachable: Peer, reason?: string): void {
-    if (warnedOf === unreachable) return;
-    warnedOf = unreachable;
+  let peerWarnedAsUnreachable: Peer | null = null;
+  function warnUnreachableOnce(unreachable: Peer, reason?: string): void {
+    if (peerWarnedAsUnreachable === unreachable) return;
+    peerWarnedAsUnreachable = unreachable;
     log.warn(
       { address: unreachable.address.origin, reason },
       "can't reach the active instance; if it is running, check its SNAPKEEP_INSTANCE_URL. With a proxy or a service mesh between instances, set SNAPKEEP_INSTANCE_ENCRYPTION=false",
     );
   }
 
-  async function ask(req: IncomingMessage, res: ServerResponse): Promise<Outcome> {
-    const sign = signature();
+  async function tryForward(req: IncomingMessage, res: ServerResponse): Promise<Outcome> {
+    const sign = getSigner();
     const target = getOrCreateActivePeer();
     if (target === null || sign === null) return "not-active";
-    const forwarded = writeForwarded(sign, req, resolveClientAddress(req, hopsOf(req)));
+    const forwarded = writeForwarded(sign, req, resolveClientAddress(req, countProxyHops(req)));
     const outcome = await passOn(target, req, res, forwarded);
-    if (outcome === "not-active") warnOnce(target);
+    if (outcome === "not-active") warnUnreachableOnce(target);
     // The active instance may have closed an idle connection in the moment in which this request used it.
-    const isWorthRetrying = outcome === "broken" && isHarmless(req) && target === peer;
+    const isWorthRetrying = outcome === "broken" && isReadRequest(req) && target === peer;
     return isWorthRetrying ? passOn(target, req, res, forwarded) : outcome;
   }
 
   async function forwardToActive(req: IncomingMessage, res: ServerResponse): Promise<void> {
     const giveUpMs = performance.now() + (isPage(req) ? patienceMs : 0);
     for (;;) {
-      const outcome = await ask(req, res);
+      const outcome = await tryForward(req, res);
       if (outcome === "answered" || res.destroyed) return;
-      if (outcome === "broken" && !isHarmless(req)) throw createInterruptedError();
+      if (outcome === "broken" && !isReadRequest(req)) throw createInterruptedError();
       if (performance.now() >= giveUpMs) throw createUnavailableError(describeUnavailability());
       await sleep(retryMs);
       const listener = getWorkingListener();
@@ -109,33 +110,36 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
   function describeUnavailability(): string {
     const fault = getDatabaseFault();
     if (fault !== null) return fault;
-    return seen.active === null
+    return activeStatus.active === null
       ? "No Snapkeep instance is active at the moment. One is starting."
       : "The active Snapkeep instance can't be reached. If it has failed, another one takes over within seconds.";
   }
 
-  async function ready(): Promise<string[]> {
+  async function listReadinessFaults(): Promise<string[]> {
     const fault = getDatabaseFault();
     if (fault !== null) return [fault];
     const target = getOrCreateActivePeer();
     if (target === null) return ["No instance is active."];
     const reason = await probePeerFault(target);
     if (reason === null) return [];
-    warnOnce(target, reason);
+    warnUnreachableOnce(target, reason);
     return ["The active instance can't be reached."];
   }
-  const health = { version, readiness: { alive: async () => [], ready, serving: ready } };
+  const health = {
+    version,
+    readiness: { alive: async () => [], ready: listReadinessFaults, serving: listReadinessFaults },
+  };
 
   return {
-    /** Takes in which instance is active now. */
+    /** Updates which instance is active. */
     follow(next: Seen): void {
-      if (next.active !== seen.active) {
+      if (next.active !== activeStatus.active) {
         // Open requests to a host that disappeared would never end.
         peer?.agent.destroy();
         peer = null;
         log.info({ active: next.active }, next.active === null ? "no instance is active" : "standing by");
       }
-      seen = next;
+      activeStatus = next;
     },
     /** This instance is active now, and answers with this listener unless it has a fault. */
     serveWith(listener: RequestListener, fault: () => string | null): void {

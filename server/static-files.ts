@@ -13,16 +13,16 @@ const yearSeconds = 365 * 24 * 3_600;
  */
 export function createStaticFiles(folder: string): (req: IncomingMessage, res: ServerResponse) => boolean {
   // Names change with the contents, so browsers can cache them forever.
-  const give = sirv(folder, { gzip: true, immutable: true, maxAge: yearSeconds });
+  const serveFile = sirv(folder, { gzip: true, immutable: true, maxAge: yearSeconds });
   return (req, res) => {
     const { url = "/", method } = req;
     if (!url.startsWith(`${prefix}/`) || (method !== "GET" && method !== "HEAD")) return false;
-    let isThere = true;
+    let fileExists = true;
     req.url = url.slice(prefix.length);
-    give(req, res, () => {
-      isThere = false;
+    serveFile(req, res, () => {
+      fileExists = false;
     });
     req.url = url;
-    return isThere;
+    return fileExists;
   };
 }

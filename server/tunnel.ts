@@ -18,12 +18,12 @@ const handshakeMs = 10_000;
 const deriveTunnelKey = (sign: Sign): Buffer => Buffer.from(sign("tunnel"), "hex");
 
 /** Lets a server accept tunnels, and answer the requests in them like all others. */
-export function acceptTunnels(server: Server, signature: () => Sign | null): void {
+export function acceptTunnels(server: Server, getSigner: () => Sign | null): void {
   const tls = createServer({
     ...onlyWithKey,
     handshakeTimeout: handshakeMs,
     pskCallback() {
-      const sign = signature();
+      const sign = getSigner();
       return sign === null ? null : deriveTunnelKey(sign);
     },
   });
@@ -41,8 +41,8 @@ export function acceptTunnels(server: Server, signature: () => Sign | null): voi
 type Target = { host: string; port: number };
 type Done = (error: Error | null, socket?: Duplex) => void;
 
-/** What a proxy does with CONNECT. An instance always accepts it. */
-class Refused extends Error {}
+/** CONNECT was refused. Only a proxy does that, because an instance always accepts it. */
+class ConnectRefusedError extends Error {}
 
 /**
  * An agent whose connections are tunnels. A request gets one only after the other side has proven the key.
@@ -54,7 +54,8 @@ export function createTunnelAgent(sign: Sign, connectMs: number, onPlain?: () =>
   function createConnection({ host, port }: Target, done: Done): undefined {
     openTunnel({ host, port }, { sign, connectMs }, (error, secure) => {
       if (error === null) hasWorked = true;
-      if (onPlain === undefined || hasWorked || !(error instanceof Refused)) return done(error, secure);
+      if (onPlain === undefined || hasWorked || !(error instanceof ConnectRefusedError))
+        return done(error, secure);
       done(null, connectPlain({ host, port, noDelay: true }, onPlain));
     });
   }
@@ -78,11 +79,12 @@ function openTunnel(
   }
   const timer = setTimeout(settle, connectMs, new Error("no connection in time"));
   opening.on("error", (error: NodeJS.ErrnoException) =>
-    settle(error.code === "ECONNRESET" ? new Refused("there was no response to CONNECT") : error),
+    settle(error.code === "ECONNRESET" ? new ConnectRefusedError("there was no response to CONNECT") : error),
   );
   opening.once("connect", ({ statusCode }, opened) => {
     socket = opened.on("error", settle);
-    if (statusCode !== 200) return settle(new Refused(`the response to CONNECT was ${statusCode}`));
+    if (statusCode !== 200)
+      return settle(new ConnectRefusedError(`the response to CONNECT was ${statusCode}`));
     const options: ConnectionOptions = {
       ...onlyWithKey,
       socket,

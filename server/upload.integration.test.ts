@@ -238,7 +238,7 @@ describe("an upload's body", () => {
 });
 
 describe("an upload without permission", () => {
-  it("without a session is answered 401, and the ticket stays good", async () => {
+  it("without a session is answered 401, and the ticket stays valid", async () => {
     const { url } = await begin({ bytes: fromConsul.length });
     const put = (sent: Record<string, string>) =>
       exchangeRaw(`${server.origin}${url}`, { method: "PUT", headers: sent, body: fromConsul });

@@ -107,7 +107,7 @@ it("an idle connection stays longer than the 600 s of Google's load balancers", 
   expect(Number(/^timeout=(\d+)$/.exec(String(headers["keep-alive"]))?.[1])).toBeGreaterThan(600);
 });
 
-describe("without one", () => {
+describe("without a base URL", () => {
   it("https isn't required, and the page's own host counts, regardless of proxy headers", async () => {
     const { server } = await open();
     expect((await ask("GET", "/")).headers["strict-transport-security"]).toBeUndefined();
@@ -179,7 +179,7 @@ describe("the client's address", () => {
 });
 
 describe("too many requests", () => {
-  it("are refused with when to come back, by address; the health question is always answered", async () => {
+  it("are refused per address with the time to retry, but the health check is always answered", async () => {
     await openNew({ SNAPKEEP_REQUESTS_PER_MINUTE: "10", SNAPKEEP_TRUSTED_PROXIES: "1" });
     const from = (address: string) => ask("GET", "/stream/x", { "X-Forwarded-For": address });
     const statuses: number[] = [];
@@ -197,7 +197,7 @@ describe("too many requests", () => {
       expect(headers).toMatchObject({ "x-content-type-options": "nosniff", "x-frame-options": "DENY" });
     }
     expect((await from("10.0.0.2")).status).toBe(401);
-    // A made-up token brings no share of its own.
+    // A made-up token doesn't get its own limit.
     const withToken = await ask("GET", "/stream/x", {
       "X-Forwarded-For": "10.0.0.1",
       Authorization: "Bearer skt_x",
@@ -207,7 +207,7 @@ describe("too many requests", () => {
   });
 });
 
-describe("no way around the count of requests", () => {
+describe("the request limit can't be bypassed", () => {
   const statuses = async (from: (at: number) => [path: string, address: string]) => {
     await openNew({ SNAPKEEP_REQUESTS_PER_MINUTE: "10", SNAPKEEP_TRUSTED_PROXIES: "1" });
     const all: number[] = [];
@@ -218,10 +218,10 @@ describe("no way around the count of requests", () => {
     return all.slice(10);
   };
 
-  it("is a path that begins like a file of the pages", async () => {
+  it("with a path that begins like a static file", async () => {
     expect(await statuses(() => ["/_next/static/../../api/v1/session", "10.0.0.1"])).toEqual([429, 429]);
   });
-  it("is another address of the same IPv6 customer", async () => {
+  it("with another address of the same IPv6 network", async () => {
     expect(await statuses((at) => ["/stream/x", `2001:db8::${at}`])).toEqual([429, 429]);
   });
 });

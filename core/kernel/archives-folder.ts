@@ -2,14 +2,14 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { type Env, readEnv } from "./env.ts";
 
-const resolveNoteFile = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "archives.path");
+const resolvePathFile = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "archives.path");
 
 export const resolveArchivesFolder = (env: Env): string =>
   path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, "archives"));
 
-function readNotedFolder(env: Env): string | undefined {
+function readSavedFolder(env: Env): string | undefined {
   try {
-    return readFileSync(resolveNoteFile(env), "utf8").trim() || undefined;
+    return readFileSync(resolvePathFile(env), "utf8").trim() || undefined;
   } catch {
     return undefined;
   }
@@ -18,15 +18,15 @@ function readNotedFolder(env: Env): string | undefined {
 /** Tells commands the server's SNAPKEEP_ARCHIVES. A shell or a cron job usually has only SNAPKEEP_DATA. */
 export function noteArchivesFolder(env: Env): void {
   const folder = resolveArchivesFolder(env);
-  if (folder === path.resolve(env.SNAPKEEP_DATA, "archives")) rmSync(resolveNoteFile(env), { force: true });
-  else if (folder !== readNotedFolder(env))
-    writeFileSync(resolveNoteFile(env), `${folder}\n`, { mode: 0o600 });
+  if (folder === path.resolve(env.SNAPKEEP_DATA, "archives")) rmSync(resolvePathFile(env), { force: true });
+  else if (folder !== readSavedFolder(env))
+    writeFileSync(resolvePathFile(env), `${folder}\n`, { mode: 0o600 });
 }
 
 /** Without SNAPKEEP_ARCHIVES, a command uses the archive folder of the server's last start. */
 export const withNotedArchives = (env: Env): Env => ({
   ...env,
-  SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? readNotedFolder(env),
+  SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? readSavedFolder(env),
 });
 
 /** The settings of a command. */

@@ -1,7 +1,7 @@
 /** The audited fields of a row before and after a change. null if the row didn't exist before or was deleted. */
 export type Changes = { before: Record<string, unknown> | null; after: Record<string, unknown> | null };
 
-/** All that the audit log says about a secret. */
+/** The audit log records this text instead of a secret's value. */
 export const changedSecret = "changed";
 
 const extractSecrets = (setting: object): Map<string, unknown> =>
@@ -16,10 +16,10 @@ export function toChanges(fields: readonly string[], before: object | null, afte
           fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
         );
   if (before === null || after === null) return { before: pick(before), after: pick(after) };
-  const old = extractSecrets(before);
-  const now = extractSecrets(after);
-  const changed = [...old.keys(), ...now.keys()]
-    .filter((name) => (old.get(name) || "") !== (now.get(name) || ""))
+  const oldSecrets = extractSecrets(before);
+  const newSecrets = extractSecrets(after);
+  const changedEntries = [...oldSecrets.keys(), ...newSecrets.keys()]
+    .filter((name) => (oldSecrets.get(name) || "") !== (newSecrets.get(name) || ""))
     .map((name) => [name, changedSecret]);
-  return { before: pick(before), after: { ...pick(after), ...Object.fromEntries(changed) } };
+  return { before: pick(before), after: { ...pick(after), ...Object.fromEntries(changedEntries) } };
 }

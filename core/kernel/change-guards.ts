@@ -5,16 +5,16 @@ export type ChangeGuard = (id: string) => Promise<string | null>;
 
 /** Lets upper layers block a change in a lower layer, without a dependency on them. */
 export function createChangeGuards() {
-  const users: ChangeGuard[] = [];
+  const guards: ChangeGuard[] = [];
   return {
-    addChangeGuard: (user: ChangeGuard): void => {
-      users.push(user);
+    addChangeGuard: (guard: ChangeGuard): void => {
+      guards.push(guard);
     },
     /** @throws AppError `conflict` with the first reason found. */
     async assertFree(id: string): Promise<void> {
-      for (const user of users) {
-        const why = await user(id);
-        if (why !== null) throw createConflictError(why);
+      for (const guard of guards) {
+        const reason = await guard(id);
+        if (reason !== null) throw createConflictError(reason);
       }
     },
   };

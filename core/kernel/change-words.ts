@@ -9,8 +9,8 @@ export function formatChangeCounts({ added, changed, removed }: Counts): string 
     [changed, "~"],
     [removed, "−"],
   ] as const;
-  const words = parts.flatMap(([count, sign]) =>
-    count > 0 ? [`${sign}${count.toLocaleString("en-US")}`] : [],
-  );
-  return words.length > 0 ? words.join(" ") : "0";
+  const countTexts = parts
+    .filter(([count]) => count > 0)
+    .map(([count, sign]) => `${sign}${count.toLocaleString("en-US")}`);
+  return countTexts.length > 0 ? countTexts.join(" ") : "0";
 }

@@ -19,8 +19,8 @@ export const getExpiryCutoff = (clock: SeenClock, ageMs: number): Date =>
   new Date(Math.min(clock.nowMs(), clock.seenMs()) - ageMs);
 
 /**
- * Whether a planned time has come. A time further away than the longest wait was planned before the clock was
- * set back, so it counts as come.
+ * Whether a planned time is due. A time further away than the longest wait was planned before the clock was
+ * set back, so it counts as due.
  */
 export const hasCome = (at: Date | null, now: Date, longestWaitMs: number): boolean =>
   at === null || at <= now || at.getTime() - now.getTime() > longestWaitMs;

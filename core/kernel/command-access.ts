@@ -5,8 +5,7 @@ import { z } from "zod";
 const commandAccess = z.object({ address: z.string(), token: z.string() });
 
 /**
- * How commands on this host reach the running server. The token is valid until that process ends, so a file that a
- * crash has left opens nothing.
+ * How commands on this host reach the running server. The token is valid until that process ends, so a file that is left after a crash grants no access.
  */
 export type CommandAccess = z.infer<typeof commandAccess>;
 

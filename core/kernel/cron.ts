@@ -32,13 +32,13 @@ function splitCronFields(cron: string): string[] {
 }
 
 /** @throws AppError `invalid_input` with the reason. */
-function read({ cron, timeZone }: Timetable): Cron {
-  const refuse = (words: string) =>
-    new AppError({ code: "invalid_input", field: "cron", userMessage: `${words} ${help}` });
+function parseCron({ cron, timeZone }: Timetable): Cron {
+  const refuse = (text: string) =>
+    new AppError({ code: "invalid_input", field: "cron", userMessage: `${text} ${help}` });
   assertTimeZone(timeZone);
   if (splitCronFields(cron).length !== 5) throw refuse(`${cron} doesn't have five fields.`);
   try {
-    return new Cron(withoutSteps(cron), {
+    return new Cron(expandSteps(cron), {
       // Croner is three times as fast with an offset as with a time zone.
       ...(timeZone === "UTC" ? { utcOffset: 0 } : { timezone: timeZone }),
       mode: "5-part",
@@ -46,8 +46,9 @@ function read({ cron, timeZone }: Timetable): Cron {
       fixedTimeRule: "no-wildcard",
     });
   } catch (error) {
-    const said = error instanceof Error ? error.message.replace(/^CronPattern: /, "") : String(error);
-    throw refuse(`${cron} isn't a valid cron expression: ${said.replace(/\.$/, "")}.`);
+    const cronerMessage =
+      error instanceof Error ? error.message.replace(/^CronPattern: /, "") : String(error);
+    throw refuse(`${cron} isn't a valid cron expression: ${cronerMessage.replace(/\.$/, "")}.`);
   }
 }
 
@@ -58,7 +59,7 @@ const everyHour = /^(?:\*|0-23)(?:\/1)?$/;
  * runs repeated times twice. That is only right if every hour is selected. All other schedules are written
  * out as lists.
  */
-function withoutSteps(cron: string): string {
+function expandSteps(cron: string): string {
   const [minutes = "", hours = "", ...days] = splitCronFields(cron);
   if (everyHour.test(hours)) return [minutes, "*", ...days].join(" ");
   return [expandField(minutes, 59), expandField(hours, 23), ...days].join(" ");
@@ -107,20 +108,21 @@ export function assertUnambiguousZone(name: string, stored: string | undefined):
 }
 
 /** @throws AppError `invalid_input` if the schedule is invalid or never runs (31 February). */
-export function assertTimetable(table: Timetable, now: Date): void {
-  if (read(table).nextRun(now) !== null) return;
-  throw new AppError({ code: "invalid_input", field: "cron", userMessage: `${table.cron} never runs.` });
+export function assertTimetable(schedule: Timetable, now: Date): void {
+  if (parseCron(schedule).nextRun(now) !== null) return;
+  throw new AppError({ code: "invalid_input", field: "cron", userMessage: `${schedule.cron} never runs.` });
 }
 
 /** The next times in ascending order. */
-export const listNextRunTimes = (table: Timetable, after: Date, count: number): Date[] =>
-  read(table).nextRuns(count, after);
+export const listNextRunTimes = (schedule: Timetable, after: Date, count: number): Date[] =>
+  parseCron(schedule).nextRuns(count, after);
 
-export const findNextRunTime = (table: Timetable, now: Date): Date | null => read(table).nextRun(now);
+export const findNextRunTime = (schedule: Timetable, now: Date): Date | null =>
+  parseCron(schedule).nextRun(now);
 
 /** The minutes of the day at which a schedule runs. */
-function listRunMinutes(table: Timetable): number[] {
-  const [minutes = "", hours = ""] = splitCronFields(table.cron);
+function listRunMinutes(schedule: Timetable): number[] {
+  const [minutes = "", hours = ""] = splitCronFields(schedule.cron);
   const listFieldValues = (field: string, last: number): number[] =>
     [...new Set(expandField(field, last).split(",").flatMap(expandRange))].sort((a, b) => a - b);
   const inHour = listFieldValues(minutes, 59);
@@ -136,12 +138,15 @@ function expandRange(part: string): number[] {
  * The runs in the year before `date` (midnight UTC): their dates, and the minutes of each day in the
  * schedule's time zone. Matching each date takes croner a tenth of the time of finding the next run.
  */
-export function listRunsOfPastYear(table: Timetable, date: number): { dates: number[]; minutes: number[] } {
-  read(table);
-  const [, , ...fields] = splitCronFields(table.cron);
-  const days = read({ cron: `0 0 ${fields.join(" ")}`, timeZone: "UTC" });
+export function listRunsOfPastYear(
+  schedule: Timetable,
+  date: number,
+): { dates: number[]; minutes: number[] } {
+  parseCron(schedule);
+  const [, , ...fields] = splitCronFields(schedule.cron);
+  const days = parseCron({ cron: `0 0 ${fields.join(" ")}`, timeZone: "UTC" });
   const dates = Array.from({ length: 366 }, (_, index) => date - (365 - index) * dayMs);
-  return { dates: dates.filter((day) => days.match(new Date(day))), minutes: listRunMinutes(table) };
+  return { dates: dates.filter((day) => days.match(new Date(day))), minutes: listRunMinutes(schedule) };
 }
 
 /**
@@ -149,10 +154,10 @@ export function listRunsOfPastYear(table: Timetable, date: number): { dates: num
  * because a schedule can pause for months. The times within a day come from the fields, because Croner is
  * slow.
  */
-export function measureYearlyRuns(table: Timetable, now: Date): { longestGapMs: number; runs: number } {
-  read(table);
-  const minutes = listRunMinutes(table);
-  const [, , ...fields] = splitCronFields(table.cron);
+export function measureYearlyRuns(schedule: Timetable, now: Date): { longestGapMs: number; runs: number } {
+  parseCron(schedule);
+  const minutes = listRunMinutes(schedule);
+  const [, , ...fields] = splitCronFields(schedule.cron);
   const start = Math.floor(now.getTime() / dayMs) * dayMs;
   const isDaily = fields.every((field) => field === "*");
   const days = isDaily
@@ -171,8 +176,8 @@ export function measureYearlyRuns(table: Timetable, now: Date): { longestGapMs: 
 }
 
 /** The times after `after`, up to `until`. */
-export function listRunTimesUntil(table: Timetable, after: Date, until: Date): Date[] {
-  const cron = read(table);
+export function listRunTimesUntil(schedule: Timetable, after: Date, until: Date): Date[] {
+  const cron = parseCron(schedule);
   const times: Date[] = [];
   for (let next = cron.nextRun(after); next !== null && next <= until; next = cron.nextRun(next))
     times.push(next);
@@ -180,17 +185,17 @@ export function listRunTimesUntil(table: Timetable, after: Date, until: Date): D
 }
 
 /** The latest time that is due: at or before now. */
-export function findLatestDueTime(table: Timetable, now: Date): Date | null {
+export function findLatestDueTime(schedule: Timetable, now: Date): Date | null {
   // Croner returns times before its reference, which it rounds down to whole seconds.
   const reference = new Date(Math.floor(now.getTime() / 1_000) * 1_000 + 1_000);
-  return read(table).previousRuns(1, reference)[0] ?? null;
+  return parseCron(schedule).previousRuns(1, reference)[0] ?? null;
 }
 
 /**
  * The times strictly between `after` and `before`: the latest one, and their number, counted up to `most`.
  */
-export function countRunsBetween(table: Timetable, after: Date, before: Date, most: number) {
-  const cron = read(table);
+export function countRunsBetween(schedule: Timetable, after: Date, before: Date, most: number) {
+  const cron = parseCron(schedule);
   const [newest = null] = cron.previousRuns(1, before);
   if (newest === null || newest <= after) return { count: 0, newest: null };
   let count = 0;
@@ -202,7 +207,7 @@ export function countRunsBetween(table: Timetable, after: Date, before: Date, mo
 /** The schedule in words: `At 04:00, only on Monday`. */
 export function describeCron(cron: string): string {
   const plain = splitCronFields(cron).join(" ");
-  const words = cronstrue.toString(plain, { use24HourTimeFormat: true, throwExceptionOnParseError: false });
+  const text = cronstrue.toString(plain, { use24HourTimeFormat: true, throwExceptionOnParseError: false });
   const isDaily = /^\S+\s+[\d,]+\s+\*\s+\*\s+\*$/.test(plain);
-  return isDaily ? `${words}, every day` : words;
+  return isDaily ? `${text}, every day` : text;
 }

@@ -38,13 +38,13 @@ export function listFieldEdits({ changes }: { changes: Changes | null }): Edit[]
   const before = new Map(flatten(changes.before, []));
   const after = new Map(flatten(changes.after, []));
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((field): Edit[] => {
-    const old = before.get(field);
-    const now = after.get(field);
+    const oldValue = before.get(field);
+    const newValue = after.get(field);
     const label = field.split(".").map(toFieldLabel).join(" ").trim();
-    if (old === undefined && now === changedSecret)
+    if (oldValue === undefined && newValue === changedSecret)
       return [{ field, label, before: null, after: changedSecret }];
-    const isSame = JSON.stringify(old ?? "") === JSON.stringify(now ?? "");
-    return isSame ? [] : [{ field, label, before: formatValue(old), after: formatValue(now) }];
+    const isSame = JSON.stringify(oldValue ?? "") === JSON.stringify(newValue ?? "");
+    return isSame ? [] : [{ field, label, before: formatValue(oldValue), after: formatValue(newValue) }];
   });
 }
 

@@ -62,7 +62,7 @@ const positiveMs = createIntegerSchema(1);
 /** For the key that encrypts all other secrets. */
 export const secretCharsMin = 32;
 
-type Source = Record<string, string | undefined>;
+type Variables = Record<string, string | undefined>;
 
 /**
  * Kubernetes sets variables with the addresses of nearby services. For a service called snapkeep, they look
@@ -74,7 +74,7 @@ function isServiceLink([name, value]: [string, string | undefined]): boolean {
 }
 
 /** The variables of {@link isServiceLink} that look like settings. They are ignored. */
-export function listServiceLinks(source: Source = process.env): string[] {
+export function listServiceLinks(source: Variables = process.env): string[] {
   return Object.entries(source)
     .filter(([name]) => name.startsWith("SNAPKEEP_"))
     .filter(isServiceLink)
@@ -82,7 +82,7 @@ export function listServiceLinks(source: Source = process.env): string[] {
 }
 
 /** Compose files set a missing variable to an empty text, which would be 0 as a number. */
-function tidy(source: Source): Record<string, string> {
+function normalizeVariables(source: Variables): Record<string, string> {
   return Object.fromEntries(
     Object.entries(source)
       .filter((entry) => !isServiceLink(entry))
@@ -91,11 +91,13 @@ function tidy(source: Source): Record<string, string> {
   );
 }
 
-const listOddPaths = (source: Source) =>
-  Object.entries(tidy(source)).filter(([name, value]) => name in schema.shape && isOddPath(name, value));
+const listOddPaths = (source: Variables) =>
+  Object.entries(normalizeVariables(source)).filter(
+    ([name, value]) => name in schema.shape && isOddPath(name, value),
+  );
 
 /** Paths that are probably not what was meant, but exist and are therefore used as they are written. */
-export const listExistingOddPaths = (source: Source = process.env): string[] =>
+export const listExistingOddPaths = (source: Variables = process.env): string[] =>
   listOddPaths(source)
     .filter(([, value]) => existsSync(value.trim()))
     .map(([name]) => name);
@@ -120,7 +122,7 @@ const instanceKey = text.refine((value) => value === undefined || value.length >
 });
 
 /** @throws AppError with the variable and the file. */
-function withFileSecrets(source: Source): Source {
+function readFileSecrets(source: Variables): Variables {
   const secretEntries = fileSecrets.flatMap((name) => {
     const file = source[`${name}_FILE`]?.trim();
     if (file === undefined) return [];
@@ -318,15 +320,17 @@ export function followSecret(env: Env, name: RenewableSecret): () => string | un
 }
 
 /** Variables with our prefix that aren't settings. Without a warning, a typing mistake would go unnoticed. */
-export function listUnknownVariables(source: Source = process.env): string[] {
+export function listUnknownVariables(source: Variables = process.env): string[] {
   const links = new Set(listServiceLinks(source));
   return Object.keys(source).filter(
     (name) => /^SNAPKEEP_/i.test(name) && !Object.hasOwn(schema.shape, name) && !links.has(name),
   );
 }
 
-const hasRehearsal = (source: Source): boolean =>
-  existsSync(path.join(schema.shape.SNAPKEEP_DATA.parse(tidy(source).SNAPKEEP_DATA), rehearsalName));
+const hasRehearsal = (source: Variables): boolean =>
+  existsSync(
+    path.join(schema.shape.SNAPKEEP_DATA.parse(normalizeVariables(source).SNAPKEEP_DATA), rehearsalName),
+  );
 
 /**
  * The only function that reads the process environment. Consul's own variables mean the same as for Consul's
@@ -335,7 +339,7 @@ const hasRehearsal = (source: Source): boolean =>
  * @throws AppError `invalid_input` with one sentence per invalid variable.
  */
 export function readEnv(
-  variables: Source = takeProxyVariables(),
+  variables: Variables = takeProxyVariables(),
   isRehearsal = hasRehearsal(variables),
 ): Env {
   const source = isRehearsal
@@ -347,14 +351,14 @@ export function readEnv(
       userMessage: `Invalid environment variables: ${lines.join("; ")}.`,
     });
   // Snapkeep would create these folders. Other paths fail where they are read.
-  const odd = listOddPaths(source).filter(
+  const oddPaths = listOddPaths(source).filter(
     ([name, value]) => /_(?:DATA|ARCHIVES)$/.test(name) && !existsSync(value.trim()),
   );
-  if (odd.length > 0)
+  if (oddPaths.length > 0)
     throw refuse(
-      odd.map(([name]) => `${name}: must be a full path, without ~, variables, quotes or a comment`),
+      oddPaths.map(([name]) => `${name}: must be a full path, without ~, variables, quotes or a comment`),
     );
-  const result = schema.safeParse(withFileSecrets(tidy(source)));
+  const result = schema.safeParse(readFileSecrets(normalizeVariables(source)));
   if (result.success) return { ...result.data, isRehearsal };
   throw refuse(result.error.issues.map((issue) => `${issue.path.join(".")}: ${issue.message}`));
 }

@@ -172,11 +172,11 @@ const shownKinds: Readonly<Record<string, string>> = {
  * @param kind "snapshot", "cluster", "restore" …
  */
 export function createNotFoundError(kind: string): AppError {
-  const words =
+  const userMessage =
     kind === "comparison"
       ? "This comparison has expired. Compare again."
       : `This ${shownKinds[kind] ?? kind} doesn't exist.`;
-  return new AppError({ code: "not_found", userMessage: words });
+  return new AppError({ code: "not_found", userMessage });
 }
 
 /** The current state doesn't allow the operation. The message says why. */

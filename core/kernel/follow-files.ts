@@ -22,14 +22,14 @@ export function followFiles<Value>(source: {
   first: () => Value;
   next: (before: Value) => Value;
 }): FollowedFiles<Value> {
-  let taken = readFilesStamp(source.files());
+  let loadedStamp = readFilesStamp(source.files());
   let value = source.first();
-  let lookedMs = Date.now();
+  let checkedAtMs = Date.now();
   let problem: string | null = null;
 
   function reloadIfChanged(): void {
     const stamp = readFilesStamp(source.files());
-    if (stamp.text === taken.text) {
+    if (stamp.text === loadedStamp.text) {
       problem = null;
       return;
     }
@@ -38,7 +38,7 @@ export function followFiles<Value>(source: {
       const next = source.next(value);
       // If only the modification time changed, existing connections stay open.
       if (!isDeepStrictEqual(next, value)) value = next;
-      taken = stamp;
+      loadedStamp = stamp;
       problem = null;
     } catch (error) {
       problem = `${toAppError(error).userMessage} Snapkeep keeps using the previous credentials.`;
@@ -47,8 +47,8 @@ export function followFiles<Value>(source: {
 
   return {
     read: () => {
-      if (Math.abs(Date.now() - lookedMs) >= settledMs) {
-        lookedMs = Date.now();
+      if (Math.abs(Date.now() - checkedAtMs) >= settledMs) {
+        checkedAtMs = Date.now();
         reloadIfChanged();
       }
       return value;

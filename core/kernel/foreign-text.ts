@@ -2,7 +2,7 @@ import { unescape as decoded } from "node:querystring";
 import { cleanText } from "./clean-text.ts";
 import { AppError, type AppErrorInit } from "./errors.ts";
 
-const removed = "[redacted]";
+const redactedText = "[redacted]";
 /** Shorter secrets are only removed as whole words, because many other words contain them. */
 const lettersLeast = 4;
 /**
@@ -41,10 +41,10 @@ export function withoutSecrets(text: string, secrets: Secrets, phrases: readonly
     patterns.length === 0
       ? text
       : text.replace(new RegExp(patterns.join("|"), "g"), (secret, start: number) =>
-          isInPhrase(start, start + secret.length) ? secret : removed,
+          isInPhrase(start, start + secret.length) ? secret : redactedText,
         );
   return clean.replace(namedCredential, (whole, name: string, value: string) =>
-    name.endsWith(": ") && plainWord.test(value) ? whole : `${name}${removed}`,
+    name.endsWith(": ") && plainWord.test(value) ? whole : `${name}${redactedText}`,
   );
 }
 
@@ -118,11 +118,14 @@ export function createForeignError(
   return new AppError({
     ...errorInit,
     said: cleanText(redact(foreign.said)),
-    ...(cause instanceof Error ? { cause: withText(cause, redact) } : {}),
+    ...(cause instanceof Error ? { cause: copyErrorWithCleanText(cause, redact) } : {}),
   });
 }
 
 /** The log includes all properties that libraries add to an error. */
-function withText({ name, message, stack = "" }: Error, clean: (text: string) => string): Error {
+function copyErrorWithCleanText(
+  { name, message, stack = "" }: Error,
+  clean: (text: string) => string,
+): Error {
   return Object.assign(new Error(clean(message)), { name: clean(name), stack: clean(stack) });
 }

@@ -23,7 +23,10 @@ export const findSystemCaFile = (): string | undefined =>
 export function readHostCas(): string[] {
   const folders = process.env.SSL_CERT_DIR ? process.env.SSL_CERT_DIR.split(":") : systemFolders;
   const files = [process.env.NODE_EXTRA_CA_CERTS, findSystemCaFile(), ...folders.flatMap(listFiles)];
-  const certificates = [...listNodeCas(), ...files.flatMap((file) => (file ? readCertificates(file) : []))];
+  const certificates = [
+    ...listNodeCas(),
+    ...files.filter((file) => file !== undefined).flatMap(readCertificates),
+  ];
   return [...new Map(certificates.map((pem) => [pem.replace(/\s/g, ""), pem])).values()].filter(isUnexpired);
 }
 

@@ -30,7 +30,7 @@ it.each(makers)("an id of kind %s has the right prefix and no ambiguous characte
     expect(make()).toMatch(new RegExp(`^${prefix}-[0-9abcdefghjkmnpqrstvwxyz]{12}$`));
 });
 
-it("20,000 ids are 20,000 different ones, and use the whole alphabet", () => {
+it("20,000 IDs are all different, and use the whole alphabet", () => {
   const ids = Array.from({ length: 20_000 }, newSnapshotId);
   expect(new Set(ids).size).toBe(20_000);
   expect(new Set(ids.join("").replaceAll("s-", "")).size).toBe(32);

@@ -45,14 +45,14 @@ export function createLimits() {
 
   return {
     /**
-     * @param who null: Snapkeep itself, which has its own limits.
+     * @param callerId null: Snapkeep itself, which has its own limits.
      * @returns a function that releases the slot. Further calls do nothing.
      * @throws AppError `rate_limited` with a message for the user.
      */
-    take(load: Load, who: string | null): () => void {
-      if (who === null) return () => undefined;
+    take(load: Load, callerId: string | null): () => void {
+      if (callerId === null) return () => undefined;
       const { each, all, words }: Limit = limits[load];
-      const callerKey = `${load} ${who}`;
+      const callerKey = `${load} ${callerId}`;
       const isOwn = (counts.get(callerKey) ?? 0) >= each;
       if (isOwn || (counts.get(load) ?? 0) >= all) {
         const reason = isOwn

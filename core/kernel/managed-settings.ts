@@ -8,28 +8,28 @@ export type Managed = ReturnType<typeof createManagedSettings>;
 /** Blocks changes to objects of the settings file: the next start would revert them. */
 export function createManagedSettings() {
   let managedIds: ReadonlySet<string> = new Set();
-  let followed: ReadonlyMap<string, FileCredentials> = new Map();
-  let words = "";
+  let credentialsById: ReadonlyMap<string, FileCredentials> = new Map();
+  let managedReason = "";
   let doubt: string | null = null;
-  const why = (id: string): string | null => (managedIds.has(id) ? words : null);
+  const why = (id: string): string | null => (managedIds.has(id) ? managedReason : null);
   return {
-    /** @param doubts what the file says in vain. */
-    hold(file: string, ids: Iterable<string>, doubts: readonly string[] = []): void {
-      doubt = doubts.length === 0 ? null : `In ${file}, ${doubts.join("; ")}.`;
+    /** @param warnings describe settings in the file that have no effect. */
+    hold(file: string, ids: Iterable<string>, warnings: readonly string[] = []): void {
+      doubt = warnings.length === 0 ? null : `In ${file}, ${warnings.join("; ")}.`;
       managedIds = new Set(ids);
-      words = `This is managed in ${file}. Change it there and restart Snapkeep.`;
+      managedReason = `This is managed in ${file}. Change it there and restart Snapkeep.`;
     },
     /** @param credentials by the ID of their object. */
     follow(credentials: ReadonlyMap<string, FileCredentials>): void {
-      followed = credentials;
+      credentialsById = credentials;
     },
     /** The stored settings of an object, with the credentials that its files have now. */
     withRenewed: <Stored extends object>(id: string, stored: Stored): Stored => ({
       ...stored,
-      ...followed.get(id)?.read(),
+      ...credentialsById.get(id)?.read(),
     }),
     /** Why the object's renewed files aren't used, or null. */
-    filesProblem: (id: string): string | null => followed.get(id)?.problem() ?? null,
+    filesProblem: (id: string): string | null => credentialsById.get(id)?.problem() ?? null,
     doubt: (): string | null => doubt,
     /** Returns the reason why the object can't be changed, or null. */
     why,

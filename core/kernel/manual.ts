@@ -1,7 +1,7 @@
 import type { ErrorCode } from "./errors.ts";
 
 /**
- * Leads to the section of the manual about an alert or an error code. Notifications and tickets keep these addresses, so
+ * Links to the section of the manual about an alert or an error code. Notifications and tickets keep these addresses, so
  * they don't contain headings, which can change.
  */
 export const buildManualTopicHref = (kind: "alert" | "error", name: string): string =>
@@ -12,10 +12,10 @@ export type ExplainedCode = Extract<
   `${"consul" | "storage" | "archive" | "outcome"}_${string}` | "forbidden" | "rate_limited" | "internal"
 >;
 
-/** The other errors, such as an invalid input, say all there is to know. */
+/** Whether the manual explains an error. The messages of the others, such as an invalid input, are enough. */
 export const isExplained = (code: string): code is ExplainedCode =>
   /^(?:consul_|storage_|archive_|outcome_|forbidden$|rate_limited$|internal$)/.test(code);
 
-/** The row of a check in the manual's table. */
+/** Links to the row of a check in the manual's table. */
 export const checkHref = (table: "preflight" | "warnings-of-a-plan", name: string): string =>
   `/manual/checks#${table}-${name}`;

@@ -20,7 +20,7 @@ export function findInnermostFault(error: unknown): NetworkFault {
   return current;
 }
 
-const words: Record<string, string> = {
+const faultTexts: Record<string, string> = {
   ECONNREFUSED: "connection refused",
   ECONNRESET: "the connection was reset",
   EPIPE: "the server closed the connection",
@@ -45,7 +45,7 @@ const toStringOrEmpty = (value: unknown): string => (typeof value === "string" ?
 const describeKnownFault = ({ code, name, message }: NetworkFault): string | undefined =>
   code === "EPROXY"
     ? toStringOrEmpty(message)
-    : (words[toStringOrEmpty(code)] ?? words[toStringOrEmpty(name)]);
+    : (faultTexts[toStringOrEmpty(code)] ?? faultTexts[toStringOrEmpty(name)]);
 
 /** No tunnel was opened. It has a code like other network errors, because the clouds' libraries keep only that and the text. */
 export const createProxyError = (why: string): Error => Object.assign(new Error(why), { code: "EPROXY" });

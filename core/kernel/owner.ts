@@ -39,7 +39,7 @@ const createOwnerError = (file: string, uid: number, cause: unknown): AppError =
     cause,
   });
 
-/** Lets only its owner read a file. That of another user stays as it is: a pod with a new UID reads it through the group. */
+/** Lets only its owner read a file. Another user's file isn't changed: a pod with a new UID reads it through the group. */
 export function makePrivateIfOwn(file: string): void {
   if (statSync(file).uid === process.geteuid?.()) chmodSync(file, 0o600);
 }
@@ -60,13 +60,13 @@ export function isOwnedAs(folder: string, uid: number): boolean {
 
 /** Creates a folder that only Snapkeep can read, and its missing parents. */
 export async function makeFolder(folder: string): Promise<void> {
-  const first = await mkdir(folder, { recursive: true, mode: 0o700 });
-  if (first === undefined) return;
-  const below = path.relative(first, path.resolve(folder)).split(path.sep).filter(Boolean);
-  let made = first;
-  await inheritFolderOwnerAsync(made);
-  for (const name of below) {
-    made = path.join(made, name);
-    await inheritFolderOwnerAsync(made);
+  const firstCreated = await mkdir(folder, { recursive: true, mode: 0o700 });
+  if (firstCreated === undefined) return;
+  const subfolderNames = path.relative(firstCreated, path.resolve(folder)).split(path.sep).filter(Boolean);
+  let createdFolder = firstCreated;
+  await inheritFolderOwnerAsync(createdFolder);
+  for (const name of subfolderNames) {
+    createdFolder = path.join(createdFolder, name);
+    await inheritFolderOwnerAsync(createdFolder);
   }
 }

@@ -94,8 +94,8 @@ function toExemption(entry: string): Exemption {
   const name = before.replace(/^\[(.*)\]$/, "$1");
   const fitsPort = (host: Host) => port === "" || port === host.port;
   if (isIP(name) !== 0) {
-    const wanted = ipaddr.process(name).toNormalizedString();
-    return (host) => host.address?.toNormalizedString() === wanted && fitsPort(host);
+    const exemptAddress = ipaddr.process(name).toNormalizedString();
+    return (host) => host.address?.toNormalizedString() === exemptAddress && fitsPort(host);
   }
   // `example.com` matches the domain and its subdomains, `.example.com` and `*.example.com` only the subdomains.
   const isBelowOnly = /^\*?\./.test(name);

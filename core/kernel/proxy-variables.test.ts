@@ -1,10 +1,11 @@
 import { execFileSync } from "node:child_process";
+import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
 
 it("libraries don't see the proxy variables, and every reading of the settings still has them", () => {
-  // In a process of its own, because the variables stay taken.
+  // In a process of its own, because the variables aren't put back into the environment.
   const program = `
-    import { readEnv } from ${JSON.stringify(new URL("env.ts", import.meta.url).href)};
+    import { readEnv } from ${JSON.stringify(pathToFileURL("core/kernel/env.ts").href)};
     import { createPipelineFromOptions } from "@azure/core-rest-pipeline";
     const readings = [readEnv(), readEnv()].map((env) => [env.HTTPS_PROXY, env.no_proxy]);
     createPipelineFromOptions({});

@@ -1,7 +1,7 @@
 const proxyVariable = /^(?:https?|all|no)_proxy$/i;
 
 /** On `globalThis`, because a process can load several bundles with this file. */
-const takenKey = Symbol.for("snapkeep.proxyVariables");
+const savedVariablesKey = Symbol.for("snapkeep.proxyVariables");
 
 /**
  * Takes the proxy variables out of the process environment, so that only `proxies.ts` decides about proxies. Libraries
@@ -9,9 +9,9 @@ const takenKey = Symbol.for("snapkeep.proxyVariables");
  * @returns the environment as it was with them.
  */
 export function takeProxyVariables(): Record<string, string | undefined> {
-  const variables = { ...Reflect.get(globalThis, takenKey), ...process.env };
-  const taken = Object.entries(variables).filter(([name]) => proxyVariable.test(name));
-  Reflect.set(globalThis, takenKey, Object.fromEntries(taken));
-  for (const [name] of taken) delete process.env[name];
+  const variables = { ...Reflect.get(globalThis, savedVariablesKey), ...process.env };
+  const proxyEntries = Object.entries(variables).filter(([name]) => proxyVariable.test(name));
+  Reflect.set(globalThis, savedVariablesKey, Object.fromEntries(proxyEntries));
+  for (const [name] of proxyEntries) delete process.env[name];
   return variables;
 }

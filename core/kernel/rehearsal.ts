@@ -1,6 +1,6 @@
 import { AppError } from "./errors.ts";
 
-/** The file that makes a data folder that of a rehearsal: a restored installation that leaves production as it is. */
+/** This file marks a data folder as a rehearsal: a restored installation that doesn't change production. */
 export const rehearsalName = "rehearsal";
 
 /** Settings that name what production writes to. A rehearsal usually starts with production's settings. */

@@ -14,7 +14,7 @@ export const supervision = new AsyncLocalStorage<{
   round?: { noteProgress(): void; noteFailure(): void };
 }>();
 
-/** Says that the caller's round, if it has one, doesn't hang. Every database statement does this. */
+/** Records progress of the caller's round, so that it doesn't count as hanging. Every database statement does this. */
 export const noteProgress = (): void => supervision.getStore()?.round?.noteProgress();
 
 /** Counts the caller's round as failed, where an error is caught so that the rest of the work can go on. */

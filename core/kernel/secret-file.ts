@@ -3,7 +3,7 @@ import { readTextFile } from "./text-file.ts";
 import { stripQuotes } from "./typed-text.ts";
 
 type Options = {
-  /** Consul would only say that a token with more around it is unknown. */
+  /** Refuses a file with other text around the token, which Consul would only report as an unknown token. */
   isToken?: boolean;
   /** Returns an empty text instead of refusing it. */
   mayBeEmpty?: boolean;
@@ -15,12 +15,13 @@ type Options = {
  * @throws AppError `invalid_input` with the setting, and never with the contents.
  */
 export function readSecretFile(setting: string, file: string, options: Options = {}): string {
-  const refuse = (why: string) => new AppError({ code: "invalid_input", userMessage: `${setting}: ${why}.` });
+  const refuse = (reason: string) =>
+    new AppError({ code: "invalid_input", userMessage: `${setting}: ${reason}.` });
   const secret = stripQuotes(readTextFile(setting, file));
   if (secret === "" && options.mayBeEmpty !== true) throw refuse("the file is empty");
   if (options.isToken === true && !isToken(secret)) throw refuse("the file must contain only a token");
   return secret;
 }
 
-/** Not JSON, and not the output of `consul acl token create`. */
+/** Whether a text is only a token: not JSON, and not the output of `consul acl token create`. */
 export const isToken = (text: string): boolean => /^(?![{[])[\x21-\x7e]*$/.test(text);

@@ -49,10 +49,10 @@ export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): 
     if (metadataAddresses.has(name)) return `${text} is a metadata address`;
     const range: Range = address.range();
     if (range === "unicast") return null;
-    if (!privateRanges.includes(range)) return `${text} is a ${words[range] ?? range} address`;
+    if (!privateRanges.includes(range)) return `${text} is a ${rangeLabels[range] ?? range} address`;
     return allowPrivate
       ? null
-      : `${text} is a ${words[range] ?? range} address, and SNAPKEEP_PRIVATE_TARGETS is disabled`;
+      : `${text} is a ${rangeLabels[range] ?? range} address, and SNAPKEEP_PRIVATE_TARGETS is disabled`;
   }
 
   const lookup: LookupFunction = (hostname, options, callback) => {
@@ -84,7 +84,7 @@ export function lookUpHostRefusal(host: string, targets: TargetPolicy): Promise<
   });
 }
 
-const words: Partial<Record<Range, string>> = {
+const rangeLabels: Partial<Record<Range, string>> = {
   linkLocal: "link-local",
   uniqueLocal: "private",
   carrierGradeNat: "carrier network",

@@ -11,10 +11,10 @@ const [name, source] = process.argv.slice(2);
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const folder = path.join(root, ".cache", name);
 const listFile = path.join(folder, "sources.json");
-const keptMs = 24 * 60 * 60_000;
+const cacheLifetimeMs = 24 * 60 * 60_000;
 
 /** The name of the bundle for the current sources, or null if one of them is missing. */
-function bundleProgram(sources) {
+function resolveBundlePath(sources) {
   const hash = createHash("sha256");
   for (const source of sources) {
     const state = statSync(path.join(root, source), { throwIfNoEntry: false });
@@ -24,24 +24,24 @@ function bundleProgram(sources) {
   return path.join(folder, `${hash.digest("hex").slice(0, 32)}.mjs`);
 }
 
-function findKept() {
+function findCachedBundle() {
   if (!existsSync(listFile)) return null;
-  const file = bundleProgram(JSON.parse(readFileSync(listFile, "utf8")));
+  const file = resolveBundlePath(JSON.parse(readFileSync(listFile, "utf8")));
   return file !== null && existsSync(file) ? file : null;
 }
 
 /** Several threads can create a bundle at once, so each writes its own file and then renames it. */
-async function keep(file, content) {
+async function writeAtomically(file, content) {
   const partial = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
   await writeFile(partial, content);
   renameSync(partial, file);
 }
 
-function removeOld() {
+function removeOldBundles() {
   for (const name of readdirSync(folder)) {
     const file = path.join(folder, name);
     const state = statSync(file, { throwIfNoEntry: false });
-    if (state !== undefined && Date.now() - state.mtimeMs > keptMs) rmSync(file, { force: true });
+    if (state !== undefined && Date.now() - state.mtimeMs > cacheLifetimeMs) rmSync(file, { force: true });
   }
 }
 
@@ -58,13 +58,13 @@ async function makeBundle() {
     target: "node20",
   });
   const sources = Object.keys(metafile.inputs);
-  const file = bundleProgram(sources);
+  const file = resolveBundlePath(sources);
   if (file === null) throw new Error(`A source of ${name} went away while it was bundled.`);
   mkdirSync(folder, { recursive: true });
-  removeOld();
-  await keep(file, outputFiles[0].contents);
-  await keep(listFile, JSON.stringify(sources));
+  removeOldBundles();
+  await writeAtomically(file, outputFiles[0].contents);
+  await writeAtomically(listFile, JSON.stringify(sources));
   return file;
 }
 
-await import(pathToFileURL(findKept() ?? (await makeBundle())).href);
+await import(pathToFileURL(findCachedBundle() ?? (await makeBundle())).href);

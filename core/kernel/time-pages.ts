@@ -13,7 +13,7 @@ export function readTimeCursor(text: string | undefined): TimeCursor | null {
   return Number.isNaN(at.getTime()) ? null : { at, id };
 }
 
-type Behind<Column extends string> =
+type CursorFilter<Column extends string> =
   | Record<string, never>
   | (Record<Column, { lte: Date }> & { OR: (Record<Column, { lt: Date }> | { id: { lt: string } })[] });
 
@@ -21,24 +21,27 @@ type Behind<Column extends string> =
 export function toCursorFilter<Column extends string>(
   column: Column,
   cursor: TimeCursor | null,
-): Behind<Column> {
+): CursorFilter<Column> {
   if (cursor === null) return {};
   const { at, id } = cursor;
-  return { [column]: { lte: at }, OR: [{ [column]: { lt: at } }, { id: { lt: id } }] } as Behind<Column>;
+  return {
+    [column]: { lte: at },
+    OR: [{ [column]: { lt: at } }, { id: { lt: id } }],
+  } as CursorFilter<Column>;
 }
 
 /**
  * Cuts the page from the result of a query for `limit` rows plus one.
- * @param atOf the time that the list is sorted by.
+ * @param getSortTime the time that the list is sorted by.
  */
 export function toTimePage<Row extends { id: string }>(
   fetchedRows: readonly Row[],
   limit: number,
-  atOf: (row: Row) => Date,
+  getSortTime: (row: Row) => Date,
 ): { rows: Row[]; nextCursor: string | null } {
   const rows = fetchedRows.slice(0, limit);
   const last = rows.at(-1);
   const hasMore = fetchedRows.length > limit && last !== undefined;
-  const position = hasMore ? `${atOf(last).toISOString()} ${last.id}` : null;
+  const position = hasMore ? `${getSortTime(last).toISOString()} ${last.id}` : null;
   return { rows, nextCursor: position === null ? null : Buffer.from(position).toString("base64url") };
 }

@@ -2,7 +2,7 @@
 
 import { dayMs, hourMs, minuteMs } from "./durations.ts";
 
-/** Shown for an unknown value. Zero is 0. */
+/** Shown for an unknown value, but never for zero. */
 export const unknownText = "—";
 export const months: readonly string[] = [
   "Jan",
@@ -52,10 +52,12 @@ export function formatUtcDate(at: Moment, now: number): string {
   return year === new Date(now).getUTCFullYear() ? day : `${day} ${year}`;
 }
 
-/** Only the time for today, else `22 Jul 23:32`. @param timeOf use utcTime to include seconds */
-export function formatUtcShort(at: Moment, now: number, timeOf = formatUtcMinute): string {
+/** Only the time for today, else `22 Jul 23:32`. @param formatTime use formatUtcTime to include seconds */
+export function formatUtcShort(at: Moment, now: number, formatTime = formatUtcMinute): string {
   if (toDate(at) === null) return unknownText;
-  return toUtcDayKey(at) === toUtcDayKey(now) ? timeOf(at) : `${formatUtcDate(at, now)} ${timeOf(at)}`;
+  return toUtcDayKey(at) === toUtcDayKey(now)
+    ? formatTime(at)
+    : `${formatUtcDate(at, now)} ${formatTime(at)}`;
 }
 
 /** `2026-07-23`: which UTC day a row belongs to. */
@@ -84,10 +86,10 @@ export function formatInUnits(ms: number, units: number): string {
   return parts.join(" ");
 }
 
-/** `42 min`, and from an hour on the minutes too: `1 h 52 min`. Seconds beside minutes only make a page restless. */
+/** `42 min`, and from an hour on the minutes too: `1 h 52 min`. Seconds are left out, so that the text rarely changes. */
 export const formatElapsedTime = (ms: number): string => formatInUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
 
-/** An objective in minutes: `1 h`, `24 h`, `1 h 30 min`; whole days from 48 h on: `7 d`. */
+/** An RPO in minutes: `1 h`, `24 h`, `1 h 30 min`; whole days from 48 h on: `7 d`. */
 export function formatRpo(minutes: number): string {
   if (minutes >= 48 * 60 && minutes % (24 * 60) === 0) return `${minutes / (24 * 60)} d`;
   const hours = Math.floor(minutes / 60);

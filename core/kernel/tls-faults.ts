@@ -22,59 +22,60 @@ const causes = [
   {
     problem: "plain",
     // If a write fails, the code is EPROTO, and only the text has the reason.
-    said: /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL|wrong version number|packet length too long/,
+    pattern:
+      /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL|wrong version number|packet length too long/,
     what: "this port doesn't use TLS",
   },
-  { problem: "expired", said: /CERT_HAS_EXPIRED/, what: "the server's certificate has expired" },
-  { problem: "early", said: /CERT_NOT_YET_VALID/, what: "the server's certificate isn't valid yet" },
+  { problem: "expired", pattern: /CERT_HAS_EXPIRED/, what: "the server's certificate has expired" },
+  { problem: "early", pattern: /CERT_NOT_YET_VALID/, what: "the server's certificate isn't valid yet" },
   {
     problem: "other_ca",
-    said: new RegExp(otherCaCode),
+    pattern: new RegExp(otherCaCode),
     what: "the configured CA didn't sign the server's certificate",
   },
   {
     problem: "self_signed",
-    said: /DEPTH_ZERO_SELF_SIGNED_CERT/,
+    pattern: /DEPTH_ZERO_SELF_SIGNED_CERT/,
     what: "the server's certificate is self-signed",
   },
   {
     problem: "unknown_ca",
-    said: /SELF_SIGNED_CERT_IN_CHAIN|UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT/,
+    pattern: /SELF_SIGNED_CERT_IN_CHAIN|UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT/,
     what: "the server's certificate was signed by an unknown CA",
   },
   {
     problem: "key_mismatch",
-    said: /KEY_VALUES_MISMATCH/,
+    pattern: /KEY_VALUES_MISMATCH/,
     what: "the client key doesn't match the client certificate",
   },
   {
     problem: "bad_pem",
-    said: /ERR_OSSL_(?:PEM|ASN1|UNSUPPORTED|EVP)/,
+    pattern: /ERR_OSSL_(?:PEM|ASN1|UNSUPPORTED|EVP)/,
     what: "a configured certificate or key is invalid",
   },
   {
     problem: "client_required",
-    said: /ALERT_(?:CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE)/,
+    pattern: /ALERT_(?:CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE)/,
     what: "the server requires a client certificate",
   },
   {
     problem: "client_rejected",
-    said: /ALERT_(?:UNKNOWN_CA|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNSUPPORTED_CERTIFICATE|ACCESS_DENIED)/,
+    pattern: /ALERT_(?:UNKNOWN_CA|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNSUPPORTED_CERTIFICATE|ACCESS_DENIED)/,
     what: "the server rejected the client certificate",
   },
   {
     problem: "client_expired",
-    said: /ALERT_CERTIFICATE_(?:EXPIRED|REVOKED)/,
+    pattern: /ALERT_CERTIFICATE_(?:EXPIRED|REVOKED)/,
     what: "the client certificate has expired or was revoked",
   },
   {
     problem: "version",
-    said: /ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/,
+    pattern: /ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/,
     what: "the two sides have no TLS version in common",
   },
   {
     problem: "closed",
-    said: /before secure TLS connection was established/,
+    pattern: /before secure TLS connection was established/,
     what: "the connection was closed during the handshake",
   },
 ] as const;
@@ -96,7 +97,7 @@ export function readTlsFault(fault: TlsFault): TlsReading | null {
   const code = typeof fault.code === "string" ? fault.code : "";
   const text = typeof fault.message === "string" ? fault.message : "";
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return describeNameMismatch(fault);
-  const cause = causes.find(({ said }) => said.test(code) || said.test(text));
+  const cause = causes.find(({ pattern }) => pattern.test(code) || pattern.test(text));
   if (cause !== undefined) return { problem: cause.problem, what: cause.what, names: [] };
   if (!tlsCode.test(code) && !/certificate|self.signed/i.test(text)) return null;
   const reason = typeof fault.reason === "string" ? fault.reason : text;
@@ -115,7 +116,7 @@ function describeNameMismatch({ host, cert }: TlsFault): TlsReading {
   return { problem: "other_name", what: `the server's certificate isn't valid${hostClause}${rest}`, names };
 }
 
-/** Whether a message of this process describes an expired certificate. It asks the table, so that its words can change. */
+/** Whether a message of this process describes an expired certificate. It uses the table above, so the texts can change. */
 export const isCertificateExpiryMessage = (message: string): boolean =>
   causes.some(
     ({ problem, what }) => (problem === "expired" || problem === "client_expired") && message.includes(what),

@@ -1,7 +1,7 @@
 import { z } from "zod";
 
 /**
- * A stored state or code in a response. The source gets its type, so that a misspelled value doesn't compile. The API
+ * The schema of a stored state or code in a response. TypeScript knows its values, so that a misspelled value doesn't compile. The API
  * promises only a string, so that a later version can add values.
  */
 export const createTypedStringSchema = <Value extends string>() =>

@@ -1,6 +1,6 @@
 import { dayMs } from "./durations.ts";
 
-/** The clocks of a time zone, as ms since 1970 by their faces. */
+/** Converts between UTC and a zone's local time, which is in ms as if it were UTC. */
 export type Zone = { toLocal: (utc: number) => number; toUtc: (local: number) => number };
 
 const quarterMs = 900_000;
@@ -10,12 +10,12 @@ let latest: { timeZone: string; zone: Zone } | null = null;
 /** Caches the latest time zone, because the offsets of a year take 10 ms to calculate. */
 export function createZone(timeZone: string): Zone {
   if (timeZone === "UTC") return { toLocal: (utc) => utc, toUtc: (local) => local };
-  if (latest?.timeZone !== timeZone) latest = { timeZone, zone: readZone(timeZone) };
+  if (latest?.timeZone !== timeZone) latest = { timeZone, zone: buildConverter(timeZone) };
   return latest.zone;
 }
 
 /** Calculates the offset once per day, and on days with a clock change once per quarter hour, because it is slow. */
-function readZone(timeZone: string): Zone {
+function buildConverter(timeZone: string): Zone {
   const format = new Intl.DateTimeFormat("en-US", {
     timeZone,
     hourCycle: "h23",
@@ -26,18 +26,18 @@ function readZone(timeZone: string): Zone {
     minute: "numeric",
   });
   const offsets = new Map<number, number>();
-  const ofDays = new Map<number, number | null>();
+  const offsetsByDay = new Map<number, number | null>();
   /** null: the offset changes on that day. */
   const computeDayOffset = (day: number): number | null => {
     const first = findQuarterHourOffset((day * dayMs) / quarterMs);
     const last = findQuarterHourOffset(((day + 1) * dayMs) / quarterMs);
     const offset = first === last ? first : null;
-    ofDays.set(day, offset);
+    offsetsByDay.set(day, offset);
     return offset;
   };
   const findOffset = (utc: number): number => {
     const day = Math.floor(utc / dayMs);
-    const cachedOffset = ofDays.get(day);
+    const cachedOffset = offsetsByDay.get(day);
     return (
       (cachedOffset === undefined ? computeDayOffset(day) : cachedOffset) ??
       findQuarterHourOffset(Math.floor(utc / quarterMs))
@@ -50,14 +50,14 @@ function readZone(timeZone: string): Zone {
       format.formatToParts(quarter * quarterMs).map(({ type, value }) => [type, Number(value)]),
     );
     const getPart = (type: Intl.DateTimeFormatPartTypes): number => parts.get(type) ?? 0;
-    const face = Date.UTC(
+    const localMs = Date.UTC(
       getPart("year"),
       getPart("month") - 1,
       getPart("day"),
       getPart("hour"),
       getPart("minute"),
     );
-    const offset = face - quarter * quarterMs;
+    const offset = localMs - quarter * quarterMs;
     offsets.set(quarter, offset);
     return offset;
   };
@@ -67,13 +67,13 @@ function readZone(timeZone: string): Zone {
   };
 }
 
-/** When the clocks show a time, in order: twice in the hour that they repeat, and never in the one that they skip. */
+/** The UTC times of a local time, in order. A repeated hour has two, and a skipped hour has none. */
 export function toUtcMoments(zone: Zone, local: number): number[] {
   const candidates = [local - dayMs, local + dayMs].map((near) => local - (zone.toLocal(near) - near));
   return [...new Set(candidates)].filter((at) => zone.toLocal(at) === local);
 }
 
-/** When a day starts. In some zones, the clocks skip midnight. */
+/** The UTC time at which a local day starts. In some zones, the clocks skip midnight. */
 export const startOfDay = (zone: Zone, midnight: number): number =>
   toUtcMoments(zone, midnight)[0] ?? (toUtcMoments(zone, midnight - 1)[0] ?? midnight) + 1;
 

@@ -131,7 +131,7 @@ export type ArchiveLimits = {
   readonly sumsBytesMax: number;
   /** Decompressed bytes per byte of the archive (EXPANSION_LIMIT). Deflate can't exceed 1,032. */
   readonly expansionRatioMax: number;
-  /** Gunzipped bytes below which the ratio is not looked at: states of much the same bytes are common. */
+  /** The ratio isn't checked below this many decompressed bytes, because very repetitive data is common. */
   readonly expansionFreeBytes: number;
   /** One record of state.bin without its KV value (RECORD_LIMIT). Records of more than a few MiB are not known. */
   readonly recordBytesMax: number;

@@ -70,18 +70,18 @@ export function describeMixedPartitions(partitions: ReadonlySet<string>): string
 
 function toEntry(key: string, { flags, value, namespace, partition }: KvRecord): string {
   const fields = [
-    `"key": ${goString(key)}`,
+    `"key": ${quoteLikeGo(key)}`,
     // Flags have 64 bits, more than a number of JavaScript.
     `"flags": ${flags}`,
     `"value": "${value === null ? "" : Buffer.from(value).toString("base64")}"`,
     // Community Edition rejects these fields, even with the default.
     ...Object.entries({ namespace, partition })
       .filter(([, name]) => name !== "" && name !== "default")
-      .map(([field, name]) => `"${field}": ${goString(name)}`),
+      .map(([field, name]) => `"${field}": ${quoteLikeGo(name)}`),
   ];
   return `\t{\n\t\t${fields.join(",\n\t\t")}\n\t}`;
 }
 
 /** Go escapes the characters of HTML. */
-const goString = (text: string): string =>
+const quoteLikeGo = (text: string): string =>
   JSON.stringify(text).replaceAll(/[<>&]/g, (letter) => `\\u00${letter.charCodeAt(0).toString(16)}`);

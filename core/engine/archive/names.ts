@@ -1,10 +1,10 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { RecordKind } from "./records/visitor.ts";
 
-type Words = { title: string; one: string; many: string };
+type KindLabels = { title: string; one: string; many: string };
 
 /** Names of record types in sentences and tables. Others have Consul's name. */
-const words: Partial<Record<RecordKind, Words>> = {
+const kindLabels: Partial<Record<RecordKind, KindLabels>> = {
   kv: { title: "Keys", one: "key", many: "keys" },
   node: { title: "Nodes", one: "node", many: "nodes" },
   service: { title: "Services", one: "service", many: "services" },
@@ -23,8 +23,8 @@ const words: Partial<Record<RecordKind, Words>> = {
   index: { title: "Indexes", one: "index", many: "indexes" },
 };
 
-export function getRecordKindLabels(kind: RecordKind, typeName: string): Words {
-  return words[kind] ?? { title: typeName, one: "record", many: "records" };
+export function getRecordKindLabels(kind: RecordKind, typeName: string): KindLabels {
+  return kindLabels[kind] ?? { title: typeName, one: "record", many: "records" };
 }
 
 /** The name of a row in a table of record types. */

@@ -6,7 +6,7 @@ export const vaultMarks = ["core/seal-config", "core/keyring"] as const;
  * `hardcore/keyring` isn't from Vault.
  */
 export function parseVaultStoragePath(key: string): string | null {
-  const mark = vaultMarks.find((each) => key.endsWith(each));
+  const mark = vaultMarks.find((candidate) => key.endsWith(candidate));
   if (mark === undefined) return null;
   const path = key.slice(0, -mark.length);
   return path === "" || path.endsWith("/") ? path : null;
@@ -19,7 +19,7 @@ export function createVaultFinder() {
   const paths = new Set<string>();
   return {
     take(key: Uint8Array): void {
-      // Most keys need no text.
+      // The last byte rules out most keys without decoding them.
       if (!lastBytes.has(key[key.length - 1] ?? 0)) return;
       const path = parseVaultStoragePath(Buffer.from(key).toString("utf8"));
       if (path !== null && paths.size < 100) paths.add(path);

@@ -27,15 +27,15 @@ export const toPrimaryDatacenterName = ({
  */
 export async function explainRefusal(
   refusal: ConsulAnswer,
-  ask: AskAddress,
+  queryAddress: AskAddress,
   path: string,
 ): Promise<AppError> {
   const endpoint = "/v1/acl/replication";
   const failure = fromAnswer(refusal);
   if (failure.reason !== "not_bootstrapped" || path.startsWith(endpoint)) return failure;
   const datacenter = /[?&]dc=([^&]*)/.exec(path)?.[1] ?? "";
-  const answer = await ask(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
-  const replication = replicationSchema.safeParse(answer?.json).data;
+  const response = await queryAddress(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
+  const replication = replicationSchema.safeParse(response?.json).data;
   if (replication === undefined) return failure;
   const primary = toPrimaryDatacenterName(replication);
   const help =

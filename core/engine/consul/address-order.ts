@@ -18,15 +18,15 @@ export const parseDatacenterParameter = (path: string): string | undefined =>
  * its own.
  */
 export function createAddressOrder(addresses: readonly ConsulAddress[]) {
-  const lastAnswered = new Map<string | undefined, string>();
-  let asideTexts: readonly string[] = [];
-  const inUse = (): ConsulAddress[] => addresses.filter(({ text }) => !asideTexts.includes(text));
+  const lastResponders = new Map<string | undefined, string>();
+  let setAsideAddresses: readonly string[] = [];
+  const inUse = (): ConsulAddress[] => addresses.filter(({ text }) => !setAsideAddresses.includes(text));
 
   /** Snapkeep may have set aside the wrong addresses, so a problem with the others names them. */
   const withAsideNote = (problem: string): string =>
-    asideTexts.length === 0
+    setAsideAddresses.length === 0
       ? problem
-      : `${ensureFullStop(problem)} Snapkeep has set aside ${formatAndList(asideTexts)}, where other servers answered. Choose the addresses on the Clusters page.`;
+      : `${ensureFullStop(problem)} Snapkeep has set aside ${formatAndList(setAsideAddresses)}, where other servers answered. Choose the addresses on the Clusters page.`;
 
   return {
     /** In the saved order. */
@@ -34,16 +34,16 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
     withAsideNote,
 
     setAside(texts: readonly string[]): void {
-      asideTexts = texts;
+      setAsideAddresses = texts;
     },
 
     answered(datacenter: string | undefined, text: string): void {
-      lastAnswered.set(datacenter, text);
+      lastResponders.set(datacenter, text);
     },
 
     inOrder(datacenter?: string): ConsulAddress[] {
       const rankAddress = ({ text }: ConsulAddress): number =>
-        text === lastAnswered.get(datacenter) ? 2 : Number(text === lastAnswered.get(undefined));
+        text === lastResponders.get(datacenter) ? 2 : Number(text === lastResponders.get(undefined));
       return inUse().sort((a, b) => rankAddress(b) - rankAddress(a));
     },
 
@@ -51,7 +51,7 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
     explain(failure: unknown): unknown {
       const isAboutAddresses =
         isAppError(failure) && mayDifferByAddress(failure) && !(failure instanceof RateLimitError);
-      if (!isAboutAddresses || asideTexts.length === 0) return failure;
+      if (!isAboutAddresses || setAsideAddresses.length === 0) return failure;
       const { code, retryable, cause, userMessage } = failure;
       return new AppError({ code, retryable, cause, userMessage: withAsideNote(userMessage) });
     },
@@ -69,7 +69,7 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
   };
 }
 
-type Reading<T> = {
+type ReadAttempts<T> = {
   ask: (address: ConsulAddress) => Promise<T>;
   /** Whether another address may know more than this response contains. */
   isPoor: (answer: T) => boolean;
@@ -81,8 +81,11 @@ type Reading<T> = {
  * Reads from the first address with a useful response. If one has no leader, asks to slow down or is unreachable, the
  * next one is tried. A refused token or request would be the same everywhere.
  */
-export async function readFromFirst<T>(addresses: readonly ConsulAddress[], reading: Reading<T>): Promise<T> {
-  let poorAnswer: { answer: T } | null = null;
+export async function readFromFirst<T>(
+  addresses: readonly ConsulAddress[],
+  reading: ReadAttempts<T>,
+): Promise<T> {
+  let poorResponse: { answer: T } | null = null;
   let failure: AppError | null = null;
   for (const address of addresses) {
     // Consul searches for a leader for seven seconds before it gives up. With several addresses, that would add up.
@@ -90,7 +93,7 @@ export async function readFromFirst<T>(addresses: readonly ConsulAddress[], read
     try {
       const answer = await reading.ask(address);
       if (!reading.isPoor(answer)) return answer;
-      poorAnswer ??= { answer };
+      poorResponse ??= { answer };
     } catch (error) {
       const next = isAppError(error) ? error : fromFault(error, address.text);
       if (!mayDifferByAddress(next)) throw next;
@@ -98,7 +101,7 @@ export async function readFromFirst<T>(addresses: readonly ConsulAddress[], read
     }
   }
   // The server that limits requests may know more, and will say so in a moment.
-  if (poorAnswer !== null && !(failure instanceof RateLimitError)) return poorAnswer.answer;
+  if (poorResponse !== null && !(failure instanceof RateLimitError)) return poorResponse.answer;
   throw failure ?? createNoAddressError();
 }
 

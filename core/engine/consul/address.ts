@@ -24,9 +24,9 @@ const defaultTlsPort = 8501;
  * @throws AppError `invalid_input` with a sentence that never repeats a password.
  */
 export function parseConsulAddress(text: string, forceTls = false): ConsulAddress {
-  const written = tidyAddress(text);
-  const [, scheme, rest = ""] = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(.*)$/s.exec(written) ?? [];
-  if (scheme === "unix") return toSocket(text, written, rest);
+  const tidyText = tidyAddress(text);
+  const [, scheme, rest = ""] = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(.*)$/s.exec(tidyText) ?? [];
+  if (scheme === "unix") return toSocketAddress(text, tidyText, rest);
   if (scheme !== undefined && scheme !== "http" && scheme !== "https")
     throw createInvalidAddressError(
       text,
@@ -50,16 +50,16 @@ export function parseConsulAddress(text: string, forceTls = false): ConsulAddres
   const isBare = scheme === undefined && !/:\d+(?:\/|$)/.test(rest);
   const port = isBare ? String(tls ? defaultTlsPort : defaultPort) : url.port;
   const base = `${url.protocol}//${url.hostname}${port === "" ? "" : `:${port}`}${path}`;
-  return { text: written, base, host: url.hostname, tls, socketPath: null };
+  return { text: tidyText, base, host: url.hostname, tls, socketPath: null };
 }
 
-function toSocket(text: string, written: string, socketPath: string): ConsulAddress {
+function toSocketAddress(text: string, tidyText: string, socketPath: string): ConsulAddress {
   if (!socketPath.startsWith("/"))
     throw createInvalidAddressError(
       text,
       "a Unix socket needs an absolute path, e.g. unix:///run/consul.sock",
     );
-  return { text: written, base: "http://localhost", host: "localhost", tls: false, socketPath };
+  return { text: tidyText, base: "http://localhost", host: "localhost", tls: false, socketPath };
 }
 
 function toUrl(text: string): URL | null {
@@ -73,13 +73,13 @@ function describeAddressFix(rest: string): string {
   return "use a format like 10.0.3.11:8500 or https://consul.example.com:8501";
 }
 
-function createInvalidAddressError(text: string, why: string): AppError {
+function createInvalidAddressError(text: string, reason: string): AppError {
   const redactedAddress = text.includes("@")
     ? text.replace(/^(\s*["'`]?(?:[^:/?#@]+:\/\/)?).*@/s, "$1…@")
     : text;
   return new AppError({
     code: "invalid_input",
     field: "addresses",
-    userMessage: `Invalid address ${JSON.stringify(redactedAddress)}: ${why}.`,
+    userMessage: `Invalid address ${JSON.stringify(redactedAddress)}: ${reason}.`,
   });
 }

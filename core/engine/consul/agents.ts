@@ -3,7 +3,7 @@ import { isSilence } from "./address-order.ts";
 import type { ConsulClient } from "./client.ts";
 import { readAgentSelf, readDatacenters } from "./facts.ts";
 
-/** The agent at an address. null: it didn't say. Without a federation, it isn't asked for its version. */
+/** The agent at an address. null: the agent didn't report the value. Without a federation, it isn't asked for its version. */
 export type Agent = { address: string; datacenter: string | null; version: string | null };
 export type Where = { datacenter: string; token: string | undefined };
 

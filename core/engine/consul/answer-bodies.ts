@@ -19,21 +19,21 @@ export const bodyBufferBytes = 1024 * 1024;
 export const acceptGzip = { "accept-encoding": "gzip" };
 
 /** The uncompressed body. Consul doesn't compress short responses, and a gateway can uncompress others. */
-export function openDecompressedBody(answer: Answer): Readable {
-  if (findHeaderValue(toHeaderPairs(answer), "content-encoding")?.toLowerCase() !== "gzip")
-    return answer.body;
+export function openDecompressedBody(response: Answer): Readable {
+  if (findHeaderValue(toHeaderPairs(response), "content-encoding")?.toLowerCase() !== "gzip")
+    return response.body;
   // The reader gets the errors of both streams.
-  return pipeline(answer.body, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
+  return pipeline(response.body, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
 }
 
 /** Reads what Consul says when it refuses a request, without the secrets that the text may repeat. */
 export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>, "clean">) {
-  function toRefusal(answer: Answer, text: string, token: string | undefined): ConsulAnswer {
-    const server = findHeaderValue(toHeaderPairs(answer), "server");
-    return { status: answer.statusCode, text: sender.clean(text, token), server };
+  function toRefusal(response: Answer, text: string, token: string | undefined): ConsulAnswer {
+    const server = findHeaderValue(toHeaderPairs(response), "server");
+    return { status: response.statusCode, text: sender.clean(text, token), server };
   }
-  const readRefusal = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> =>
-    toRefusal(answer, await readText(openDecompressedBody(answer), errorBytesMax), token);
+  const readRefusal = async (response: Answer, token: string | undefined): Promise<ConsulAnswer> =>
+    toRefusal(response, await readText(openDecompressedBody(response), errorBytesMax), token);
 
   return { toRefusal, readRefusal };
 }
@@ -76,7 +76,7 @@ export async function readJson(
   const rest = prependChunks([], body);
   for await (const chunk of rest) {
     if (keepOfItem !== undefined && bytes === 0 && chunk.toString("latin1", 0, 1) === "[")
-      return { json: await keepItems(prependChunks([chunk], rest), bytesMax, keepOfItem), text: "" };
+      return { json: await collectItems(prependChunks([chunk], rest), bytesMax, keepOfItem), text: "" };
     bytes += chunk.length;
     if (bytes > bytesMax) {
       const userMessage = `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`;
@@ -93,10 +93,14 @@ async function* prependChunks(first: readonly Buffer[], rest: AsyncIterable<Buff
   yield* rest;
 }
 
-async function keepItems(list: AsyncIterable<Buffer>, bytesMax: number, keep: (item: unknown) => unknown) {
+async function collectItems(
+  list: AsyncIterable<Buffer>,
+  bytesMax: number,
+  pickFields: (item: unknown) => unknown,
+) {
   const items: unknown[] = [];
   for await (const text of splitJsonItems(list, bytesMax)) {
-    const item = keep(toJson(text));
+    const item = pickFields(toJson(text));
     if (item !== undefined) items.push(item);
   }
   return items;

@@ -29,17 +29,17 @@ function isDcParameterIgnored(agent: Agent): boolean | null {
 
 /** Takes the first agent that is in the datacenter or forwards to it. Without one, it judges the usual agent. */
 async function findDestination(client: ConsulClient, where: Where): Promise<Destination> {
-  let usual: Agent | undefined;
+  let firstAgent: Agent | undefined;
   for await (const agent of fetchRespondingAgents(client, where)) {
     if (agent.datacenter === where.datacenter || isDcParameterIgnored(agent) === false)
       return { state: "safe", address: agent.address };
-    usual ??= agent;
+    firstAgent ??= agent;
   }
-  if (usual === undefined || isDcParameterIgnored(usual) === null)
-    return { state: "unknown", address: usual?.address };
+  if (firstAgent === undefined || isDcParameterIgnored(firstAgent) === null)
+    return { state: "unknown", address: firstAgent?.address };
   return {
     state: "wrong",
-    reason: `Consul ${usual.version} at ${usual.address} would change ${usual.datacenter} instead. Add the address of a running agent in ${where.datacenter} to the cluster`,
+    reason: `Consul ${firstAgent.version} at ${firstAgent.address} would change ${firstAgent.datacenter} instead. Add the address of a running agent in ${where.datacenter} to the cluster`,
   };
 }
 

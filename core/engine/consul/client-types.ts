@@ -71,7 +71,7 @@ export type QueryOptions = Patience & {
   /** For a path without `?dc=`: start with the address that responds for this datacenter. */
   datacenter?: string;
   timeoutMs?: number;
-  /** Statuses besides 200 whose body is an answer all the same. */
+  /** Statuses besides 200 whose body is a valid response. */
   acceptStatuses?: number[];
   /**
    * For a list that grows with the cluster. It is read as a stream of any length, and the result has only what this

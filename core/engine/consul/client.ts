@@ -63,14 +63,14 @@ export function createConsulClient(
     (address: ConsulAddress, token?: string): AskAddress =>
     (path) =>
       queryFrom(address, path, { token, timeoutMs: statusTimeoutMs });
-  const askLeader = (address: ConsulAddress) => createAddressQuery(address)("/v1/status/leader");
+  const queryLeader = (address: ConsulAddress) => createAddressQuery(address)("/v1/status/leader");
   const knowsLeader = (address: ConsulAddress): Promise<boolean> =>
-    askLeader(address).then(
+    queryLeader(address).then(
       ({ json }) => json !== "",
       () => false,
     );
   const isResponding = (address: ConsulAddress): Promise<boolean> =>
-    askLeader(address).then(
+    queryLeader(address).then(
       () => true,
       (error: AppError) => !isSilence(error),
     );
@@ -79,13 +79,13 @@ export function createConsulClient(
     addresses: ConsulAddress[],
     waiting: Patience & { signal?: AbortSignal },
     ask: (address: ConsulAddress) => Promise<T>,
-    isPoor: (answer: T) => boolean = () => false,
+    isPoor: (response: T) => boolean = () => false,
   ): Promise<T> {
     const askTwice = (address: ConsulAddress): Promise<T> => repeatAfterLostStream(() => ask(address));
     return waitOutRateLimit(() => readFromFirst(addresses, { ask: askTwice, isPoor, knowsLeader }), waiting);
   }
 
-  function failAtAll(failure: unknown): never {
+  function throwAfterAllAddresses(failure: unknown): never {
     throw addressOrder.explain(failure);
   }
 
@@ -93,14 +93,14 @@ export function createConsulClient(
     const { address, isPoor, datacenter = parseDatacenterParameter(path) } = options;
     if (address !== undefined)
       return readFrom(addressOrder.only(address), options, (only) => queryFrom(only, path, options));
-    const answer = await readFrom(
+    const response = await readFrom(
       addressOrder.inOrder(datacenter),
       options,
       (nextAddress) => queryFrom(nextAddress, path, options),
       ({ json }) => isPoor?.(json) ?? false,
-    ).catch(failAtAll);
-    addressOrder.answered(datacenter, answer.address);
-    return answer;
+    ).catch(throwAfterAllAddresses);
+    addressOrder.answered(datacenter, response.address);
+    return response;
   }
 
   async function queryFrom(
@@ -109,26 +109,26 @@ export function createConsulClient(
     options: QueryOptions,
   ): Promise<FreshAnswer> {
     const timeoutMs = options.timeoutMs ?? queryTimeoutMs;
-    const answer = await sender.get(address, path, {
+    const response = await sender.get(address, path, {
       token: options.token,
       headers: options.keepOfItem === undefined ? {} : acceptGzip,
       headersTimeout: timeoutMs,
       bodyTimeout: timeoutMs,
       signal: AbortSignal.timeout(options.keepOfItem === undefined ? timeoutMs : listTimeoutMs),
     });
-    const { statusCode: status } = answer;
+    const { statusCode: status } = response;
     if (status !== 200 && !options.acceptStatuses?.includes(status))
-      throw await explainUnloadedAcls(await readRefusal(answer, options.token), address, path);
-    const { json, text } = await readJson(openDecompressedBody(answer), jsonBytesMax, options.keepOfItem);
+      throw await explainUnloadedAcls(await readRefusal(response, options.token), address, path);
+    const { json, text } = await readJson(openDecompressedBody(response), jsonBytesMax, options.keepOfItem);
     if (json !== undefined) {
-      const headers = toHeaderPairs(answer);
+      const headers = toHeaderPairs(response);
       const date = findHeaderValue(headers, "date");
       return { json, address: address.text, date, ...parseStalenessHeaders(headers) };
     }
     // Autopilot uses status 429 for valid responses, and rate limits use it for refusals. A gateway that requires a
     // sign-in responds with 200 and a page.
     if (status !== 200 || extractHtmlTitle(text) !== null)
-      throw fromAnswer(toRefusal(answer, text, options.token));
+      throw fromAnswer(toRefusal(response, text, options.token));
     throw new AppError({
       code: "consul_error",
       userMessage: `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
@@ -157,7 +157,7 @@ export function createConsulClient(
     headers: Record<string, string> = {},
   ): Promise<Answer> =>
     readFrom(addressOrder.inOrder(parseDatacenterParameter(path)), request, async (address) => {
-      const answer = await sender.get(address, path, {
+      const response = await sender.get(address, path, {
         token: request.token,
         headers,
         headersTimeout: request.firstByteTimeoutMs,
@@ -165,9 +165,13 @@ export function createConsulClient(
         highWaterMark: bodyBufferBytes,
         signal: request.signal,
       });
-      if (answer.statusCode === 200 || answer.statusCode === 404) return answer;
-      throw await explainRefusal(await readRefusal(answer, request.token), createAddressQuery(address), path);
-    }).catch(failAtAll);
+      if (response.statusCode === 200 || response.statusCode === 404) return response;
+      throw await explainRefusal(
+        await readRefusal(response, request.token),
+        createAddressQuery(address),
+        path,
+      );
+    }).catch(throwAfterAllAddresses);
 
   return {
     openList,
@@ -183,7 +187,8 @@ export function createConsulClient(
     addressesInOrder: (datacenter?: string) => addressOrder.inOrder(datacenter).map(({ text }) => text),
 
     /** GET of a JSON endpoint, such as `/v1/status/leader?dc=dc1`. Unparsed: the caller knows the shape. */
-    getJson: (path: string, options: QueryOptions = {}) => query(path, options).then((answer) => answer.json),
+    getJson: (path: string, options: QueryOptions = {}) =>
+      query(path, options).then((response) => response.json),
 
     /** Like getJson, with the three headers about the freshness of the response. */
     getFresh: (path: string, options: QueryOptions = {}) => query(path, options),
@@ -194,9 +199,9 @@ export function createConsulClient(
      * @throws AppError `consul_broken_stream` if the list is incomplete.
      */
     getItems: async function* (path: string, request: ItemsOptions): AsyncGenerator<string> {
-      const answer = await openList(path, request);
-      if (answer.statusCode === 404) await answer.body.dump();
-      else yield* splitJsonItems(answer.body, request.itemBytesMax);
+      const response = await openList(path, request);
+      if (response.statusCode === 404) await response.body.dump();
+      else yield* splitJsonItems(response.body, request.itemBytesMax);
     },
 
     /**
@@ -218,7 +223,7 @@ export function createConsulClient(
           ...(request.signal === undefined ? [] : [request.signal]),
         ]);
         const send = async (): Promise<{ status: number; text: string }> => {
-          const answer = await sender.send(address, path, {
+          const response = await sender.send(address, path, {
             method: request.method,
             token: request.token,
             headers: { "content-type": "application/json" },
@@ -227,9 +232,9 @@ export function createConsulClient(
             bodyTimeout: timeoutMs,
             signal,
           });
-          const { statusCode: status } = answer;
+          const { statusCode: status } = response;
           if (status < 500) addressOrder.answered(datacenter, address.text);
-          const text = await readText(answer.body, request.bytesMax ?? jsonBytesMax);
+          const text = await readText(response.body, request.bytesMax ?? jsonBytesMax);
           return { status, text: status === 200 ? text : sender.clean(text, request.token) };
         };
         try {

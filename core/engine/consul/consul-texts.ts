@@ -10,7 +10,7 @@ export const withoutForwarding = (text: string): string => text.replace(forwarde
  * The errors of Consul 1.8 to 2.1 that Snapkeep acts on. Only the text identifies them: forwarding loses the type of an
  * error, so the same one can be a 404 from the leader and a 500 from any other agent.
  */
-const texts = {
+const errorPatterns = {
   aclsDisabled: /ACL support disabled/i,
   aclNotFound: /ACL not found/i,
   notBootstrapped: /ACL system must be bootstrapped/i,
@@ -56,10 +56,10 @@ const texts = {
 const unknownPath = /invalid config key "([^"]+)"/g;
 const unknownName = /json: unknown field "([^"]+)"/;
 
-export type ConsulText = keyof typeof texts;
+export type ConsulText = keyof typeof errorPatterns;
 
 /** Everything that this file looks for in a response. */
-export const textPatterns: readonly RegExp[] = [...Object.values(texts), unknownPath, unknownName];
+export const textPatterns: readonly RegExp[] = [...Object.values(errorPatterns), unknownPath, unknownName];
 
 /**
  * Whether Consul has responded with this error, through however many agents.
@@ -67,7 +67,7 @@ export const textPatterns: readonly RegExp[] = [...Object.values(texts), unknown
  */
 export function hasConsulErrorText(name: ConsulText, response: unknown): boolean {
   const text = isAppError(response) ? response.userMessage : response;
-  return typeof text === "string" && texts[name].test(withoutForwarding(text));
+  return typeof text === "string" && errorPatterns[name].test(withoutForwarding(text));
 }
 
 /** The fields of a request that this Consul doesn't know: all paths for a config entry, otherwise the first name. */

@@ -15,26 +15,26 @@ export const tooLargeHelp =
  * Turns a status other than 200 into an error: who responded, with which words, and how to fix it.
  * @param betterHelp replaces the usual advice for one of Consul's refusals.
  */
-export function fromAnswer(answer: ConsulAnswer, betterHelp?: string): AppError {
-  const { status, text } = answer;
+export function fromAnswer(errorResponse: ConsulAnswer, betterHelp?: string): AppError {
+  const { status, text } = errorResponse;
   const consulText = cleanText(text);
   const response = { status, hasText: consulText !== "" };
-  const fail = (code: AppError["code"], words: string, retryable = false, reason?: ErrorReason) =>
-    isRateLimited(answer)
-      ? new RateLimitError(words)
-      : new AppError({ code, userMessage: words, retryable, response, ...(reason && { reason }) });
+  const fail = (code: AppError["code"], message: string, retryable = false, reason?: ErrorReason) =>
+    isRateLimited(errorResponse)
+      ? new RateLimitError(message)
+      : new AppError({ code, userMessage: message, retryable, response, ...(reason && { reason }) });
 
   if (hasConsulErrorText("needsHttps", consulText)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
   const refusal =
-    extractNonConsulMessage(text) === null ? toRefusal(consulText, answer.isSnapshot ?? false) : null;
+    extractNonConsulMessage(text) === null ? toRefusal(consulText, errorResponse.isSnapshot ?? false) : null;
   if (refusal !== null) {
-    const words = appendHelp(withoutForwarding(consulText), betterHelp ?? refusal.help);
-    return fail(refusal.code, words, refusal.retryable, refusal.reason);
+    const message = appendHelp(withoutForwarding(consulText), betterHelp ?? refusal.help);
+    return fail(refusal.code, message, refusal.retryable, refusal.reason);
   }
   const isBusy = status === 429 || status === 503;
-  const gateway = describeGatewayResponse(answer);
+  const gateway = describeGatewayResponse(errorResponse);
   if (gateway !== null) return fail("consul_error", gateway, isBusy || status === 502 || status === 504);
   const quoted = consulText === "" ? `Consul responded with ${status} and no message` : consulText;
   if (status === 403) {

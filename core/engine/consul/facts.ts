@@ -164,7 +164,7 @@ const tokenSelfSchema = z.object({
 });
 /**
  * `/v1/acl/token/self`: null when ACLs are off.
- * @param staleAt the address to ask without its leader, only with `datacenter`
+ * @param staleAt sends a stale read to this address. Only works with `datacenter`
  */
 export async function readTokenSelf(
   client: ConsulClient,

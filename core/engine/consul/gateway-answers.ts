@@ -15,10 +15,10 @@ export type ConsulAnswer = {
 
 /** Envoy, and the gateways and meshes that are based on it, use plain text. */
 export const envoyText = /^(?:upstream |no healthy upstream|RBAC: access denied|stream timeout|no route )/i;
-/** Consul never answers these. */
+/** Consul never responds with these statuses. */
 const gatewayStatuses = new Set([407, 502, 504]);
 
-const helps: Record<number, string> = {
+const helpByStatus: Record<number, string> = {
   200: "It may require a sign-in, or this address belongs to another service.",
   401: "It requires a username and password (CONSUL_HTTP_AUTH).",
   403: "It blocks Snapkeep. This has nothing to do with Consul's ACLs.",
@@ -35,14 +35,14 @@ const helps: Record<number, string> = {
  * Describes a response that did not come from Consul but from a gateway.
  * @returns null if it may come from Consul.
  */
-export function describeGatewayResponse(answer: ConsulAnswer): string | null {
-  const gatewayText = extractGatewayText(answer);
+export function describeGatewayResponse(response: ConsulAnswer): string | null {
+  const gatewayText = extractGatewayText(response);
   if (gatewayText === null) return null;
-  const status = String(answer.status);
-  const phrase = gatewayText === "" ? (STATUS_CODES[answer.status] ?? "") : gatewayText;
+  const status = String(response.status);
+  const phrase = gatewayText === "" ? (STATUS_CODES[response.status] ?? "") : gatewayText;
   const what = phrase.startsWith(status) ? phrase : `${status} ${phrase}`.trimEnd();
-  const help = helps[answer.status];
-  return `Response from ${extractGatewayName(answer)} instead of Consul: ${what}${help === undefined ? "" : `. ${help}`}`;
+  const help = helpByStatus[response.status];
+  return `Response from ${extractGatewayName(response)} instead of Consul: ${what}${help === undefined ? "" : `. ${help}`}`;
 }
 
 /** "nginx/1.18.0", if the gateway gives its name. */
@@ -53,8 +53,8 @@ function extractGatewayName({ server, text }: Pick<ConsulAnswer, "server" | "tex
 }
 
 function extractGatewayText({ status, text }: ConsulAnswer): string | null {
-  const foreign = extractNonConsulMessage(text);
-  if (foreign !== null) return foreign;
+  const nonConsulMessage = extractNonConsulMessage(text);
+  if (nonConsulMessage !== null) return nonConsulMessage;
   // Since 2.1, Consul can have a limit of its own, so plain text can come from either.
   if (status === 413) return null;
   const gatewayText = cleanText(text);

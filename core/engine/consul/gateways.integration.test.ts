@@ -46,7 +46,7 @@ const put = (client: ConsulClient, key: string) =>
   client.change(`/v1/kv/${key}`, { method: "PUT", body: "1" });
 
 describe("a gateway in front of Consul", () => {
-  it("is spoken to under its path, for reads, changes and snapshots", async () => {
+  it("is called under its path, for reads, changes and snapshots", async () => {
     const { address, requests } = await gateway({ prefix: "/team/consul" });
     const client = clientOf({ CONSUL_HTTP_ADDR: `${address}/team/consul/`, ...token() });
     expect(await readDatacenters(client)).toEqual(["dc1"]);
@@ -163,7 +163,7 @@ describe("the proxy of the environment", () => {
     ]);
   });
 
-  it("is named where it doesn't answer, without its password, and judged by the policy", async () => {
+  it("is named without its password if it doesn't respond, and is checked by the policy", async () => {
     const proxy = await gateway();
     await proxy.stop();
     gateways.length = 0;

@@ -4,8 +4,8 @@ export type HeaderPair = [name: string, value: string];
 export type Freshness = { index: number | null; knownLeader: boolean | null; lastContactMs: number | null };
 
 /** With raw headers, undici returns one flat list, which keeps their order and spelling. */
-export function toHeaderPairs(answer: Dispatcher.ResponseData): HeaderPair[] {
-  const raw: unknown = answer.headers;
+export function toHeaderPairs(response: Dispatcher.ResponseData): HeaderPair[] {
+  const raw: unknown = response.headers;
   const flat = Array.isArray(raw) ? raw.map(String) : [];
   const result: HeaderPair[] = [];
   for (let i = 0; i + 1 < flat.length; i += 2) result.push([flat[i] ?? "", flat[i + 1] ?? ""]);

@@ -18,16 +18,16 @@ export async function* splitJsonItems(
   body: AsyncIterable<Buffer>,
   itemBytesMax: number,
 ): AsyncGenerator<string> {
-  const cutter = createCutter(itemBytesMax);
+  const splitter = createItemSplitter(itemBytesMax);
   try {
-    for await (const chunk of body) for (const item of cutter.push(chunk)) yield item;
+    for await (const chunk of body) for (const item of splitter.push(chunk)) yield item;
   } catch (error) {
     throw toInterruptedResponseError(error);
   }
-  if (!cutter.isDone()) throw createBrokenStreamError("Consul's response was incomplete.");
+  if (!splitter.isDone()) throw createBrokenStreamError("Consul's response was incomplete.");
 }
 
-function createCutter(itemBytesMax: number) {
+function createItemSplitter(itemBytesMax: number) {
   let depth = 0;
   let inText = false;
   let escaped = false;
@@ -35,7 +35,7 @@ function createCutter(itemBytesMax: number) {
   let itemPieces: Buffer[] = [];
   let itemBytes = 0;
 
-  const keep = (piece: Buffer) => {
+  const addPiece = (piece: Buffer) => {
     itemBytes += piece.length;
     if (itemBytes > itemBytesMax)
       throw new AppError({
@@ -44,7 +44,7 @@ function createCutter(itemBytesMax: number) {
       });
     itemPieces.push(piece);
   };
-  const take = (): string => {
+  const takeItemText = (): string => {
     const text = Buffer.concat(itemPieces).toString("utf8");
     itemPieces = [];
     itemBytes = 0;
@@ -90,15 +90,15 @@ function createCutter(itemBytesMax: number) {
         } else if (byte === closeList || byte === closeObject) {
           depth -= 1;
           if (depth === 1) {
-            keep(chunk.subarray(from, at + 1));
-            yield take();
+            addPiece(chunk.subarray(from, at + 1));
+            yield takeItemText();
           }
           if (depth === 0) done = true;
         } else if (depth < 2 && byte !== comma && byte > 0x20) throw createNotAListError();
         at += 1;
       }
       // The object continues in the next chunk.
-      if (depth > 1) keep(chunk.subarray(from));
+      if (depth > 1) addPiece(chunk.subarray(from));
     },
   };
 }

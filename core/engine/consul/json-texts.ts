@@ -18,7 +18,7 @@ export async function readJsonTexts(body: AsyncIterable<Buffer>, onText: OnText)
   try {
     for await (const chunk of body) {
       const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
-      rest = bytes.subarray(cut(bytes, list, onText));
+      rest = bytes.subarray(scanStrings(bytes, list, onText));
       if (rest.length > textBytesMax) throw createNotAListError();
     }
   } catch (error) {
@@ -28,7 +28,7 @@ export async function readJsonTexts(body: AsyncIterable<Buffer>, onText: OnText)
 }
 
 /** @returns where a text starts that continues in the next chunk, or the length */
-function cut(bytes: Buffer, list: { isOpen: boolean; isDone: boolean }, onText: OnText): number {
+function scanStrings(bytes: Buffer, list: { isOpen: boolean; isDone: boolean }, onText: OnText): number {
   for (let at = 0; at < bytes.length; at += 1) {
     const byte = bytes[at] ?? 0;
     if (byte === quote && list.isOpen) {

@@ -4,7 +4,7 @@ import type { ChangeRequest } from "./client-types.ts";
 
 const readsOfKeys = z.array(z.strictObject({ KV: z.object({ Verb: z.string().startsWith("get") }) }));
 
-/** Consul takes questions about permissions, and reads of several keys, as requests with a body. */
+/** Whether a request with a body only reads: a permission check, or a transaction that only gets keys. */
 export function isReadOnlyRequest(path: string, { body }: ChangeRequest): boolean {
   const [route] = path.split("?");
   if (route === "/v1/internal/acl/authorize") return true;

@@ -22,7 +22,7 @@ export function isRateLimited({ status, text }: ConsulAnswer): boolean {
 const firstWaitMs = 250;
 const longestWaitMs = 5_000;
 /** Someone may be waiting for a page. */
-const brieflyMs = 5_000;
+const defaultPatienceMs = 5_000;
 
 export type Patience = {
   /** How long a request is repeated while a rate limit rejects it. By default, a few seconds. */
@@ -38,12 +38,12 @@ type Waiting<T> = Patience & {
 
 /** Repeats a request while a rate limit rejects it. Ends like its last attempt. */
 export async function waitOutRateLimit<T>(
-  ask: () => Promise<T>,
-  { patienceMs = brieflyMs, signal, isRefused = () => false, onWait }: Waiting<T>,
+  sendRequest: () => Promise<T>,
+  { patienceMs = defaultPatienceMs, signal, isRefused = () => false, onWait }: Waiting<T>,
 ): Promise<T> {
   const endsMs = performance.now() + patienceMs;
   for (let waitMs = firstWaitMs; ; waitMs = Math.min(waitMs * 2, longestWaitMs)) {
-    const attempt = ask();
+    const attempt = sendRequest();
     const isLimited = await attempt.then(isRefused, (error: unknown) => error instanceof RateLimitError);
     if (!isLimited || signal?.aborted || performance.now() + waitMs > endsMs) return attempt;
     onWait?.();

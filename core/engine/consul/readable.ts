@@ -11,7 +11,7 @@ export type ListedResource = (typeof resources)[number];
 
 const links = z.array(z.object({ ID: z.string() })).nullish();
 /** A token, role or policy. Tokens from before 1.4 have their own rules. */
-const ruled = z.object({ Policies: links, Roles: links, Rules: z.string().nullish() });
+const ruleHolder = z.object({ Policies: links, Roles: links, Rules: z.string().nullish() });
 
 /**
  * The resources that the token can read completely. Consul leaves unreadable names out of its lists, and only says so
@@ -24,20 +24,20 @@ export async function readFullyReadable(
   client: ConsulClient,
   datacenter: string,
 ): Promise<ReadonlySet<ListedResource> | AppError> {
-  const read = async (what: string) => {
+  const readAclRecord = async (what: string) => {
     const path = `/v1/acl/${what}?dc=${encodeURIComponent(datacenter)}&stale=`;
-    return parseAs(ruled, await client.getJson(path), path);
+    return parseAs(ruleHolder, await client.getJson(path), path);
   };
-  const token = await readUnlessAclsDisabled(client, () => read("token/self"));
+  const token = await readUnlessAclsDisabled(client, () => readAclRecord("token/self"));
   if (token === null) return new Set(resources);
   const Segment = randomUUID();
   const rights = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
   const allowed = await askForRights(client, { datacenter, token: undefined }, rights);
   if (isAppError(allowed)) return allowed;
   const holders = [token];
-  for (const { ID } of token.Roles ?? []) holders.push(await read(`role/${encodeURIComponent(ID)}`));
+  for (const { ID } of token.Roles ?? []) holders.push(await readAclRecord(`role/${encodeURIComponent(ID)}`));
   for (const id of new Set(holders.flatMap(({ Policies }) => (Policies ?? []).map(({ ID }) => ID))))
-    holders.push(await read(`policy/${encodeURIComponent(id)}`));
+    holders.push(await readAclRecord(`policy/${encodeURIComponent(id)}`));
   const denied = holders.flatMap(({ Rules }) => findDeniedResources(Rules ?? ""));
   return new Set(resources.filter((resource, at) => allowed[at] === true && !denied.includes(resource)));
 }

@@ -27,7 +27,7 @@ export function resolveRedirectUrl(
   const literal = parseIpLiteral(next.hostname);
   const refusal = literal === null ? null : request.targets.refusal(literal);
   if (refusal !== null) throw fail(refusal);
-  if (request.hasCredentials && !isSameHolder(from, next))
+  if (request.hasCredentials && !mayReceiveCredentials(from, next))
     throw fail(`the credentials aren't sent to ${next.origin}. Enter that address instead`);
   // A user name and password in the server's redirect aren't Snapkeep's.
   next.username = "";
@@ -35,7 +35,7 @@ export function resolveRedirectUrl(
   return next;
 }
 
-function isSameHolder(from: URL, to: URL): boolean {
+function mayReceiveCredentials(from: URL, to: URL): boolean {
   if (from.protocol === "https:" && to.protocol !== "https:") return false;
   return to.hostname === from.hostname || to.hostname.endsWith(`.${from.hostname}`);
 }

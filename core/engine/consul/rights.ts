@@ -14,8 +14,8 @@ export type Right = {
 
 type Where = { datacenter: string; token: string | undefined };
 
-/** Consul refuses more questions at once. */
-const questionsMax = 64;
+/** Consul refuses a request about more permissions. */
+const permissionsPerRequestMax = 64;
 const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 
 /**
@@ -26,21 +26,21 @@ const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 export async function readRights(
   client: ConsulClient,
   where: Where,
-  rights: readonly Right[],
+  permissions: readonly Right[],
 ): Promise<boolean[] | null> {
-  const allowed = await askForRights(client, where, rights);
+  const allowed = await askForRights(client, where, permissions);
   return isAppError(allowed) ? null : allowed;
 }
 
-/** Like `readRights`, but returns the response as an error if it doesn't tell. */
+/** Like `readRights`, but returns an error instead of null if Consul doesn't report the permissions. */
 export async function askForRights(
   client: ConsulClient,
   where: Where,
-  rights: readonly Right[],
+  permissions: readonly Right[],
 ): Promise<boolean[] | AppError> {
   const allowed: boolean[] = [];
-  for (let from = 0; from < rights.length; from += questionsMax) {
-    const batch = rights.slice(from, from + questionsMax);
+  for (let from = 0; from < permissions.length; from += permissionsPerRequestMax) {
+    const batch = permissions.slice(from, from + permissionsPerRequestMax);
     const { status, text } = await requestAuthorization(client, where, batch);
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
     if (answers?.success !== true || answers.data.length !== batch.length)
@@ -64,9 +64,10 @@ export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: s
 function requestAuthorization(
   client: ConsulClient,
   where: Where,
-  rights: readonly Right[],
+  permissions: readonly Right[],
 ): Promise<{ status: number; text: string }> {
   const path = `/v1/internal/acl/authorize?dc=${encodeURIComponent(where.datacenter)}`;
-  const ask = () => client.change(path, { method: "POST", body: JSON.stringify(rights), token: where.token });
+  const ask = () =>
+    client.change(path, { method: "POST", body: JSON.stringify(permissions), token: where.token });
   return waitOutRateLimit(ask, { isRefused: isRateLimited });
 }

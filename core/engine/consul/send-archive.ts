@@ -80,7 +80,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
     // Read in advance, because the restore can remove the token.
     const limits = await readTransferLimits(options.client, { address, token: options.token });
     await options.assertAddress?.(address);
-    const sent: Sent = {
+    const attempt: Attempt = {
       address,
       limits,
       startedMs: performance.now(),
@@ -88,7 +88,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       whole: false,
       hasEnded: false,
     };
-    const body = Readable.from(streamArchive(options, sent), {
+    const body = Readable.from(streamArchive(options, attempt), {
       objectMode: false,
       highWaterMark: 1024 * 1024,
     });
@@ -102,13 +102,13 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
         answerTimeoutMs: options.answerTimeoutMs,
         signal: options.signal,
       };
-      return fromStatus(await options.client.putSnapshot(request, address), sent);
+      return toResponseOutcome(await options.client.putSnapshot(request, address), attempt);
     } catch (error) {
-      if (sent.started) return cutOff(error, sent);
+      if (attempt.started) return toInterruptedOutcome(error, attempt);
       lastOutcome = toNotSentOutcome(error, address, options.signal);
       if (options.signal.aborted) return lastOutcome;
     } finally {
-      sent.hasEnded = true;
+      attempt.hasEnded = true;
       body.destroy();
     }
   }
@@ -116,7 +116,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
 }
 
 /** The progress of one attempt. */
-type Sent = {
+type Attempt = {
   readonly address: string;
   readonly limits: TransferLimits | null;
   readonly startedMs: number;
@@ -126,35 +126,35 @@ type Sent = {
   hasEnded: boolean;
 };
 
-async function* streamArchive(options: SendOptions, sent: Sent): AsyncGenerator<Buffer> {
+async function* streamArchive(options: SendOptions, attempt: Attempt): AsyncGenerator<Buffer> {
   const stream = await options.archive.open();
   for await (const chunk of stream as AsyncIterable<Buffer>) {
-    if (sent.hasEnded) return;
-    if (!sent.started) {
+    if (attempt.hasEnded) return;
+    if (!attempt.started) {
       // After this line, cancelling is too late.
       options.signal.throwIfAborted();
       await options.beforeFirstByte();
-      sent.started = true;
+      attempt.started = true;
     }
     options.onBytes(chunk.length);
     yield chunk;
   }
-  if (sent.hasEnded) return;
-  sent.whole = true;
+  if (attempt.hasEnded) return;
+  attempt.whole = true;
   options.onAllSent();
 }
 
 /**
  * The agent's own time limit, if the exchange lasted that long.
- * @param isHalf whether Consul had not received the whole archive: bytes that were sent can still be in transit.
+ * @param isUploadIncomplete whether Consul had not received the whole archive: bytes that were sent can still be in transit.
  */
 function findExceededLimit(
-  { address, limits, startedMs }: Sent,
-  isHalf: boolean,
+  { address, limits, startedMs }: Attempt,
+  isUploadIncomplete: boolean,
 ): { cutBy: string; help: string } | null {
   const elapsedMs = performance.now() - startedMs;
   const setting: LimitSetting =
-    isHalf && isPastLimit(elapsedMs, limits?.readMs) ? "read_timeout" : "write_timeout";
+    isUploadIncomplete && isPastLimit(elapsedMs, limits?.readMs) ? "read_timeout" : "write_timeout";
   const limitMs = setting === "read_timeout" ? limits?.readMs : limits?.writeMs;
   if (!isPastLimit(elapsedMs, limitMs)) return null;
   return {
@@ -163,41 +163,44 @@ function findExceededLimit(
   };
 }
 
-function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
-  const consulStatus = answer.status;
+function toResponseOutcome(response: ConsulAnswer, attempt: Attempt): Outcome {
+  const consulStatus = response.status;
   if (consulStatus === 200) {
     return { state: "succeeded", text: "Consul responded with 200.", consulStatus };
   }
-  if (!sent.started) {
-    const text = `${ensureFullStop(fromAnswer(answer).userMessage)} Nothing was sent to Consul.`;
+  if (!attempt.started) {
+    const text = `${ensureFullStop(fromAnswer(response).userMessage)} Nothing was sent to Consul.`;
     return { state: "refused", text, consulStatus };
   }
-  const consulText = cleanText(answer.text);
+  const consulText = cleanText(response.text);
   const help = consulStatus === 413 ? `. ${tooLargeHelp}` : "";
-  const words = ensureFullStop(
-    describeGatewayResponse(answer) ??
+  const responseText = ensureFullStop(
+    describeGatewayResponse(response) ??
       `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}${help}`,
   );
-  const cut = hasConsulErrorText("timedOut", consulText) ? findExceededLimit(sent, true) : null;
-  const why = cut === null ? "" : ` That is because ${cut.cutBy}. ${cut.help}`;
+  const exceededLimit = hasConsulErrorText("timedOut", consulText) ? findExceededLimit(attempt, true) : null;
+  const why = exceededLimit === null ? "" : ` That is because ${exceededLimit.cutBy}. ${exceededLimit.help}`;
   return {
     state: "unknown",
-    text: `${words}${why} Part of the archive had been sent, and Consul can send this response even after it has replaced the data.`,
+    text: `${responseText}${why} Part of the archive had been sent, and Consul can send this response even after it has replaced the data.`,
     consulStatus,
-    isAllSent: sent.whole,
-    ...(cut === null ? {} : { cutBy: cut.cutBy }),
+    isAllSent: attempt.whole,
+    ...(exceededLimit === null ? {} : { cutBy: exceededLimit.cutBy }),
   };
 }
 
-function cutOff(error: unknown, sent: Sent): Outcome {
-  const cut = findExceededLimit(sent, !sent.whole);
-  const why = cut === null ? `${describeNetworkFault(error)}.` : `${cut.cutBy}. ${cut.help}`;
+function toInterruptedOutcome(error: unknown, attempt: Attempt): Outcome {
+  const exceededLimit = findExceededLimit(attempt, !attempt.whole);
+  const why =
+    exceededLimit === null
+      ? `${describeNetworkFault(error)}.`
+      : `${exceededLimit.cutBy}. ${exceededLimit.help}`;
   return {
     state: "unknown",
-    text: `No response from ${sent.address}: ${why} Part of the archive had been sent, so the data may have been replaced.`,
+    text: `No response from ${attempt.address}: ${why} Part of the archive had been sent, so the data may have been replaced.`,
     consulStatus: null,
-    isAllSent: sent.whole,
-    ...(cut === null ? {} : { cutBy: cut.cutBy }),
+    isAllSent: attempt.whole,
+    ...(exceededLimit === null ? {} : { cutBy: exceededLimit.cutBy }),
   };
 }
 

@@ -25,10 +25,10 @@ const learnTimeoutMs = 10_000;
 
 /**
  * Sends requests to the addresses of a connection, with its credentials and through its proxies.
- * @param read returns the current connection, whose files can be renewed at any time.
+ * @param getConnection returns the current connection, whose files can be renewed at any time.
  */
-export function createSender(read: () => ConsulConnection, targets: TargetPolicy) {
-  let connection = read();
+export function createSender(getConnection: () => ConsulConnection, targets: TargetPolicy) {
+  let connection = getConnection();
   let transport = createTransport(connection, targets);
   const addresses = connection.addresses.map((text) => {
     const address = parseConsulAddress(text, connection.forceTls ?? false);
@@ -39,7 +39,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   const redirectedUrls = new WeakMap<ConsulAddress, string>();
 
   function renew(): void {
-    const next = read();
+    const next = getConnection();
     if (isDeepStrictEqual(next, connection)) return;
     // Running requests keep their sockets until they end.
     transport.close().catch(() => undefined);
@@ -60,8 +60,8 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   function collectSecrets(token: string | undefined): Secrets {
     const { httpAuth, proxies } = connection;
     const auth = httpAuth ?? "";
-    const ofProxies = [proxies?.http, proxies?.https].flatMap((proxy) => extractUrlSecrets(proxy ?? ""));
-    return [token, connection.token, auth, auth.slice(auth.indexOf(":") + 1), ...ofProxies];
+    const proxySecrets = [proxies?.http, proxies?.https].flatMap((proxy) => extractUrlSecrets(proxy ?? ""));
+    return [token, connection.token, auth, auth.slice(auth.indexOf(":") + 1), ...proxySecrets];
   }
 
   async function sendOnce(url: URL, address: ConsulAddress, options: SendOptions): Promise<Answer> {
@@ -86,26 +86,30 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   }
 
   /** Sends a GET past any cache, and follows redirects like Go. */
-  async function follow(address: ConsulAddress, path: string, options: SendOptions): Promise<Answer> {
+  async function getFollowingRedirects(
+    address: ConsulAddress,
+    path: string,
+    options: SendOptions,
+  ): Promise<Answer> {
     let url = new URL(`${address.base}${path}`);
     const requestedPath = url.href.slice(new URL(address.base).href.replace(/\/$/, "").length);
     for (let redirects = 0; ; redirects += 1) {
-      const answer = await sendOnce(addCacheBuster(url), address, options);
-      const location = redirectStatuses.has(answer.statusCode)
-        ? findHeaderValue(toHeaderPairs(answer), "location")
+      const response = await sendOnce(addCacheBuster(url), address, options);
+      const location = redirectStatuses.has(response.statusCode)
+        ? findHeaderValue(toHeaderPairs(response), "location")
         : null;
       if (location === null) {
         const base = url.href.endsWith(requestedPath)
           ? url.href.slice(0, -requestedPath.length)
           : address.base;
         redirectedUrls.set(address, base);
-        return answer;
+        return response;
       }
-      await answer.body.dump();
+      await response.body.dump();
       if (redirects === redirectsMax)
         throw new AppError({ code: "consul_error", userMessage: `${address.text}: too many redirects.` });
       const hasCredentials = Object.keys(buildAuthHeaders(options.token)).length > 0;
-      url = withoutUniqueParameter(
+      url = removeCacheBuster(
         resolveRedirectUrl(url, location, { name: address.text, hasCredentials, targets }),
       );
     }
@@ -124,7 +128,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
       options: Omit<SendOptions, "method" | "body">,
     ): Promise<Answer> {
       try {
-        return await follow(address, path, { ...options, method: "GET" });
+        return await getFollowingRedirects(address, path, { ...options, method: "GET" });
       } catch (error) {
         throw toFailure(error, options.signal, describeAddress(address));
       }
@@ -138,8 +142,8 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     async send(address: ConsulAddress, path: string, options: SendOptions): Promise<Answer> {
       if (!redirectedUrls.has(address)) {
         const signal = AbortSignal.timeout(learnTimeoutMs);
-        const answer = await follow(address, "/v1/status/leader", { method: "GET", signal });
-        await answer.body.dump();
+        const response = await getFollowingRedirects(address, "/v1/status/leader", { method: "GET", signal });
+        await response.body.dump();
       }
       return sendOnce(new URL(`${redirectedUrls.get(address) ?? address.base}${path}`), address, options);
     },
@@ -171,10 +175,10 @@ const parameter = "nocache=";
  * ignore those of a request, and don't always send `Age`.
  */
 const addCacheBuster = (url: URL): URL =>
-  withParameters(url, [...listOtherParameters(url), `${parameter}${randomBytes(12).toString("hex")}`]);
+  replaceParameters(url, [...listOtherParameters(url), `${parameter}${randomBytes(12).toString("hex")}`]);
 
 /** Removes that parameter from the target of a redirect, which usually repeats the query. */
-const withoutUniqueParameter = (url: URL): URL => withParameters(url, listOtherParameters(url));
+const removeCacheBuster = (url: URL): URL => replaceParameters(url, listOtherParameters(url));
 
 /** `searchParams` would encode the parameters again. */
 const listOtherParameters = ({ search }: URL): string[] =>
@@ -183,5 +187,5 @@ const listOtherParameters = ({ search }: URL): string[] =>
     .split("&")
     .filter((pair) => pair !== "" && !pair.startsWith(parameter));
 
-const withParameters = (url: URL, parameters: string[]): URL =>
+const replaceParameters = (url: URL, parameters: string[]): URL =>
   Object.assign(new URL(url), { search: parameters.join("&") });

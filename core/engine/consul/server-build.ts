@@ -20,7 +20,7 @@ export async function readServerBuild(where: Where): Promise<string | null> {
     () => readOwnBuild(where),
   ];
   for (const read of sources) {
-    const builds = ((await read().catch(nullIfExpected)) ?? []).flatMap(withoutRevision);
+    const builds = ((await read().catch(nullIfExpected)) ?? []).flatMap(stripRevision);
     builds.sort((left, right) => left.localeCompare(right, "en", { numeric: true }));
     const decidingBuild = builds.find((build) => !isEnterprise(build)) ?? builds[0];
     if (decidingBuild !== undefined) return decidingBuild;
@@ -43,7 +43,7 @@ async function readOwnBuild({ client, datacenter, token }: Where): Promise<strin
 }
 
 /** A tag looks like `1.21.4+entrc1:59b8b905`. */
-function withoutRevision(build: string): string[] {
+function stripRevision(build: string): string[] {
   const version = parseConsulVersion(build);
   return version === null ? [] : [`${version.join(".")}${isEnterprise(build) ? "+ent" : ""}`];
 }

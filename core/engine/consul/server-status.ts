@@ -31,29 +31,29 @@ type AgentSelf = z.infer<typeof agentSelf>;
 
 /** These two endpoints need neither a token nor a leader. @param query such as `?dc=dc1` */
 export async function readRaftStatus(
-  ask: AskAddress,
+  queryAddress: AskAddress,
   query: string,
 ): Promise<Pick<ServerStatus, "peers" | "hasLeader">> {
   const [peers, leader] = await Promise.all([
-    ask(`/v1/status/peers${query}`),
-    ask(`/v1/status/leader${query}`),
+    queryAddress(`/v1/status/peers${query}`),
+    queryAddress(`/v1/status/leader${query}`),
   ]);
   return { peers: z.array(z.string()).catch([]).parse(peers.json), hasLeader: leader.json !== "" };
 }
 
 /** @throws AppError if no server runs behind the address. */
-export async function readServerStatus(ask: AskAddress, datacenter: string): Promise<ServerStatus> {
+export async function readServerStatus(queryAddress: AskAddress, datacenter: string): Promise<ServerStatus> {
   const query = `?dc=${encodeURIComponent(datacenter)}`;
-  const staleRead = ask(`/v1/catalog/service/consul${query}&stale`).then(
+  const staleRead = queryAddress(`/v1/catalog/service/consul${query}&stale`).then(
     ({ lastContactMs }) => ({ lastContactMs, needsLeader: false }),
     (error: unknown) => ({ lastContactMs: null, needsLeader: isWaitingForLeader(error) }),
   );
-  const self = await ask("/v1/agent/self").then(
+  const self = await queryAddress("/v1/agent/self").then(
     ({ json }) => agentSelf.safeParse(json).data,
     () => undefined,
   );
   // After the index, so that an index from after an election never comes with `hasLeader: false`.
-  const { peers, hasLeader } = await readRaftStatus(ask, query);
+  const { peers, hasLeader } = await readRaftStatus(queryAddress, query);
   const raft = self?.Config.Datacenter === datacenter ? self.Stats.raft : null;
   // Raft doesn't store its commit index, and learns it from the next leader.
   const isUnloaded = raft ? raft.commit_index === "0" : (await staleRead).needsLeader;

@@ -9,15 +9,15 @@ export function extractHtmlTitle(text: string): string | null {
   if (!/^\s*<(?:!doctype|!--|\?xml|html|head|body|title|center|h1)\b/i.test(start)) return null;
   for (const tag of ["title", "h1", "h2"]) {
     const inside = new RegExp(`<${tag}\\b[^>]*>([^]*?)</${tag}\\s*>`, "i").exec(start)?.[1] ?? "";
-    const words = cleanText(withoutMarkup(inside), 120);
-    if (words !== "") return words;
+    const title = cleanText(stripMarkup(inside), 120);
+    if (title !== "") return title;
   }
   return "";
 }
 
 const entities: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: " " };
 
-function withoutMarkup(html: string): string {
+function stripMarkup(html: string): string {
   return html
     .replace(/<[^>]*>/g, " ")
     .replace(/&#(\d{1,6});/g, (_, digits: string) => fromCodePoint(Number(digits)))

@@ -31,8 +31,8 @@ export function createSnapshotEndpoint(deps: {
 }) {
   const { sender, addressOrder, isResponding, createAddressQuery } = deps;
   const { readRefusal } = createRefusalReader(sender);
-  const readSnapshotRefusal = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
-    ...(await readRefusal(answer, token)),
+  const readSnapshotRefusal = async (response: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
+    ...(await readRefusal(response, token)),
     isSnapshot: true,
   });
 
@@ -67,27 +67,27 @@ export function createSnapshotEndpoint(deps: {
     };
   }
 
-  async function askEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
+  async function requestFromEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
     const path = buildSnapshotPath(request);
-    const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
+    const requestOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
       const startedAt = performance.now();
-      const answer = await sender.get(address, path, {
+      const response = await sender.get(address, path, {
         token: request.token,
         headersTimeout: request.firstByteTimeoutMs,
         bodyTimeout: request.idleTimeoutMs,
         highWaterMark: bodyBufferBytes,
         signal: request.signal,
       });
-      if (answer.statusCode !== 200) return { refusal: await readSnapshotRefusal(answer, request.token) };
+      if (response.statusCode !== 200) return { refusal: await readSnapshotRefusal(response, request.token) };
       const clean = (text: string) => sender.clean(text, request.token);
-      return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
+      return { snapshot: toSnapshot(response, address, path, { startedAt, clean }) };
     };
     let lastFailure: AppError | null = null;
     for (const address of await resolveSnapshotAddresses(request)) {
       // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
       if (lastFailure !== null && !(await isResponding(address))) continue;
       try {
-        const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), request.signal);
+        const { snapshot, refusal } = await retryIfOvertaken(() => requestOnce(address), request.signal);
         if (snapshot !== undefined) {
           if (request.address === undefined) addressOrder.answered(request.datacenter, address.text);
           return snapshot;
@@ -112,7 +112,8 @@ export function createSnapshotEndpoint(deps: {
      * `GET /v1/snapshot?dc=`. Resolves with an unread body after Consul responded with 200.
      * @throws AppError in Consul's words for all other responses.
      */
-    getSnapshot: (request: SnapshotRequest) => waitOutRateLimit(() => askEachAddress(request), request),
+    getSnapshot: (request: SnapshotRequest) =>
+      waitOutRateLimit(() => requestFromEachAddress(request), request),
 
     /**
      * Sends a whole archive to one address with `PUT /v1/snapshot?dc=`. Resolves with every response of Consul. If
@@ -123,7 +124,7 @@ export function createSnapshotEndpoint(deps: {
       const [address] = addressOrder.only(addressText);
       if (address === undefined) throw createNoAddressError();
       const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}`;
-      const answer = await sender.send(address, path, {
+      const response = await sender.send(address, path, {
         method: "PUT",
         token: request.token,
         headers: {
@@ -137,29 +138,29 @@ export function createSnapshotEndpoint(deps: {
         bodyTimeout: request.idleTimeoutMs,
         signal: request.signal,
       });
-      return readSnapshotRefusal(answer, request.token);
+      return readSnapshotRefusal(response, request.token);
     },
   };
 }
 
 function toSnapshot(
-  answer: Answer,
+  response: Answer,
   address: ConsulAddress,
   path: string,
   { startedAt, clean }: { startedAt: number; clean: (text: string) => string },
 ): SnapshotAnswer {
   // A gateway's cookie gives access to its session, and all users who see the snapshot see its headers.
-  const headers = toHeaderPairs(answer).map(([name, value]): HeaderPair => {
+  const headers = toHeaderPairs(response).map(([name, value]): HeaderPair => {
     return [name, name.toLowerCase() === "set-cookie" ? "[redacted]" : clean(value)];
   });
   return {
     requestLine: `GET ${address.base}${path}`,
     address: address.text,
-    status: answer.statusCode,
+    status: response.statusCode,
     headers,
     ...parseStalenessHeaders(headers),
     firstByteMs: Math.round(performance.now() - startedAt),
-    body: answer.body,
+    body: response.body,
   };
 }
 

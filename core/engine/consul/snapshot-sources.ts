@@ -10,15 +10,15 @@ import { type AskAddress, readServerStatus, restartedText } from "./server-statu
  */
 export async function orderForStaleSnapshot(
   addresses: ConsulAddress[],
-  askAt: (address: ConsulAddress) => AskAddress,
+  createAddressQuery: (address: ConsulAddress) => AskAddress,
   datacenter: string,
 ): Promise<ConsulAddress[]> {
   if (addresses.length < 2) return addresses;
   const path = `/v1/status/leader?dc=${encodeURIComponent(datacenter)}`;
   for (const [position, address] of addresses.entries()) {
-    const leader = await askAt(address)(path).catch(nullIfExpected);
+    const leader = await createAddressQuery(address)(path).catch(nullIfExpected);
     if (leader === null) continue;
-    if (!leader.json) return orderByFetchedIndex(addresses, askAt, datacenter);
+    if (!leader.json) return orderByFetchedIndex(addresses, createAddressQuery, datacenter);
     return [...addresses.slice(position), ...addresses.slice(0, position)];
   }
   return addresses;
@@ -26,12 +26,12 @@ export async function orderForStaleSnapshot(
 
 async function orderByFetchedIndex(
   addresses: ConsulAddress[],
-  askAt: (address: ConsulAddress) => AskAddress,
+  createAddressQuery: (address: ConsulAddress) => AskAddress,
   datacenter: string,
 ): Promise<ConsulAddress[]> {
   const ranked = await Promise.all(
     addresses.map(async (address) => {
-      const status = await readServerStatus(askAt(address), datacenter).catch(nullIfExpected);
+      const status = await readServerStatus(createAddressQuery(address), datacenter).catch(nullIfExpected);
       return { address, index: status === null ? -1 : (status.server?.index ?? 0) };
     }),
   );
@@ -47,10 +47,10 @@ export const isAboutOneServer = (failure: AppError, isStale: boolean): boolean =
 /** If a restarted server refuses a stale snapshot, neither another token nor another attempt helps. */
 export async function explainRestart(
   failure: AppError,
-  ask: AskAddress,
+  queryAddress: AskAddress,
   datacenter: string,
 ): Promise<AppError> {
-  const status = await readServerStatus(ask, datacenter).catch(nullIfExpected);
+  const status = await readServerStatus(queryAddress, datacenter).catch(nullIfExpected);
   if (!status?.isRestarted) return failure;
   return new AppError({ code: "consul_error", userMessage: restartedText, retryable: true, cause: failure });
 }

@@ -21,9 +21,9 @@ const limitMsMax = 2 ** 31 - 1;
  * Reads the body of a response, and knows the agent's own time limit. A stream that ends at this limit looks like any
  * other interrupted stream.
  */
-export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, token: string | undefined) {
-  const { address } = answer;
-  const startedMs = performance.now() - answer.firstByteMs;
+export function createTransfer(client: ConsulClient, response: SnapshotAnswer, token: string | undefined) {
+  const { address } = response;
+  const startedMs = performance.now() - response.firstByteMs;
   // Requested while the agent still responds.
   const limits = readTransferLimits(client, { address, token, remembersDenial: true });
   let tookMs = 0;
@@ -37,8 +37,8 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
   async function* bytes(): AsyncGenerator<Buffer> {
     let isFirst = true;
     try {
-      for await (const chunk of answer.body as AsyncIterable<Buffer>) {
-        if (isFirst) assertNoPage(answer, chunk, (text) => client.withoutSecrets(text, token));
+      for await (const chunk of response.body as AsyncIterable<Buffer>) {
+        if (isFirst) assertNotHtmlPage(response, chunk, (text) => client.withoutSecrets(text, token));
         isFirst = false;
         yield chunk;
       }
@@ -53,7 +53,7 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
   return {
     bytes,
     cutByLimit,
-    /** Once all bytes are here. */
+    /** The duration and the time limit of the transfer. Call it after the last byte. */
     facts: async () => {
       const writeMs = (await limits)?.writeMs ?? null;
       return {
@@ -65,7 +65,7 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
 }
 
 /** A gateway that requires a sign-in responds with 200 and a page instead of the archive. */
-function assertNoPage(
+function assertNotHtmlPage(
   { status, headers }: SnapshotAnswer,
   start: Buffer,
   clean: (text: string) => string,

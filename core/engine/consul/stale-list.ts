@@ -36,13 +36,13 @@ export async function openStaleList(
   const { datacenter, leastIndex, signal } = request;
   for (let isFromLeader = leastIndex === Number.POSITIVE_INFINITY; ; isFromLeader = true) {
     const query = `dc=${encodeURIComponent(datacenter)}&${isFromLeader ? "leader" : "stale"}=`;
-    const answer = await client.openList(`${path}${query}`, { ...timeouts, signal }, acceptGzip);
-    const headers = toHeaderPairs(answer);
+    const response = await client.openList(`${path}${query}`, { ...timeouts, signal }, acceptGzip);
+    const headers = toHeaderPairs(response);
     const { index, knownLeader, lastContactMs } = parseStalenessHeaders(headers);
     const isCurrent =
       knownLeader === true && (lastContactMs ?? 0) <= contactMsMax && (index ?? 0) >= leastIndex;
     const isUsed = index !== null && (isCurrent || isFromLeader);
-    if (!isUsed || answer.statusCode === 404) await answer.body.dump();
+    if (!isUsed || response.statusCode === 404) await response.body.dump();
     // A gateway's 404 must not look like a datacenter without keys.
     if (index === null)
       throw new AppError({
@@ -55,7 +55,7 @@ export async function openStaleList(
       index,
       isFiltered,
       isFromLeader,
-      body: answer.statusCode === 404 ? null : openDecompressedBody(answer),
+      body: response.statusCode === 404 ? null : openDecompressedBody(response),
     };
   }
 }

@@ -27,9 +27,9 @@ export const closedAfterHandshake =
 
 /** @returns null if it isn't a TLS error. */
 export function describeConsulTlsFault(fault: TlsFault): string | null {
-  const read = readTlsFault(fault);
-  if (read === null) return null;
-  const { problem, what, names } = read;
+  const diagnosis = readTlsFault(fault);
+  if (diagnosis === null) return null;
+  const { problem, what, names } = diagnosis;
   if (problem !== "other_name") return `${what}. ${help[problem]}`;
   // Consul's own certificates have a name that all servers of a datacenter share.
   const best = names.find((name) => /^server\..+\.consul$/.test(name)) ?? names[0];

@@ -17,12 +17,12 @@ const connectTimeoutMs = 10_000;
  */
 export function createTransport(connection: ConsulConnection, targets: TargetPolicy) {
   const chooseProxy = createProxyChoice(connection.proxies ?? noProxies);
-  const optionsFor = createConnectOptions(connection, targets);
+  const connectOptions = createConnectOptions(connection, targets);
   const dispatchers = new Map<string, Dispatcher>();
   const refusalsByHost = new Map<string, Promise<string | null>>();
-  const getOrCreateDispatcher = (url: URL, route: string, make: () => Dispatcher): Dispatcher => {
+  const getOrCreateDispatcher = (url: URL, route: string, createNew: () => Dispatcher): Dispatcher => {
     const name = `${url.protocol} ${route}`;
-    const dispatcher = dispatchers.get(name) ?? make();
+    const dispatcher = dispatchers.get(name) ?? createNew();
     dispatchers.set(name, dispatcher);
     return dispatcher;
   };
@@ -43,7 +43,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
 
     dispatcherFor(url: URL, address: ConsulAddress): Dispatcher {
       const { socketPath, ip } = address;
-      const connect = optionsFor.consul(url);
+      const connect = connectOptions.consul(url);
       if (socketPath !== null)
         return getOrCreateDispatcher(
           url,
@@ -56,7 +56,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
         return getOrCreateDispatcher(
           url,
           ip,
-          () => new Agent({ ...pool, connect: { ...connect, lookup: resolveTo(ip) } }),
+          () => new Agent({ ...pool, connect: { ...connect, lookup: createFixedLookup(ip) } }),
         );
       if (proxy === null) return getOrCreateDispatcher(url, "direct", () => new Agent({ ...pool, connect }));
       return getOrCreateDispatcher(
@@ -70,7 +70,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
             // Many proxies only allow tunnels to the https port. Like Go, this sends plain HTTP requests with their
             // whole URL instead.
             proxyTunnel: false,
-            proxyTls: optionsFor.proxy(proxy),
+            proxyTls: connectOptions.proxy(proxy),
             requestTls: connect,
           }),
       );
@@ -112,7 +112,7 @@ const resolveAllowedIps = (hostname: string, targets: TargetPolicy): Promise<str
     ),
   );
 
-const resolveTo =
+const createFixedLookup =
   (ip: string): LookupFunction =>
   (_, { all }, callback) =>
     // Node expects the result after the call, as from a real lookup.

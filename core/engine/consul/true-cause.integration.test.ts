@@ -78,7 +78,7 @@ const plain = () => consul.server.httpAddress;
 const secure = () => consul.server.httpsAddress ?? "";
 const management = () => ({ token: consul.managementToken });
 
-describe("http and https taken for each other", () => {
+describe("a mix-up of http and https", () => {
   it("https to Consul's plain port", async () => {
     const address = plain().replace("http:", "https:");
     expect(await wordsOf(address)).toBe(
@@ -153,7 +153,7 @@ describe("TLS errors", () => {
       "one of another CA",
       () => ({ clientCertPem: others.client.certPem, clientKeyPem: others.client.keyPem }),
     ],
-  ])("a client certificate is wanted, and there is %s", async (_which, client) => {
+  ])("a client certificate is required, and there is %s", async (_which, client) => {
     expect(await wordsOf(secure(), { ...withCa(), ...client() })).toMatch(
       /^consul_tls: .* failed: .*client certificate/,
     );
@@ -194,11 +194,11 @@ describe("TLS errors", () => {
       );
     });
 
-    it("a certificate that signed itself", async () => {
+    it("a self-signed certificate", async () => {
       expect(await wordsOf(`https://${await serve(authority)}`)).toMatch(/is self-signed/);
     });
 
-    it("a client certificate that is wanted with TLS 1.2", async () => {
+    it("a client certificate that is required with TLS 1.2", async () => {
       const good = await authority.issue({ names });
       const wants = { ca: authority.certPem, requestCert: true, maxVersion: "TLSv1.2" };
       expect(await wordsOf(`https://${await serve(good, wants)}`, { caPem: authority.certPem })).toMatch(
@@ -206,7 +206,7 @@ describe("TLS errors", () => {
       );
     });
 
-    it("only a TLS that is too old", async () => {
+    it("a server with only old TLS versions", async () => {
       const good = await authority.issue({ names });
       const old = { minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" };
       expect(await wordsOf(`https://${await serve(good, old)}`, { caPem: authority.certPem })).toMatch(

@@ -40,7 +40,7 @@ export async function openDatabase(options: {
   mayMigrate?: boolean;
   /** Throws if the file was encrypted with another key, before it is migrated. null: the file has no key yet. */
   assertKey?: (storedKeyMark: string | null) => void;
-  /** Hears which tables were written by this process, after each commit. */
+  /** Called after each commit of this process, with the written tables. */
   onWritten?: (tables: ReadonlySet<string>) => void;
 }): Promise<Database> {
   mkdirSync(path.dirname(options.file), { recursive: true, mode: 0o700 });

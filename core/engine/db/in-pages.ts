@@ -7,12 +7,12 @@ type Page = <const Where>(where: Where) => {
 
 /** Reads rows by their IDs, a page at a time, so that memory doesn't grow with a table. Rows can change in between. */
 export async function* readInPages<Row extends { id: string }>(
-  read: (page: Page) => Promise<Row[]>,
+  readPage: (page: Page) => Promise<Row[]>,
   rowsAtOnce = 500,
 ): AsyncGenerator<Row[]> {
   for (let after: string | undefined = ""; after !== undefined; ) {
     const id: { gt: string } = { gt: after };
-    const rows: Row[] = await read((where) => ({
+    const rows: Row[] = await readPage((where) => ({
       where: { AND: [where, { id }] },
       orderBy: { id: "asc" },
       take: rowsAtOnce,

@@ -6,7 +6,7 @@ type Factory = InstanceType<typeof PrismaBetterSqlite3>;
 type Statement = Sqlite.Statement<unknown[]>;
 type CachedStatement = { statement: Statement; columns: Sqlite.ColumnDefinition[] | null };
 /** The part of a statement that Prisma's adapter uses. */
-type Bound = Pick<Statement, "reader" | "run" | "columns"> & { raw: () => { all: () => unknown[] } };
+type BoundStatement = Pick<Statement, "reader" | "run" | "columns"> & { raw: () => { all: () => unknown[] } };
 
 /**
  * Matches statements that select all columns, which aren't cached. Another program can add a column, but a
@@ -45,7 +45,7 @@ function cacheStatements(connection: Sqlite.Database): void {
     const cached = prepareCached(sql);
     const { statement } = cached;
     // The driver binds values permanently, so they are passed with each run instead.
-    const bind = (values: unknown[] = []): Bound => ({
+    const bind = (values: unknown[] = []): BoundStatement => ({
       reader: statement.reader,
       run: () => statement.run(values),
       columns: () => {

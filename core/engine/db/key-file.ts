@@ -10,7 +10,7 @@ import { openFault } from "./open-fault.ts";
 
 export const toKeyFilePath = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 
-/** A link can keep the key on another volume, where its successor belongs, too. */
+/** The key file can be a link to another volume. The next key must then be written there, too. */
 function resolveKeyFile(dataFolder: string): string {
   const file = toKeyFilePath(dataFolder);
   return existsSync(file) ? realpathSync(file) : file;

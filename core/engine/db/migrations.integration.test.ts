@@ -101,7 +101,7 @@ describe("a fresh database", () => {
     expect(statSync(path.join(folder, "data")).mode & 0o777).toBe(0o700);
   });
 
-  it("is written ahead to a log that reaches the disk with every commit, with its references checked", async () => {
+  it("has a write-ahead log that is flushed with every commit, and checks foreign keys", async () => {
     const { prisma } = await openHere();
     expect(await prisma.$queryRawUnsafe("PRAGMA journal_mode")).toEqual([{ journal_mode: "wal" }]);
     // 2 is FULL. A transaction must not bring back the driver's own setting.

@@ -87,26 +87,26 @@ export function applyMigrations(
   const isNew = !existsSync(file) || statSync(file).size === 0;
   const db = new Sqlite(file, { timeout: 10_000 });
   try {
-    prepare(db, file);
+    prepareForMigrations(db, file);
     const applied = db
       .prepare<[], AppliedRow>(
         `SELECT migration_name, checksum FROM "_prisma_migrations" WHERE rolled_back_at IS NULL ORDER BY migration_name`,
       )
       .all();
     assertKnown(applied, knownMigrations, file);
-    const done = new Set(applied.map((row) => row.migration_name));
-    const pending = knownMigrations.filter((migration) => !done.has(migration.name));
+    const appliedNames = new Set(applied.map((row) => row.migration_name));
+    const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
     if (pending.length === 0) return { applied: [], copy: null };
     assertKey(readSqliteKeyMark(db));
     const copy = isNew ? null : copyBeforeMigration(db, file);
-    applyAll(db, pending, copy);
+    applyPendingMigrations(db, pending, copy);
     return { applied: pending.map((migration) => migration.name), copy };
   } finally {
     db.close();
   }
 }
 
-function prepare(db: Sqlite.Database, file: string): void {
+function prepareForMigrations(db: Sqlite.Database, file: string): void {
   try {
     db.pragma("journal_mode = WAL");
     db.pragma("synchronous = FULL");
@@ -133,7 +133,7 @@ function copyBeforeMigration(db: Sqlite.Database, file: string): string {
   return copy;
 }
 
-function applyAll(db: Sqlite.Database, pending: Migration[], copy: string | null): void {
+function applyPendingMigrations(db: Sqlite.Database, pending: Migration[], copy: string | null): void {
   const insert = db.prepare(
     `INSERT INTO "_prisma_migrations" (id, checksum, finished_at, migration_name, started_at, applied_steps_count)
      VALUES (?, ?, ?, ?, ?, 1)`,

@@ -29,7 +29,7 @@ type PrismaError = {
   meta?: { driverAdapterError?: PrismaError };
 };
 
-/** The adapter calls a taken lock a time-out. Prisma hands that on under a code of its own, or wrapped for raw SQL. */
+/** The adapter reports a locked database as a timeout. Prisma gives that its own code, or wraps it for raw SQL. */
 function isLockTaken(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   const { code, cause, meta }: PrismaError = error as PrismaError;

@@ -18,7 +18,7 @@ export const toCauseMessage = (cause: unknown): string =>
 
 /** Explains why a file in the data folder can't be used, except for locks and damage. */
 export function openFault(file: string, cause: unknown): AppError {
-  if (isFull(file, cause))
+  if (isDiskFull(file, cause))
     return new AppError({
       code: "storage_full",
       userMessage: `Can't write ${path.basename(file)}: the disk of ${path.dirname(file)} is full. Free up space, then try again.`,
@@ -39,7 +39,7 @@ export function toDatabaseFullError(cause: unknown): AppError | null {
 }
 
 /** SQLite reports some of these as disk errors, for example if its log can't grow. */
-function isFull(file: string, cause: unknown): boolean {
+function isDiskFull(file: string, cause: unknown): boolean {
   const code = getSqliteCode(cause);
   if (code === "SQLITE_FULL" || isOutOfSpace(cause)) return true;
   if (!/^SQLITE_(IOERR|CANTOPEN)/.test(code)) return false;
@@ -53,12 +53,11 @@ function isFull(file: string, cause: unknown): boolean {
 /** A command run by root may have left a file that the server can't write. */
 function describeWrongOwner(file: string): string {
   const uid = process.geteuid?.();
-  const owner = [file, path.dirname(file)].flatMap((each) => {
-    const ownerUid = readOwnerUid(each);
-    return ownerUid === null || ownerUid === uid ? [] : [`${each} is owned by UID ${ownerUid}`];
-  })[0];
-  if (uid === undefined || uid === 0 || owner === undefined) return "";
-  return ` ${owner}, but Snapkeep runs as ${readProcessUserName()} (${uid}). Change the owner with chown.`;
+  const foreignEntry = [file, path.dirname(file)]
+    .map((entryPath) => ({ entryPath, ownerUid: readOwnerUid(entryPath) }))
+    .find(({ ownerUid }) => ownerUid !== null && ownerUid !== uid);
+  if (uid === undefined || uid === 0 || foreignEntry === undefined) return "";
+  return ` ${foreignEntry.entryPath} is owned by UID ${foreignEntry.ownerUid}, but Snapkeep runs as ${readProcessUserName()} (${uid}). Change the owner with chown.`;
 }
 
 /** null if the file is missing, or a folder above it can't be entered. */

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { Operation } from "#core/kernel/operation.ts";
 import type { ActContext } from "./database.ts";
 
-const nothing = z.object({});
+const emptyInput = z.object({});
 
 type Declared<Input extends z.ZodType, Output extends z.ZodType> = Omit<
   Operation<Input, Output, ActContext>,
@@ -10,8 +10,8 @@ type Declared<Input extends z.ZodType, Output extends z.ZodType> = Omit<
 > & { input?: Input };
 
 /** Declares an operation. Its name is its key among all operations. Without `input`, it has no parameters. */
-export function defineOperation<Output extends z.ZodType, Input extends z.ZodType = typeof nothing>(
+export function defineOperation<Output extends z.ZodType, Input extends z.ZodType = typeof emptyInput>(
   declared: Declared<Input, Output>,
 ): Omit<Operation<Input, Output, ActContext>, "name"> {
-  return { ...declared, input: declared.input ?? (nothing as z.ZodType as Input) };
+  return { ...declared, input: declared.input ?? (emptyInput as z.ZodType as Input) };
 }

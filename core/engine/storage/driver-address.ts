@@ -45,7 +45,7 @@ export function parseDestinationAddress(
   const readings = [...prefixes].map((candidatePrefix) =>
     readInput(driverConfig, { ...settings, prefix: candidatePrefix }),
   );
-  const configs = readings.flatMap((read) => (read.fault === null ? [read.data] : []));
+  const configs = readings.filter((reading) => reading.fault === null).map(({ data }) => data);
   const fault = readings[0]?.fault;
   if (configs.length > 0 || !fault) return configs;
   throw new AppError({
@@ -75,7 +75,8 @@ function toAccountSettings(name: string, environment: Environment) {
   const usesIdentity =
     key === undefined && environment.AZURE_STORAGE_AUTH_MODE?.trim().toLowerCase() === "login";
   // The host can have that variable for another account, and a connection string has its own endpoint.
-  const isAtEndpoint = connection === undefined && endpoint !== undefined && isEndpointOf(name, endpoint);
+  const isAtEndpoint =
+    connection === undefined && endpoint !== undefined && isAccountEndpoint(name, endpoint);
   return {
     kind: "azure",
     account: isAtEndpoint ? endpoint : name,
@@ -83,7 +84,7 @@ function toAccountSettings(name: string, environment: Environment) {
   };
 }
 
-function isEndpointOf(name: string, endpoint: string): boolean {
+function isAccountEndpoint(name: string, endpoint: string): boolean {
   const access = readAccess({ account: endpoint, container: "any", key: "sig=any" });
   return !("problem" in access) && formatAccountForAddress(access) === name;
 }

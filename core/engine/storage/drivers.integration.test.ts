@@ -43,7 +43,7 @@ function testContract({ suffix, objects, severalParts, start }: DriverUnderTest)
   };
   const remove = (name: string, version?: string | null) => driver.remove(`${name}${suffix}`, version);
 
-  it.each([0, 1, severalParts])("gives back %i bytes as they were put", async (bytes) => {
+  it.each([0, 1, severalParts])("returns %i stored bytes unchanged", async (bytes) => {
     const content = randomBytes(bytes);
     await put("dc1/whole", content);
     expect((await read("dc1/whole"))?.equals(content)).toBe(true);
@@ -57,7 +57,7 @@ function testContract({ suffix, objects, severalParts, start }: DriverUnderTest)
     expect(source.destroyed).toBe(true);
   });
 
-  it("has nothing where nothing was put, or was removed, once or twice", async () => {
+  it("has no object that was never stored or was removed, and can remove it twice", async () => {
     expect(await read("dc1/never")).toBeNull();
     const { version } = await put("dc1/gone", Buffer.from("x"));
     await remove("dc1/gone", version);
@@ -120,7 +120,7 @@ function testContract({ suffix, objects, severalParts, start }: DriverUnderTest)
     expect(String(await read("dc1/kept"))).toBe("before");
   });
 
-  it("lists all there is, page by page, and fails where a page does", async () => {
+  it("lists all objects page by page, and fails if a page fails", async () => {
     const names = Array.from({ length: objects }, (_, at) => `many/${String(at).padStart(5, "0")}`);
     if (fixture.fill !== undefined && objects >= manyObjects)
       await fixture.fill(names.map((name) => `${name}${suffix}`));

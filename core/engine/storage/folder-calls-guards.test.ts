@@ -44,7 +44,7 @@ it("any number of folders leaves a thread free, and a folder that gets none isn'
   expect(describeUnresponsiveFolder("/disk")).toBeNull();
 });
 
-it("after a minute, all calls fail until the folder responds, and only a cleanup is made up for", async () => {
+it("after a minute, all calls fail until the folder responds, and only a cleanup runs later", async () => {
   const calls = createFolderCalls("/nas");
   const [change, cleanUp, onLate] = [vi.fn(works), vi.fn(works), vi.fn()];
   const results = [calls.run(hang, { onLate }), calls.run(hang, { extraMs: minuteMs }), calls.run(change)];

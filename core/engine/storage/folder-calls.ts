@@ -16,7 +16,7 @@ const afterAbortMs = 2_000;
 
 type Call = {
   folder: string;
-  /** It has used up its patience, and still blocks its thread. */
+  /** Its deadline has passed, and it still blocks its thread. */
   isOverdue: boolean;
   continuesTransfer: boolean;
   start(): void;
@@ -31,16 +31,17 @@ const waiting = new Set<Call>();
 const getRunningCalls = (folder: string): Call[] =>
   [...running.keys()].filter((call) => call.folder === folder);
 
-const isSilent = (folder: string): boolean => getRunningCalls(folder).some(({ isOverdue }) => isOverdue);
+const isUnresponsive = (folder: string): boolean =>
+  getRunningCalls(folder).some(({ isOverdue }) => isOverdue);
 
 const describeSilentFolder = (folder: string): string =>
   `${folder} doesn't respond. Check its file server or disk.`;
 const describeBlockedFolder = (folder: string): string =>
   `Can't use ${folder}, because too many other folders don't respond.`;
 
-/** Says that a folder doesn't respond, until its overdue calls have returned. null: it has none. */
+/** The message for a folder that doesn't respond, until its overdue calls have returned. null: no call is overdue. */
 export const describeUnresponsiveFolder = (folder: string): string | null =>
-  isSilent(path.resolve(folder)) ? describeSilentFolder(folder) : null;
+  isUnresponsive(path.resolve(folder)) ? describeSilentFolder(folder) : null;
 
 /** Such an error says nothing about the files in the folder. A change that was in progress can still happen. */
 export const isNoResponse = (error: unknown): boolean => isAppError(error) && error.reason === "no_response";
@@ -55,7 +56,7 @@ export const isAnyFolderBlocked = (): boolean =>
 function startWaiting(): void {
   for (const call of waiting) {
     if (running.size >= callsTogether) return;
-    if (getRunningCalls(call.folder).length >= callsPerFolder || isSilent(call.folder)) continue;
+    if (getRunningCalls(call.folder).length >= callsPerFolder || isUnresponsive(call.folder)) continue;
     waiting.delete(call);
     running.set(call, { sinceMs: performance.now() });
     call.start();
@@ -98,7 +99,7 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
   ) =>
     new Promise<T>((resolve, reject) => {
       let isLate = false;
-      let hurry: NodeJS.Timeout | undefined;
+      let abortTimer: NodeJS.Timeout | undefined;
       const deadline = setTimeout(() => {
         call.giveUp();
         if (!running.has(call)) return;
@@ -127,17 +128,17 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
         },
       };
       function onAbort(): void {
-        hurry = setTimeout(call.giveUp, afterAbortMs);
+        abortTimer = setTimeout(call.giveUp, afterAbortMs);
       }
       function stopWaiting(): void {
         clearTimeout(deadline);
-        clearTimeout(hurry);
+        clearTimeout(abortTimer);
         signal?.removeEventListener("abort", onAbort);
       }
       if (signal?.aborted) onAbort();
       else signal?.addEventListener("abort", onAbort);
       waiting.add(call);
-      if (isSilent(folder) && !continuesTransfer) call.giveUp();
+      if (isUnresponsive(folder) && !continuesTransfer) call.giveUp();
       else startWaiting();
     });
 

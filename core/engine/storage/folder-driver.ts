@@ -44,7 +44,7 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
   setMaxListeners(0, signal);
   const calls = createFolderCalls(root, signal);
 
-  async function assertThere(): Promise<void> {
+  async function assertFolderExists(): Promise<void> {
     const stats = await calls
       .run(() => stat(root))
       .catch(ignoreMissingEntry)
@@ -64,20 +64,20 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
   return {
     signal,
     async put(name, source, { bytes }) {
-      await assertThere();
+      await assertFolderExists();
       await writeFolderFile(calls, toFilePath(name), { source, bytes, signal }).catch(fail);
       return { version: null, lockedUntil: null };
     },
     async open(name) {
-      await assertThere();
+      await assertFolderExists();
       return readFolderFile(calls, toFilePath(name)).catch(ignoreMissingEntry).catch(fail);
     },
     async remove(name) {
-      await assertThere();
+      await assertFolderExists();
       await removeFile(name);
     },
     async *list(start = "", canSkip = () => false) {
-      await assertThere();
+      await assertFolderExists();
       try {
         yield* listFolder(calls, root, { isWanted: (name) => name.startsWith(start), canSkip });
       } catch (error) {
@@ -85,7 +85,7 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
       }
     },
     async tidyUp({ isOwn, trialPrefix, before }) {
-      await assertThere();
+      await assertFolderExists();
       let count = 0;
       const isPartial = (name: string) =>
         name.endsWith(partialSuffix) && isOwn(name.slice(0, -partialSuffix.length));

@@ -1,9 +1,12 @@
 import type { RemovableDriver } from "./contract.ts";
 import { wrapPutToDestroySource } from "./destroying-source.ts";
 
-/** A destination that is only read. It names what it passes on, so that a new way to write isn't passed on. */
-export function createReadOnlyDriver(driver: RemovableDriver, refusal: () => Error): RemovableDriver {
-  const refuse = () => Promise.reject(refusal());
+/** A destination that is only read. It lists the allowed methods, so that a new method that writes is left out. */
+export function createReadOnlyDriver(
+  driver: RemovableDriver,
+  createRefusalError: () => Error,
+): RemovableDriver {
+  const refuse = () => Promise.reject(createRefusalError());
   const { signal, open, list, readLock, versions, close } = driver;
   return {
     signal,

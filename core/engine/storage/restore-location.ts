@@ -34,7 +34,7 @@ const formatRestoreCommand = (address: string): string =>
 
 function toLocation({ root, prefix, variables, flags }: Parts, service: string | null): RestoreLocation {
   const address = `${root}${prefix}`;
-  const words = [
+  const commandParts = [
     ...Object.entries(variables).map(([name, value]) => `${name}=${quoteForShell(value)}`),
     // With "=", a prefix can start with a dash.
     toFolderPrefix(prefix) === prefix
@@ -42,7 +42,7 @@ function toLocation({ root, prefix, variables, flags }: Parts, service: string |
       : `${formatRestoreCommand(root)} --prefix=${quoteForShell(prefix)}`,
     ...flags,
   ];
-  return { address, service, restoreCommand: words.join(" ") };
+  return { address, service, restoreCommand: commandParts.join(" ") };
 }
 
 function toBucketParts(config: DriverConfig & { kind: "s3" }): Parts {

@@ -5,7 +5,7 @@ import type { RecordCounts } from "./contract.ts";
 import { getIndexFacts } from "./kept-facts.ts";
 import { isLastingToken, readIndexRecords } from "./records.ts";
 
-/** Under which the keys of a folder are counted. */
+/** The name of a folder's key count in the result of `countRecords`. */
 export const toFolderCountName = (folder: string): string => `folder:${folder}`;
 
 /**
@@ -49,8 +49,8 @@ export function createCounter() {
         intentionTargets.add(`${String(fields.DestinationNS)}/${String(fields.DestinationName)}`);
     },
     result(kinds: ReadonlyMap<RecordKind, number>, keysWithoutLock: number): Record<string, number> {
-      const sumKinds = (...wanted: RecordKind[]) =>
-        wanted.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
+      const sumKinds = (...summedKinds: RecordKind[]) =>
+        summedKinds.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
       return {
         keys: keysWithoutLock,
         nodes: sumKinds("node"),

@@ -34,28 +34,37 @@ export async function compareHistories(earlier: History, later: History): Promis
   const isRuledOut = (index: number, before: number | undefined): boolean =>
     index > 0 && index <= earlier.raftIndex && index !== before;
 
-  function judge(kind: RecordKind, now: Version, old: Version | undefined): void {
-    if (!hasIndex(now) || (old !== undefined && !hasIndex(old))) return;
-    if (isRuledOut(now.created, old?.created) || isRuledOut(now.modified, old?.modified)) contradictions += 1;
-    if (old === undefined || kind === "index") return;
+  function judge(kind: RecordKind, laterVersion: Version, earlierVersion: Version | undefined): void {
+    if (!hasIndex(laterVersion) || (earlierVersion !== undefined && !hasIndex(earlierVersion))) return;
+    if (
+      isRuledOut(laterVersion.created, earlierVersion?.created) ||
+      isRuledOut(laterVersion.modified, earlierVersion?.modified)
+    )
+      contradictions += 1;
+    if (earlierVersion === undefined || kind === "index") return;
     // Of two versions, the later one is from after the fork. Equal ones prove nothing: a job can hit an index twice.
-    if (old.created !== now.created || old.modified !== now.modified)
-      highestFork = Math.min(highestFork, Math.max(old.modified, now.modified) - 1);
+    if (earlierVersion.created !== laterVersion.created || earlierVersion.modified !== laterVersion.modified)
+      highestFork = Math.min(highestFork, Math.max(earlierVersion.modified, laterVersion.modified) - 1);
   }
 
   /**
    * A restarted server can drop config entries that the others keep. Its snapshot then lacks entries, or has them from
    * an earlier write. Once a user has written them again, their CreateIndex differs between the servers.
    */
-  function judgeConfig(now: Version, old: Version | undefined): void {
-    if (old !== undefined && hasIndex(now) && now.modified < old.modified) contradictions += 1;
+  function judgeConfig(laterVersion: Version, earlierVersion: Version | undefined): void {
+    if (
+      earlierVersion !== undefined &&
+      hasIndex(laterVersion) &&
+      laterVersion.modified < earlierVersion.modified
+    )
+      contradictions += 1;
   }
 
-  await walkKeyChanges(earlier.index.kv, later.index.kv, (change, key, old) => {
+  await walkKeyChanges(earlier.index.kv, later.index.kv, (change, key, earlierVersion) => {
     // The index of an earlier version lists a long key under another name.
     if (change === "removed" || (change === "added" && getLongKeyStart(key.block.key(key.at)) !== null))
       return;
-    judge("kv", toKeyVersion(key), old && toKeyVersion(old));
+    judge("kv", toKeyVersion(key), earlierVersion && toKeyVersion(earlierVersion));
   });
   for (const kind of judgedKinds) {
     const before = new Map<string, Version>();

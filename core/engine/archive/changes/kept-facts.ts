@@ -7,7 +7,7 @@ import { hasSecretPattern } from "../redaction/secret-shapes.ts";
 import { createVaultFinder } from "../vault-storage.ts";
 import { readIndexRecords } from "./records.ts";
 
-type KeptFacts = {
+type IndexFacts = {
   /** Keys that neither hold nor held a lock. */
   readonly keysWithoutLock?: number;
   readonly hasVault?: boolean;
@@ -39,7 +39,7 @@ export function createFactKeeper() {
       agentNodeChars += node.length;
       if (agentNodeChars <= agentNodeCharsMax) agentNodes.add(node);
     },
-    result: (): KeptFacts => ({
+    result: (): IndexFacts => ({
       keysWithoutLock,
       hasVault: vaults.result().length > 0,
       ...(fitsIntoFacts(vaults.result()) && { vaultPaths: vaults.result() }),
@@ -48,24 +48,24 @@ export function createFactKeeper() {
   };
 }
 
-export const getIndexFacts = ({ facts }: Pick<ContentsIndex, "facts">): KeptFacts =>
-  (facts.kept ?? {}) as KeptFacts;
+export const getIndexFacts = ({ facts }: Pick<ContentsIndex, "facts">): IndexFacts =>
+  (facts.kept ?? {}) as IndexFacts;
 
 export const isWithoutLock = ({ lockIndex, session }: KvRecord): boolean => lockIndex === 0 && session === "";
 
 /** The preflight, its outline and the quick checks before the restore all ask for the agents. */
-const readAgentNodes = new WeakMap<ContentsIndex, readonly string[]>();
+const agentNodesCache = new WeakMap<ContentsIndex, readonly string[]>();
 
 /** The nodes with a Consul agent: those with a serfHealth check. */
 export async function listAgentNodes(index: ContentsIndex): Promise<readonly string[]> {
-  const knownNodes = getIndexFacts(index).agentNodes ?? readAgentNodes.get(index);
+  const knownNodes = getIndexFacts(index).agentNodes ?? agentNodesCache.get(index);
   if (knownNodes !== undefined) return knownNodes;
   const nodes = new Set<string>();
   for await (const { fields } of readIndexRecords(index, "check", (id) => /serfHealth$/i.test(id))) {
     const node = findAgentNodeName(fields);
     if (node !== null) nodes.add(node);
   }
-  readAgentNodes.set(index, [...nodes]);
+  agentNodesCache.set(index, [...nodes]);
   return [...nodes];
 }
 

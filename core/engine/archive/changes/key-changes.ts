@@ -33,29 +33,35 @@ export async function compareKeys(
   return counts;
 }
 
-/** @param tell gets each key that differs, and for a changed one also its earlier version */
+/** @param onKeyChange gets each key that differs, and for a changed one also its earlier version */
 export async function walkKeyChanges(
   before: KvReader,
   after: KvReader,
-  tell: (change: Change, key: Side, earlier?: Side) => void,
+  onKeyChange: (change: Change, key: Side, earlier?: Side) => void,
 ): Promise<void> {
-  const olds = before.slices();
-  const news = after.slices();
-  let old = await readNextSlice(olds);
-  let now = await readNextSlice(news);
-  while (old !== null || now !== null) {
-    // Continues to the end of the shorter block without waiting.
-    while ((old === null || old.at < old.end) && (now === null || now.at < now.end)) {
-      const order = old === null ? 1 : now === null ? -1 : compareSides(old, now);
-      if (old !== null && order < 0) {
-        if (!hasLongKey(old) || !(await isShortenedIn(after, old))) tell("removed", old);
-      } else if (now !== null && order > 0) tell("added", now);
-      else if (now !== null && old !== null && isWritten(old, now)) tell("changed", now, old);
-      if (old !== null && order <= 0) old.at += 1;
-      if (now !== null && order >= 0) now.at += 1;
+  const earlierSlices = before.slices();
+  const laterSlices = after.slices();
+  let earlierKey = await readNextSlice(earlierSlices);
+  let laterKey = await readNextSlice(laterSlices);
+  while (earlierKey !== null || laterKey !== null) {
+    // Compares until one of the two blocks ends.
+    while (
+      (earlierKey === null || earlierKey.at < earlierKey.end) &&
+      (laterKey === null || laterKey.at < laterKey.end)
+    ) {
+      const order = earlierKey === null ? 1 : laterKey === null ? -1 : compareSides(earlierKey, laterKey);
+      if (earlierKey !== null && order < 0) {
+        if (!hasLongKey(earlierKey) || !(await hasShortenedKey(after, earlierKey)))
+          onKeyChange("removed", earlierKey);
+      } else if (laterKey !== null && order > 0) onKeyChange("added", laterKey);
+      else if (laterKey !== null && earlierKey !== null && wasRewritten(earlierKey, laterKey))
+        onKeyChange("changed", laterKey, earlierKey);
+      if (earlierKey !== null && order <= 0) earlierKey.at += 1;
+      if (laterKey !== null && order >= 0) laterKey.at += 1;
     }
-    if (old !== null && old.at >= old.end) old = await readNextSlice(olds);
-    if (now !== null && now.at >= now.end) now = await readNextSlice(news);
+    if (earlierKey !== null && earlierKey.at >= earlierKey.end)
+      earlierKey = await readNextSlice(earlierSlices);
+    if (laterKey !== null && laterKey.at >= laterKey.end) laterKey = await readNextSlice(laterSlices);
   }
 }
 
@@ -76,14 +82,14 @@ const hasLongKey = ({ block, at }: Side): boolean =>
   isLongKey((block.ends[at + 1] ?? 0) - (block.ends[at] ?? 0));
 
 /** The index of an earlier version lists a long key in full. It wasn't removed if the next one has its shortened name. */
-const isShortenedIn = async (after: KvReader, { block, at }: Side): Promise<boolean> =>
+const hasShortenedKey = async (after: KvReader, { block, at }: Side): Promise<boolean> =>
   (await after.find(shortenLongKey(block.key(at)))) !== null;
 
-function isWritten(old: Side, now: Side): boolean {
+function wasRewritten(earlierKey: Side, laterKey: Side): boolean {
   return (
-    old.marks.modifyIndexes[old.at] !== now.marks.modifyIndexes[now.at] ||
-    old.marks.createIndexes[old.at] !== now.marks.createIndexes[now.at] ||
-    getValueSize(old) !== getValueSize(now)
+    earlierKey.marks.modifyIndexes[earlierKey.at] !== laterKey.marks.modifyIndexes[laterKey.at] ||
+    earlierKey.marks.createIndexes[earlierKey.at] !== laterKey.marks.createIndexes[laterKey.at] ||
+    getValueSize(earlierKey) !== getValueSize(laterKey)
   );
 }
 
@@ -91,13 +97,13 @@ const getValueSize = ({ block, at }: Side): number =>
   block.valueBytesBefore(at + 1) - block.valueBytesBefore(at);
 
 /** A loop, as most neighbours are equal or differ in their last bytes: a call of Buffer.compare costs more. */
-function compareSides(old: Side, now: Side): number {
-  const a = old.block.keys;
-  const b = now.block.keys;
-  let from = old.block.ends[old.at] ?? 0;
-  let to = now.block.ends[now.at] ?? 0;
-  const endA = old.block.ends[old.at + 1] ?? 0;
-  const endB = now.block.ends[now.at + 1] ?? 0;
+function compareSides(earlierKey: Side, laterKey: Side): number {
+  const a = earlierKey.block.keys;
+  const b = laterKey.block.keys;
+  let from = earlierKey.block.ends[earlierKey.at] ?? 0;
+  let to = laterKey.block.ends[laterKey.at] ?? 0;
+  const endA = earlierKey.block.ends[earlierKey.at + 1] ?? 0;
+  const endB = laterKey.block.ends[laterKey.at + 1] ?? 0;
   while (from < endA && to < endB) {
     const difference = (a[from] ?? 0) - (b[to] ?? 0);
     if (difference !== 0) return difference;
@@ -105,14 +111,14 @@ function compareSides(old: Side, now: Side): number {
     to += 1;
   }
   const order = endA - from - (endB - to);
-  return order === 0 && old.marks.namespaces.size + now.marks.namespaces.size > 0
-    ? compareNamespaces(old, now)
+  return order === 0 && earlierKey.marks.namespaces.size + laterKey.marks.namespaces.size > 0
+    ? compareNamespaces(earlierKey, laterKey)
     : order;
 }
 
 /** Several namespaces of Consul Enterprise can have the key. */
-function compareNamespaces(old: Side, now: Side): number {
-  const a = old.marks.namespaces.get(old.at) ?? "";
-  const b = now.marks.namespaces.get(now.at) ?? "";
+function compareNamespaces(earlierKey: Side, laterKey: Side): number {
+  const a = earlierKey.marks.namespaces.get(earlierKey.at) ?? "";
+  const b = laterKey.marks.namespaces.get(laterKey.at) ?? "";
   return a === b ? 0 : a < b ? -1 : 1;
 }

@@ -70,7 +70,7 @@ it("counts the removed keys of a folder, and finds the snapshot with all of them
   expect(keyPaths).toMatchObject([{ text: "locks/", keys: 15, of: 15, source: 0 }]);
 });
 
-it("names the folder of a few keys, and a key that is alone", async () => {
+it("reports a few missing keys by their folder, and a single key by its name", async () => {
   const few = { "few/1": 0, "few/2": 0, "few/3": 0, "one/1": 0, "one/2": 0, other: 0 };
   const { keyPaths } = await missingIn([few, { "few/3": 0, "one/2": 0, other: 0 }]);
   expect(keyPaths.map(({ text, keys, of }) => [text, keys, of])).toEqual([

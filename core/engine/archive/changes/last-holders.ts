@@ -9,7 +9,7 @@ import { createNameSet } from "./name-set.ts";
 export type Earlier<Source> = {
   readonly source: Source;
   readonly keyPaths: readonly KeyPath[];
-  /** Null where its index can't be read. */
+  /** Resolves with null if its index can't be read. */
   readonly open: () => Promise<ContentsIndex | null>;
 };
 
@@ -41,7 +41,7 @@ export async function findLastHolders<Source>(
       isWhole = false;
       continue;
     }
-    const here: Writable<MissingKeys<Source>>[] = [];
+    const stepLosses: Writable<MissingKeys<Source>>[] = [];
     for (const keyPath of groupIntoFolders(keyPaths)) {
       const bytes = decodeKeyId(keyPath.keyId);
       const of = keyPath.isFolder ? (await before.kv.stats(bytes)).keys : 1;
@@ -50,9 +50,9 @@ export async function findLastHolders<Source>(
       const missing = findMissingKeys(before, (key) => !isAmong(present, key), "exact");
       const { count, modifyIndex } = await missing.count(keyPath, counted);
       compared += of + present.size();
-      if (count > 0) here.push({ ...keyPath, keys: count, of, modifyIndex, source, lastIndex });
+      if (count > 0) stepLosses.push({ ...keyPath, keys: count, of, modifyIndex, source, lastIndex });
     }
-    missingGroups.push(...(await asWholeFolders(here, before)));
+    missingGroups.push(...(await mergeEmptiedFolders(stepLosses, before)));
   }
   return { keyPaths: mergeFolderLosses(missingGroups).sort((a, b) => b.keys - a.keys), isWhole };
 }
@@ -74,22 +74,22 @@ function groupIntoFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
 }
 
 /** A folder that lost all its keys is a single loss, whatever it contained. */
-async function asWholeFolders<Source>(
-  here: readonly Writable<MissingKeys<Source>>[],
+async function mergeEmptiedFolders<Source>(
+  stepLosses: readonly Writable<MissingKeys<Source>>[],
   before: ContentsIndex,
 ): Promise<Writable<MissingKeys<Source>>[]> {
-  let left = here.map((keyPath) => ({ keyPath, name: decodeKeyId(keyPath.keyId) }));
-  for (const folder of findSharedFolders(left.map(({ name }) => name))) {
-    const inside = left.filter(({ name }) => hasKeyPrefix(name, folder)).map(({ keyPath }) => keyPath);
+  let losses = stepLosses.map((keyPath) => ({ keyPath, name: decodeKeyId(keyPath.keyId) }));
+  for (const folder of findSharedFolders(losses.map(({ name }) => name))) {
+    const inside = losses.filter(({ name }) => hasKeyPrefix(name, folder)).map(({ keyPath }) => keyPath);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
     const keys = inside.reduce((sum, group) => sum + group.keys, 0);
     if (keys !== (await before.kv.stats(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((group) => group.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
-    left = [...left.filter(({ keyPath }) => !inside.includes(keyPath)), { keyPath: whole, name: folder }];
+    losses = [...losses.filter(({ keyPath }) => !inside.includes(keyPath)), { keyPath: whole, name: folder }];
   }
-  return left.map(({ keyPath }) => keyPath);
+  return losses.map(({ keyPath }) => keyPath);
 }
 
 /**

@@ -53,21 +53,21 @@ export async function* listKeys(
         modifyIndex: modifyIndexes[at] ?? 0,
       };
       const namespace = namespaces.get(at)?.replace(defaultNamespace, "") ?? "";
-      if (naming === "exact") keys.push(withExactName(key, namespace));
+      if (naming === "exact") keys.push(toExactlyNamedKey(key, namespace));
       else if (namespace === "") keys.push(key);
     }
     yield keys;
   }
 }
 
-function withExactName(key: ListedKey, namespace: string): ListedKey {
+function toExactlyNamedKey(key: ListedKey, namespace: string): ListedKey {
   if (namespace === "" && isText(key.bytes, key.start, key.end)) return key;
   const bytes = Buffer.from(`${namespace}\0${key.bytes.toString("hex", key.start, key.end)}`);
   return { ...key, bytes, start: 0, end: bytes.length };
 }
 
 /** Consul's JSON has U+FFFD for each byte that isn't UTF-8. Node's decoder would join some of them. */
-function asListed(key: Uint8Array): Buffer {
+function toListedName(key: Uint8Array): Buffer {
   const parts: Uint8Array[] = [];
   for (let at = 0; at < key.length; ) {
     const from = at;
@@ -86,7 +86,7 @@ function isText(keys: Uint8Array, start: number, end: number): boolean {
 
 export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.length): boolean {
   if (names.has(keys, start, end)) return true;
-  return !isText(keys, start, end) && names.has(asListed(keys.subarray(start, end)));
+  return !isText(keys, start, end) && names.has(toListedName(keys.subarray(start, end)));
 }
 
 export const isAmong = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
@@ -94,10 +94,12 @@ export const isAmong = (names: NameSet, { bytes, start, end }: ListedKey): boole
 
 /** Adds a key under the name that Consul lists. @returns false if the set had it already */
 export const addKey = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
-  isText(bytes, start, end) ? names.add(bytes, start, end) : names.add(asListed(bytes.subarray(start, end)));
+  isText(bytes, start, end)
+    ? names.add(bytes, start, end)
+    : names.add(toListedName(bytes.subarray(start, end)));
 
 /** A path from the index of an earlier version can be longer than the shortened names of its keys. */
-function withShortenedKeys(keyPath: KeyPath): KeyPath {
+function toShortenedKeyPath(keyPath: KeyPath): KeyPath {
   const start = getLongKeyStart(decodeKeyId(keyPath.keyId));
   return start === null ? keyPath : { ...toKeyName(Buffer.from(start)), isFolder: true };
 }
@@ -109,14 +111,14 @@ export async function readIndexKeyNames(
   naming?: Naming,
 ): Promise<NameSet> {
   const names = createNameSet();
-  for (const keyPath of keyPaths.map(withShortenedKeys))
+  for (const keyPath of keyPaths.map(toShortenedKeyPath))
     for await (const keys of listKeys(index, keyPath, naming)) for (const key of keys) addKey(names, key);
   return names;
 }
 
-async function countKeys(index: ContentsIndex, counts: (key: ListedKey) => boolean): Promise<number> {
+async function countKeys(index: ContentsIndex, shouldCount: (key: ListedKey) => boolean): Promise<number> {
   let count = 0;
-  for await (const keys of listKeys(index, rootFolder)) count += keys.filter(counts).length;
+  for await (const keys of listKeys(index, rootFolder)) count += keys.filter(shouldCount).length;
   return count;
 }
 

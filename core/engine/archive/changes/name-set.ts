@@ -56,9 +56,10 @@ export function createNameSet() {
   }
 
   function grow(): void {
-    const old = slots;
-    slots = new Int32Array(old.length * 2);
-    for (let at = 0; at < old.length; at += 2) if (old[at + 1] !== 0) put(old[at] ?? 0, old[at + 1] ?? 0);
+    const oldSlots = slots;
+    slots = new Int32Array(oldSlots.length * 2);
+    for (let at = 0; at < oldSlots.length; at += 2)
+      if (oldSlots[at + 1] !== 0) put(oldSlots[at] ?? 0, oldSlots[at + 1] ?? 0);
   }
 
   function addHash(a: number, b: number): boolean {
@@ -93,14 +94,15 @@ export function createNameSet() {
     },
     /** Those of the hashes that the set doesn't have. */
     lacking(hashes: Buffer): Buffer {
-      const left = Buffer.alloc(hashes.length);
+      const missingHashes = Buffer.alloc(hashes.length);
       let to = 0;
       for (let at = 0; at < hashes.length; at += hashBytes) {
         const a = hashes.readInt32LE(at);
         const b = hashes.readInt32LE(at + 4);
-        if (slots[findSlot(a, b) + 1] === 0) to = left.writeInt32LE(b, left.writeInt32LE(a, to));
+        if (slots[findSlot(a, b) + 1] === 0)
+          to = missingHashes.writeInt32LE(b, missingHashes.writeInt32LE(a, to));
       }
-      return left.subarray(0, to);
+      return missingHashes.subarray(0, to);
     },
     has(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
       computeKeyHash(bytes, start, end);

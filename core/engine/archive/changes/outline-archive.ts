@@ -12,9 +12,9 @@ type OutlinePass = {
 };
 
 /** Inspects and outlines an archive while it is verified. */
-export function createOutlinePass(fingerprintOf: Fingerprinter): OutlinePass {
+export function createOutlinePass(computeFingerprint: Fingerprinter): OutlinePass {
   const inspector = createInspector({ kvDepth: 0 });
-  const outliner = createOutliner(fingerprintOf);
+  const outliner = createOutliner(computeFingerprint);
   return {
     visitor: {
       kv: (record) => {
@@ -37,8 +37,8 @@ export function createOutlinePass(fingerprintOf: Fingerprinter): OutlinePass {
 /** null if the archive isn't good. */
 export async function readArchiveOutline(
   source: AsyncIterable<Uint8Array>,
-  fingerprintOf: Fingerprinter,
+  computeFingerprint: Fingerprinter,
 ): Promise<Outline | null> {
-  const { visitor, finish } = createOutlinePass(fingerprintOf);
+  const { visitor, finish } = createOutlinePass(computeFingerprint);
   return finish(await verifyArchive(source, { visitor }))?.outline ?? null;
 }

@@ -13,7 +13,7 @@ const sorted = (outline: Outline | undefined) => ({
 });
 
 it.each(["1.8.7", "1.21", "2.1"])(
-  "an archive of Consul %s has the same outline as its index, with or without kept facts",
+  "an archive of Consul %s has the same outline as its index, with or without stored facts",
   async (version) => {
     const open = async () =>
       createReadStream(new URL(`../../../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));

@@ -28,7 +28,7 @@ export type Outline = {
   records: readonly OutlinedRecord[];
 };
 
-const keptFields: { readonly [kind in RecordKind]?: readonly string[] } = {
+const outlinedFields: { readonly [kind in RecordKind]?: readonly string[] } = {
   "acl-token": [
     "AccessorID",
     "AuthMethod",
@@ -44,11 +44,11 @@ const keptFields: { readonly [kind in RecordKind]?: readonly string[] } = {
 };
 
 /** Outlines an archive while it is read, as a visitor of its records. */
-export function createOutliner(fingerprintOf: Fingerprinter) {
+export function createOutliner(computeFingerprint: Fingerprinter) {
   const kinds = new Map<RecordKind, number>();
   const count = (kind: RecordKind) => kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   const counter = createCounter();
-  const { add, ...collected } = createCollector((record) => redactRecord(record, fingerprintOf));
+  const { add, ...collected } = createCollector((record) => redactRecord(record, computeFingerprint));
   let keysWithoutLock = 0;
   return {
     kv(record: KvRecord): void {
@@ -90,7 +90,7 @@ async function readOutline(
   const { add, ...collected } = createCollector((record) => record);
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
   for (const kind of kinds.keys()) {
-    if (kind !== "service" && keptFields[kind] === undefined) continue;
+    if (kind !== "service" && outlinedFields[kind] === undefined) continue;
     for await (const lines of index.lines(kind))
       for (const line of lines)
         if (kind !== "service" || (isWantedService?.(line) ?? true)) add(decodeRecord(kind, line));
@@ -111,7 +111,7 @@ function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord
     if (agentNode !== null) agentNodes.add(agentNode.toLowerCase());
     const instance = kind === "service" ? toInstance(fields) : null;
     if (instance !== null) instances.push(instance);
-    const names = keptFields[kind];
+    const names = outlinedFields[kind];
     if (names === undefined || (kind === "config-entry" && !record.identity.includes("service-intentions/")))
       return;
     const redacted = redact(record);

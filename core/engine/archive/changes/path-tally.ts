@@ -23,7 +23,7 @@ const slash = 47;
 const sum = (node: Counts): number => node.added + node.changed + node.removed;
 const sortBusiestFirst = (nodes: readonly PathNode[]): PathNode[] =>
   [...nodes].sort((a, b) => sum(b) - sum(a));
-const newNode = (name: Buffer, isFolder: boolean): PathNode => ({
+const createNode = (name: Buffer, isFolder: boolean): PathNode => ({
   name,
   isFolder,
   added: 0,
@@ -35,18 +35,18 @@ const newNode = (name: Buffer, isFolder: boolean): PathNode => ({
 });
 
 export function createPathTally() {
-  const root = newNode(Buffer.alloc(0), true);
+  const root = createNode(Buffer.alloc(0), true);
   /** The folders above the last key. */
   const open: PathNode[] = [];
 
   function close(): void {
-    const done = open.pop();
+    const closedFolder = open.pop();
     const parent = open.at(-1) ?? root;
-    if (done === undefined) return;
-    parent.added += done.added;
-    parent.changed += done.changed;
-    parent.removed += done.removed;
-    parent.folders.push(done);
+    if (closedFolder === undefined) return;
+    parent.added += closedFolder.added;
+    parent.changed += closedFolder.changed;
+    parent.removed += closedFolder.removed;
+    parent.folders.push(closedFolder);
     if (parent.folders.length > foldersKept * 4)
       parent.folders.splice(
         0,
@@ -59,7 +59,7 @@ export function createPathTally() {
     /** Counts a key: the bytes of `keys` from `start` to `end`. */
     add(change: Change, keys: Buffer, start: number, end: number): void {
       let folder = open.at(-1);
-      while (folder !== undefined && !isIn(folder, keys, start, end)) {
+      while (folder !== undefined && !containsKey(folder, keys, start, end)) {
         close();
         folder = open.at(-1);
       }
@@ -68,14 +68,14 @@ export function createPathTally() {
         const at = keys.indexOf(slash, from);
         if (at < 0 || at >= end) break;
         from = at + 1;
-        folder = newNode(Buffer.from(keys.subarray(start, from)), true);
+        folder = createNode(Buffer.from(keys.subarray(start, from)), true);
         open.push(folder);
       }
       const node = folder ?? root;
       node[change] += 1;
       node.own += 1;
       if (node.own > keysNamed) return;
-      const key = newNode(Buffer.from(keys.subarray(start, end)), false);
+      const key = createNode(Buffer.from(keys.subarray(start, end)), false);
       key[change] = 1;
       node.keys.push(key);
     },
@@ -88,15 +88,15 @@ export function createPathTally() {
       while (open.length > 0) close();
       let chosen = sum(root) > 0 ? [root] : [];
       for (;;) {
-        let left = most - chosen.length;
+        let freeSlots = most - chosen.length;
         const finer = sortBusiestFirst(chosen).flatMap((node) => {
           const inside = sortBusiestFirst([
             ...node.folders,
             ...(node.own <= keysNamed ? node.keys : []),
-          ]).slice(0, left + 1);
+          ]).slice(0, freeSlots + 1);
           const coveredChanges = inside.reduce((total, child) => total + sum(child), 0);
           if (inside.length === 0 || coveredChanges < share * sum(node)) return [node];
-          left -= inside.length - 1;
+          freeSlots -= inside.length - 1;
           return inside;
         });
         if (finer.every((node) => chosen.includes(node))) break;
@@ -113,7 +113,7 @@ export function createPathTally() {
   };
 }
 
-function isIn({ name }: PathNode, keys: Buffer, start: number, end: number): boolean {
+function containsKey({ name }: PathNode, keys: Buffer, start: number, end: number): boolean {
   if (end - start < name.length) return false;
   // The end differs first.
   for (let at = name.length - 1; at >= 0; at -= 1) if (name[at] !== keys[start + at]) return false;

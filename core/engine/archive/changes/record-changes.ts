@@ -19,17 +19,17 @@ export async function compareRecords(
   after: ContentsIndex,
   onChanged?: (identity: string) => void,
 ): Promise<ChangeCounts> {
-  const gone: Waiting = new Map();
-  const made: Waiting = new Map();
+  const onlyBefore: Waiting = new Map();
+  const onlyAfter: Waiting = new Map();
   const counts = { added: 0, changed: 0, removed: 0, churn: 0 };
   const countSingle = (identity: string, change: "added" | "removed", times = 1) => {
     counts[isDerivedRecord(kind, identity) ? "churn" : change] += times;
   };
-  const take = (line: string, ownSide: Waiting, other: Waiting, hasOtherEnded = false) => {
+  const matchLine = (line: string, ownSide: Waiting, other: Waiting, hasOtherEnded = false) => {
     const identity = parseLineIdentity(line);
     const counterpart = other.get(identity);
     if (counterpart === undefined && hasOtherEnded)
-      return countSingle(identity, ownSide === made ? "added" : "removed");
+      return countSingle(identity, ownSide === onlyAfter ? "added" : "removed");
     if (counterpart === undefined) {
       const waiting = ownSide.get(identity);
       if (waiting === undefined) ownSide.set(identity, [line]);
@@ -42,41 +42,41 @@ export async function compareRecords(
     if (change !== null) counts[change] += 1;
     if (change === "changed") onChanged?.(identity);
   };
-  const olds = before.lines(kind);
-  const news = after.lines(kind);
-  let old = await olds.next();
-  let now = await news.next();
-  while (!old.done || !now.done) {
-    if (!old.done) for (const line of old.value) take(line, gone, made, now.done);
-    if (!now.done) for (const line of now.value) take(line, made, gone, old.done);
-    [old, now] = [await olds.next(), await news.next()];
+  const earlierBlocks = before.lines(kind);
+  const laterBlocks = after.lines(kind);
+  let earlier = await earlierBlocks.next();
+  let later = await laterBlocks.next();
+  while (!earlier.done || !later.done) {
+    if (!earlier.done) for (const line of earlier.value) matchLine(line, onlyBefore, onlyAfter, later.done);
+    if (!later.done) for (const line of later.value) matchLine(line, onlyAfter, onlyBefore, earlier.done);
+    [earlier, later] = [await earlierBlocks.next(), await laterBlocks.next()];
   }
-  for (const [identity, { length }] of gone) countSingle(identity, "removed", length);
-  for (const [identity, { length }] of made) countSingle(identity, "added", length);
+  for (const [identity, { length }] of onlyBefore) countSingle(identity, "removed", length);
+  for (const [identity, { length }] of onlyAfter) countSingle(identity, "added", length);
   return counts;
 }
 
 /** Returns null if nothing differs. */
 function classifyChange(kind: RecordKind, before: string, after: string): "changed" | "churn" | null {
-  const old = extractFieldsText(before);
-  const now = extractFieldsText(after);
-  if (old === now) return null;
+  const earlier = extractFieldsText(before);
+  const later = extractFieldsText(after);
+  if (earlier === later) return null;
   // The index doesn't contain fields that are too large, so they can't be compared. But the record was written again.
-  if (hasCutValue(now) || hasCutValue(old)) return "changed";
+  if (hasCutValue(later) || hasCutValue(earlier)) return "changed";
   // Nearly every check has a different output and nearly every record different indexes. This avoids decoding them.
-  if (withoutChurn(kind, old) === withoutChurn(kind, now)) return "churn";
-  const left = decodeRecord(kind, before);
-  const right = decodeRecord(kind, after);
-  const a = toCanonicalRecord(left.fields, left);
-  const b = toCanonicalRecord(right.fields, right);
+  if (stripChurnFields(kind, earlier) === stripChurnFields(kind, later)) return "churn";
+  const recordBefore = decodeRecord(kind, before);
+  const recordAfter = decodeRecord(kind, after);
+  const a = toCanonicalRecord(recordBefore.fields, recordBefore);
+  const b = toCanonicalRecord(recordAfter.fields, recordAfter);
   if (a.content === b.content) return a.churn === b.churn ? null : "churn";
-  return isDerivedRecord(kind, left.identity) ? "churn" : "changed";
+  return isDerivedRecord(kind, recordBefore.identity) ? "churn" : "changed";
 }
 
 const indexes = /"(?:CreateIndex|ModifyIndex)":\d+,?/g;
 const output = /"Output":"[^"\\]*(?:\\.[^"\\]*)*",?/;
 
-function withoutChurn(kind: RecordKind, fields: string): string {
+function stripChurnFields(kind: RecordKind, fields: string): string {
   const rest = fields.replace(indexes, "");
   return kind === "check" ? rest.replace(output, "") : rest;
 }

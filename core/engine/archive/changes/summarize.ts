@@ -6,7 +6,7 @@ import { compareKeys } from "./key-changes.ts";
 import { createPathTally } from "./path-tally.ts";
 import { compareRecords } from "./record-changes.ts";
 
-const none: ChangeCounts = { added: 0, changed: 0, removed: 0, churn: 0 };
+const noChanges: ChangeCounts = { added: 0, changed: 0, removed: 0, churn: 0 };
 
 /**
  * Finds the changes between two snapshots of a datacenter from the indexes of their contents, without reading an
@@ -22,7 +22,7 @@ export async function summarizeChanges(
   const removed = createPathTally();
   const countKindChanges = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
-    if (before === null || classifyKindChurn(kind) !== "none") return none;
+    if (before === null || classifyKindChurn(kind) !== "none") return noChanges;
     if (kind !== "kv") return compareRecords(kind, before, after);
     return compareKeys(before.kv, after.kv, (change, keys, start, end) => {
       changedPaths.add(change, keys, start, end);
@@ -31,9 +31,10 @@ export async function summarizeChanges(
   };
   const kinds: ChangeSummary["kinds"][number][] = [];
   for (const kind of recordKinds) {
-    const had = before?.count(kind) ?? 0;
-    const has = after.count(kind);
-    if (had + has > 0) kinds.push({ kind, before: had, after: has, ...(await countKindChanges(kind)) });
+    const countBefore = before?.count(kind) ?? 0;
+    const countAfter = after.count(kind);
+    if (countBefore + countAfter > 0)
+      kinds.push({ kind, before: countBefore, after: countAfter, ...(await countKindChanges(kind)) });
   }
   return { kinds, mostlyIn: changedPaths.top(3, 0.8), removedFrom: removed.top(20, 1) };
 }

@@ -8,7 +8,8 @@ export async function findVaultPaths({ kv }: ContentsIndex, prefix = ""): Promis
   let after: string | undefined;
   do {
     const page = await kv.search({ prefix, pattern: "*core/?e*", limit: 200, after });
-    for (const path of page.items.flatMap(({ text }) => parseVaultStoragePath(text) ?? [])) paths.add(path);
+    for (const path of page.items.map(({ text }) => parseVaultStoragePath(text)))
+      if (path !== null) paths.add(path);
     after = page.next ?? undefined;
   } while (after !== undefined);
   return paths;

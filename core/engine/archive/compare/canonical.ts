@@ -15,14 +15,14 @@ export type FieldPosition = { readonly path: readonly (string | number)[]; reado
 
 /** The canonical text of a record's fields, without those that belong to another record (see `isForeignField`). */
 export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
-  const write: Writer = { owner, path: [], churn: "" };
+  const writer: Writer = { owner, path: [], churn: "" };
   let content = "";
   for (const name of sortFieldNames(fields)) {
     if (!isForeignField(owner, name, fields)) {
-      content += serializeField(write, name, fields[name] ?? null, "fields");
+      content += serializeField(writer, name, fields[name] ?? null, "fields");
     }
   }
-  return { content, churn: write.churn };
+  return { content, churn: writer.churn };
 }
 
 /**
@@ -36,25 +36,25 @@ export function toCanonicalField(
   owner: FieldOwner | null,
 ): string {
   const name = path[path.length - 1];
-  const write: Writer = { owner, path: path.slice(0, -1), churn: "" };
+  const writer: Writer = { owner, path: path.slice(0, -1), churn: "" };
   if (typeof name === "string") {
-    return serializeField(write, name, value, names);
+    return serializeField(writer, name, value, names);
   }
-  write.path.push(name ?? 0);
-  return serializeValue(write, value, names);
+  writer.path.push(name ?? 0);
+  return serializeValue(writer, value, names);
 }
 
 type Writer = { readonly owner: FieldOwner | null; readonly path: (string | number)[]; churn: string };
 
-function serializeField(write: Writer, name: string, value: FieldValue, names: Names): string {
-  if (isNone(name, value, names)) {
+function serializeField(writer: Writer, name: string, value: FieldValue, names: Names): string {
+  if (isEquivalentToMissing(name, value, names)) {
     return "";
   }
-  const parent = write.path[write.path.length - 1];
-  write.path.push(name);
-  const isDerived = write.owner !== null && isDerivedField(write.owner, write.path, value);
-  const text = serializeValue(write, value, classifyNestedNames(names, name, parent));
-  write.path.pop();
+  const parent = writer.path[writer.path.length - 1];
+  writer.path.push(name);
+  const isDerived = writer.owner !== null && isDerivedField(writer.owner, writer.path, value);
+  const text = serializeValue(writer, value, classifyNestedNames(names, name, parent));
+  writer.path.pop();
   // All its contents are empty or written by Consul.
   if (text === "{}" && names !== "keys" && !isOptionalBlock(name)) {
     return "";
@@ -63,13 +63,13 @@ function serializeField(write: Writer, name: string, value: FieldValue, names: N
   if (!isDerived) {
     return field;
   }
-  write.churn += `${write.path.join("\0")}\0${field}`;
+  writer.churn += `${writer.path.join("\0")}\0${field}`;
   return "";
 }
 
 const goName = /^[A-Z][A-Za-z0-9]*$/;
 
-function isNone(name: string, value: FieldValue, names: Names): boolean {
+function isEquivalentToMissing(name: string, value: FieldValue, names: Names): boolean {
   if (value === null || (typeof value === "object" && isEmpty(value))) {
     return true;
   }
@@ -80,7 +80,7 @@ function isNone(name: string, value: FieldValue, names: Names): boolean {
   );
 }
 
-function serializeValue(write: Writer, value: FieldValue, names: Names): string {
+function serializeValue(writer: Writer, value: FieldValue, names: Names): string {
   switch (typeof value) {
     case "string":
       return `s${value.length}.${value}`;
@@ -90,11 +90,11 @@ function serializeValue(write: Writer, value: FieldValue, names: Names): string 
     case "boolean":
       return value ? "t" : "f";
     default:
-      return value === null ? "0" : serializeObject(write, value, names);
+      return value === null ? "0" : serializeObject(writer, value, names);
   }
 }
 
-function serializeObject(write: Writer, value: Exclude<FieldValue, null>, names: Names): string {
+function serializeObject(writer: Writer, value: Exclude<FieldValue, null>, names: Names): string {
   if (value instanceof Uint8Array) {
     let hex = `b${value.length}.`;
     for (const byte of value) {
@@ -105,13 +105,13 @@ function serializeObject(write: Writer, value: Exclude<FieldValue, null>, names:
   if (isMap(value)) {
     let text = "{";
     for (const name of sortFieldNames(value)) {
-      text += serializeField(write, name, value[name] ?? null, names);
+      text += serializeField(writer, name, value[name] ?? null, names);
     }
     return `${text}}`;
   }
   // Only maps can have keys chosen by users. A list below such a name belongs to Consul's structures.
   const below = names === "keys" ? "fields" : names;
-  const items = isList(value) ? value.map((item) => serializeValue(write, item, below)) : [];
+  const items = isList(value) ? value.map((item) => serializeValue(writer, item, below)) : [];
   return `[${(isPairs(value) ? items.sort() : items).join(",")}]`;
 }
 

@@ -96,9 +96,9 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
     sides[0].taken();
     sides[1].taken();
   };
-  const take = takeKey(tally, createDifferenceReporter(tally, options));
+  const handleKey = createKeyHandler(tally, createDifferenceReporter(tally, options));
   const merge =
-    options.keys === "in-memory" ? null : createKeysMerge(mergeSide(0), mergeSide(1), take, onTaken);
+    options.keys === "in-memory" ? null : createKeysMerge(mergeSide(0), mergeSide(1), handleKey, onTaken);
   for (const side of sides) {
     side.done.then(merge?.advance, () => {});
   }
@@ -132,14 +132,14 @@ async function comparePair(pair: Pair, { tally, options, signal }: Work): Promis
   if (!inOrder()) {
     return { outcome: "keys-unsorted", reports, summary: null };
   }
-  const tell = createDifferenceReporter(tally, options);
-  const breathe = createEventLoopYielder(signal);
+  const reportDifference = createDifferenceReporter(tally, options);
+  const yieldToEventLoop = createEventLoopYielder(signal);
   if (keys[0].map !== null && keys[1].map !== null) {
-    const take = takeKey(tally, tell);
+    const handleKey = createKeyHandler(tally, reportDifference);
     await compareKeyMaps(
       keys[0].map,
       keys[1].map,
-      (difference, entry) => take(difference, entry) ?? breathe(),
+      (difference, entry) => handleKey(difference, entry) ?? yieldToEventLoop(),
     );
   }
   const version = options.version ?? versions.of(reports[1].meta);
@@ -147,17 +147,20 @@ async function comparePair(pair: Pair, { tally, options, signal }: Work): Promis
     if (finding.difference === null) {
       tally.addIdentical(finding.kind, finding.type, finding.typeName);
     } else {
-      await tell(finding.difference);
+      await reportDifference(finding.difference);
     }
-    await breathe();
+    await yieldToEventLoop();
   }
   return { outcome: "compared", reports, summary: tally.summary() };
 }
 
-type Tell = (difference: Difference) => Promise<void> | undefined;
+type DifferenceReporter = (difference: Difference) => Promise<void> | undefined;
 
 /** Counts a difference and reports it, unless it is churn and churn isn't wanted. */
-function createDifferenceReporter(tally: Tally, { onDifference, includeChurn = false }: PassOptions): Tell {
+function createDifferenceReporter(
+  tally: Tally,
+  { onDifference, includeChurn = false }: PassOptions,
+): DifferenceReporter {
   return (difference) => {
     tally.addDifference(difference);
     if (onDifference === undefined || (difference.churn && !includeChurn)) {
@@ -167,10 +170,10 @@ function createDifferenceReporter(tally: Tally, { onDifference, includeChurn = f
   };
 }
 
-function takeKey(tally: Tally, tell: Tell): TakeKey {
+function createKeyHandler(tally: Tally, reportDifference: DifferenceReporter): TakeKey {
   return (difference, entry) => {
     if (difference !== null) {
-      return tell(difference);
+      return reportDifference(difference);
     }
     tally.addIdentical("kv", entry.type, kvTypeName);
     return undefined;

@@ -40,14 +40,14 @@ export function* compareTables(
   { version, primary }: { version: string | null; primary: Primary | null },
 ): Generator<RecordFinding> {
   const consul = version === null ? "Consul" : `Consul ${version}`;
-  const made = explainPairs([a, b]);
+  const migrationReasons = explainPairs([a, b]);
   const wasThere = (kind: RecordKind, identity: string) => a.get(kind)?.has(identity) === true;
   const explain = (pair: Pair): ByConsul | null =>
     explainLoad(pair) ??
     (primary === null ? null : explainReplicated(pair, toRecord(pair.after ?? pair.before), primary));
   const explainLoad = (pair: Pair): ByConsul | null => {
     const { kind, identity, before, after } = pair;
-    const why = made.get(toPairKey(pair));
+    const why = migrationReasons.get(toPairKey(pair));
     if (why !== undefined) return createMigrationNote(consul, why);
     if (before === null) return explainAdded(kind, identity, consul, wasThere);
     const records = [before, after].map(toRecord);
@@ -77,17 +77,19 @@ const pairedKinds = [
 /** Explains records that exist on only one side but have a counterpart on the other, by `toPairKey`. */
 function explainPairs([a, b]: readonly [RecordTable, RecordTable]): ReadonlyMap<string, string> {
   const names = new Map<OtherRecord, string>();
-  const gone: OtherRecord[] = [];
-  const made: OtherRecord[] = [];
+  const onlyBefore: OtherRecord[] = [];
+  const onlyAfter: OtherRecord[] = [];
   for (const kind of pairedKinds) {
     for (const pair of pairByIdentity(kind, a, b)) {
       const record = pair.before === null || pair.after === null ? toRecord(pair.before ?? pair.after) : null;
       if (record === null) continue;
       names.set(record, toPairKey(pair));
-      (pair.after === null ? gone : made).push(record);
+      (pair.after === null ? onlyBefore : onlyAfter).push(record);
     }
   }
-  return new Map([...pairRecords({ gone, made })].map(([record, why]) => [names.get(record) ?? "", why]));
+  return new Map(
+    [...pairRecords({ onlyBefore, onlyAfter })].map(([record, why]) => [names.get(record) ?? "", why]),
+  );
 }
 
 const toPairKey = ({ kind, identity }: Pair): string => `${kind} ${identity}`;

@@ -76,7 +76,7 @@ export type KvPart = "value" | "flags" | "lockIndex" | "session";
 export type KvDifference = {
   readonly kind: "kv";
   readonly key: Uint8Array;
-  /** Enterprise's, else empty. */
+  /** Only Consul Enterprise sets these. Otherwise they are empty. */
   readonly partition: string;
   readonly namespace: string;
   readonly change: DifferenceChange;
@@ -121,7 +121,7 @@ export type RecordDifference = {
   readonly churn: boolean;
   readonly before: RecordSide | null;
   readonly after: RecordSide | null;
-  /** Only where all that differs is that. */
+  /** Only set if Consul itself made all differences of this record. */
   readonly byConsul?: ByConsul;
 };
 

@@ -19,7 +19,7 @@ const fields: fc.Arbitrary<RecordFields> = fc.dictionary(
   { maxKeys: 5 },
 );
 
-/** The same with every map turned round. */
+/** The same value with the entries of every map reversed. */
 function turned(from: FieldValue): FieldValue {
   if (from === null || typeof from !== "object" || from instanceof Uint8Array) {
     return from;
@@ -79,7 +79,7 @@ describe("diffFields", () => {
     );
   });
 
-  it("does not mind the order of maps", () => {
+  it("ignores the order of maps", () => {
     fc.assert(
       fc.property(fields, (before) => {
         expect(diffFields(before, turned(before) as RecordFields)).toEqual([]);
@@ -132,7 +132,7 @@ describe("diffFields", () => {
     expect(diffFields({ Proxy: { AccessLogs: logs } }, { Proxy: {} })).toEqual([]);
     expect(diffFields({ Entry: { Subsets: { v1: logs } } }, { Entry: { Subsets: {} } })).toHaveLength(1);
     expect(diffFields({ JWT: { Providers: null } }, { JWT: null })).toHaveLength(1);
-    // No connections at all is a limit; none is the default.
+    // 0 connections is a limit, while a missing number means the default.
     expect(diffFields({ Limits: { MaxConnections: 0 } }, { Limits: { MaxConnections: null } })).toHaveLength(
       1,
     );

@@ -67,7 +67,7 @@ function diffValues(
   }
   // An entry with only empty fields differs from a missing one, although none of its fields does.
   if (walk.found.length === foundBefore) {
-    tell(walk, position, before, after);
+    addDifference(walk, position, before, after);
   }
 }
 
@@ -80,7 +80,7 @@ function toInnerPosition({ path, names }: FieldPosition): FieldPosition {
   };
 }
 
-function tell(
+function addDifference(
   walk: Walk,
   position: FieldPosition,
   before: FieldValue | undefined,
@@ -135,9 +135,9 @@ function diffLists(
       if (isReplaced) {
         diffValues(walk, toItemPosition(atAfter + item), before[atBefore + item], after[atAfter + item]);
       } else if (run.removed) {
-        tell(walk, toItemPosition(atBefore + item), before[atBefore + item], undefined);
+        addDifference(walk, toItemPosition(atBefore + item), before[atBefore + item], undefined);
       } else if (run.added && !isReplacement(runs[index - 1], run.count)) {
-        tell(walk, toItemPosition(atAfter + item), undefined, after[atAfter + item]);
+        addDifference(walk, toItemPosition(atAfter + item), undefined, after[atAfter + item]);
       }
     }
     atBefore += run.added ? 0 : run.count;

@@ -14,20 +14,20 @@ export function toPrettyJson(text: string): string | null {
   }
   // The text is valid JSON, so the code below doesn't check for errors.
   const tokens = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
-  const read: Tokens = { tokens, at: 0 };
-  return formatNextValue(read, 0);
+  const cursor: Tokens = { tokens, at: 0 };
+  return formatNextValue(cursor, 0);
 }
 
 type Tokens = { readonly tokens: readonly string[]; at: number };
 
-function take(read: Tokens): string {
-  const token = read.tokens[read.at] ?? "";
-  read.at += 1;
+function takeToken(cursor: Tokens): string {
+  const token = cursor.tokens[cursor.at] ?? "";
+  cursor.at += 1;
   return token;
 }
 
-function formatNextValue(read: Tokens, depth: number): string | null {
-  const token = take(read);
+function formatNextValue(cursor: Tokens, depth: number): string | null {
+  const token = takeToken(cursor);
   if (token !== "{" && token !== "[") {
     return token;
   }
@@ -36,21 +36,21 @@ function formatNextValue(read: Tokens, depth: number): string | null {
   }
   const close = token === "{" ? "}" : "]";
   const items: { readonly name: string; readonly text: string }[] = [];
-  while (read.tokens[read.at] !== close) {
-    const name = token === "{" ? take(read) : "";
+  while (cursor.tokens[cursor.at] !== close) {
+    const name = token === "{" ? takeToken(cursor) : "";
     if (token === "{") {
-      take(read);
+      takeToken(cursor);
     }
-    const text = formatNextValue(read, depth + 1);
+    const text = formatNextValue(cursor, depth + 1);
     if (text === null) {
       return null;
     }
     items.push({ name, text });
-    if (read.tokens[read.at] === ",") {
-      take(read);
+    if (cursor.tokens[cursor.at] === ",") {
+      takeToken(cursor);
     }
   }
-  take(read);
+  takeToken(cursor);
   return formatContainer(token, close, token === "{" ? items.sort(byName) : items, depth);
 }
 

@@ -18,7 +18,7 @@ export type KeySink = {
 type QueueEvents = {
   /** A key of this type is the same in both. */
   readonly onSame: (type: number) => void;
-  /** A key waits. */
+  /** A key was added to the queue. */
   readonly onPush: () => void;
 };
 
@@ -56,7 +56,7 @@ function createQueueSink(queue: KvQueue, other: KvQueue, { onSame, onPush }: Que
  * @param keysMax with more keys, the archive isn't compared, so that memory stays bounded
  */
 export function createMapSink(keysMax: number): KeySink {
-  const keep = createKvKeeper();
+  const copyRecord = createKvKeeper();
   const map = new Map<string, KvEntry>();
   let tooMany = false;
   return {
@@ -65,7 +65,7 @@ export function createMapSink(keysMax: number): KeySink {
         if (tooMany) {
           return;
         }
-        const entry = keep(record, true);
+        const entry = copyRecord(record, true);
         map.set(toEntryKeyText(entry), entry);
         if (map.size > keysMax) {
           tooMany = true;

@@ -19,13 +19,18 @@ export type KeysMerge = {
   readonly advance: () => void;
   /**
    * Resolves with true after all keys of both sides were merged, and with false as soon as one side can't be merged:
-   * its archive did not verify, or its keys aren't in order. Rejects with errors of `take`.
+   * its archive did not verify, or its keys aren't in order. Rejects with errors of `handleKey`.
    */
   readonly done: Promise<boolean>;
 };
 
 /** Merges the keys of two archives as they come, so that only a few wait at a time. */
-export function createKeysMerge(a: MergeSide, b: MergeSide, take: TakeKey, onTaken: () => void): KeysMerge {
+export function createKeysMerge(
+  a: MergeSide,
+  b: MergeSide,
+  handleKey: TakeKey,
+  onTaken: () => void,
+): KeysMerge {
   let settle: (merged: boolean) => void = () => {};
   let fail: (error: unknown) => void = () => {};
   const done = new Promise<boolean>((resolve, reject) => {
@@ -37,7 +42,7 @@ export function createKeysMerge(a: MergeSide, b: MergeSide, take: TakeKey, onTak
   /** Returns a promise if the caller must wait. */
   const mergeWaiting = (): Promise<void> | undefined => {
     for (;;) {
-      if (isLost(a) || isLost(b)) {
+      if (cannotBeMerged(a) || cannotBeMerged(b)) {
         settle(false);
         return undefined;
       }
@@ -50,7 +55,7 @@ export function createKeysMerge(a: MergeSide, b: MergeSide, take: TakeKey, onTak
         settle(true);
         return undefined;
       }
-      const wait = mergeOne(a, b, before, after, take);
+      const wait = mergeOne(a, b, before, after, handleKey);
       if (wait !== undefined) {
         return wait;
       }
@@ -78,7 +83,7 @@ export function createKeysMerge(a: MergeSide, b: MergeSide, take: TakeKey, onTak
   return { advance, done };
 }
 
-function isLost(side: MergeSide): boolean {
+function cannotBeMerged(side: MergeSide): boolean {
   return side.verified() === false || !side.inOrder();
 }
 
@@ -87,7 +92,7 @@ function mergeOne(
   b: MergeSide,
   before: KvEntry | null,
   after: KvEntry | null,
-  take: TakeKey,
+  handleKey: TakeKey,
 ): Promise<void> | undefined {
   const order = before === null ? 1 : after === null ? -1 : compareKeys(before, after);
   if (order <= 0) {
@@ -96,33 +101,37 @@ function mergeOne(
   if (order >= 0) {
     b.shift();
   }
-  return takePair(order <= 0 ? before : null, order >= 0 ? after : null, take);
+  return reportPair(order <= 0 ? before : null, order >= 0 ? after : null, handleKey);
 }
 
 /** Reports the change of one key. At least one side has it. */
-function takePair(before: KvEntry | null, after: KvEntry | null, take: TakeKey): Promise<void> | undefined {
+function reportPair(
+  before: KvEntry | null,
+  after: KvEntry | null,
+  handleKey: TakeKey,
+): Promise<void> | undefined {
   if (before === null || after === null) {
     const only = after ?? before;
     return only === null
       ? undefined
-      : take(toKvDifference(before === null ? "added" : "removed", before, after), only);
+      : handleKey(toKvDifference(before === null ? "added" : "removed", before, after), only);
   }
   const parts = findDifferingKvParts(before, after);
   if (parts.length > 0) {
-    return take(toKvDifference("changed", before, after, parts), after);
+    return handleKey(toKvDifference("changed", before, after, parts), after);
   }
   const same = before.modifyIndex === after.modifyIndex;
-  return take(same ? null : toKvDifference("touched", before, after), after);
+  return handleKey(same ? null : toKvDifference("touched", before, after), after);
 }
 
 /** Keys in memory, for archives with unsorted keys. If a key exists twice, the last one counts. */
 export type KeyMap = ReadonlyMap<string, KvEntry>;
 
 /** Compares the keys of two archives that were read whole, in the order of their bytes. */
-export async function compareKeyMaps(a: KeyMap, b: KeyMap, take: TakeKey): Promise<void> {
+export async function compareKeyMaps(a: KeyMap, b: KeyMap, handleKey: TakeKey): Promise<void> {
   const added = [...b.keys()].filter((key) => !a.has(key));
   for (const key of [...a.keys(), ...added].sort(byCodeUnits)) {
-    await takePair(a.get(key) ?? null, b.get(key) ?? null, take);
+    await reportPair(a.get(key) ?? null, b.get(key) ?? null, handleKey);
   }
 }
 

@@ -2,7 +2,7 @@ import type { KvRecord } from "../records/visitor.ts";
 import { compareKeys, createKvKeeper, type KvEntry } from "./kv-entry.ts";
 import { release, retainSlab } from "./kv-slabs.ts";
 
-/** From here on the reader of the archive waits for the merge. */
+/** Above these limits, the reader of the archive waits for the merge. */
 const waitingRecordsMax = 16_384;
 const waitingBytesMax = 2 * 1024 * 1024;
 /** Data in transit still arrives after this limit. From here on, values are stored as hashes. */
@@ -25,7 +25,7 @@ export type KvQueue = {
 };
 
 export function createKvQueue(): KvQueue {
-  const keep = createKvKeeper();
+  const copyRecord = createKvKeeper();
   let entries: KvEntry[] = [];
   let first = 0;
   let bytes = 0;
@@ -47,7 +47,7 @@ export function createKvQueue(): KvQueue {
       if (discarding) {
         return;
       }
-      const entry = keep(record, bytes > wholeValueBytesMax);
+      const entry = copyRecord(record, bytes > wholeValueBytesMax);
       sorted &&= last === null || compareKeys(last, entry) < 0;
       setLast(entry, null);
       bytes += entry.end - entry.start;

@@ -29,7 +29,7 @@ export function createSlabs(): Slabs {
         const full = current;
         current = takeFree(free, bytes) ?? createSlab(bytes);
         full.free = free;
-        giveBack(full);
+        recycleIfUnused(full);
       }
       return current;
     },
@@ -44,7 +44,7 @@ export function retainSlab(slab: KvSlab): void {
 /** The entry stays readable until the next one is stored. */
 export function release(slab: KvSlab): void {
   slab.live -= 1;
-  giveBack(slab);
+  recycleIfUnused(slab);
 }
 
 function createSlab(bytes: number): KvSlab {
@@ -62,7 +62,7 @@ function takeFree(free: KvSlab[], bytes: number): KvSlab | undefined {
   return slab;
 }
 
-function giveBack(slab: KvSlab): void {
+function recycleIfUnused(slab: KvSlab): void {
   const { free } = slab;
   if (slab.live === 0 && free !== null) {
     slab.free = null;

@@ -51,5 +51,5 @@ function internLine(ids: Map<string, number>, line: string): number {
 }
 
 function findSharedPositions(ids: readonly number[], others: ReadonlySet<number>): number[] {
-  return ids.flatMap((id, position) => (others.has(id) ? [position] : []));
+  return [...ids.entries()].filter(([, id]) => others.has(id)).map(([position]) => position);
 }

@@ -8,7 +8,10 @@ import { globalManagement, hasPolicy } from "./derived.ts";
 import { isMap } from "./derived-fields.ts";
 
 /** Records that exist on only one side. */
-export type Unpaired = { readonly gone: readonly OtherRecord[]; readonly made: readonly OtherRecord[] };
+export type Unpaired = {
+  readonly onlyBefore: readonly OtherRecord[];
+  readonly onlyAfter: readonly OtherRecord[];
+};
 
 /** Each record with a counterpart, and what happened to it as the end of a sentence. */
 export function pairRecords(unpaired: Unpaired): ReadonlyMap<OtherRecord, string> {
@@ -25,12 +28,12 @@ const filterByKind = (records: readonly OtherRecord[], ...kinds: readonly string
   records.filter(({ kind }) => kinds.includes(kind));
 
 /** The built-in CA finds its key by a hash of its settings, and newer versions include more of them. */
-function pairProviderStates({ gone, made }: Unpaired): ExplainedRecords {
+function pairProviderStates({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecords {
   const why = "the key of the built-in CA has a different ID";
   const toContentWithoutId = ({ fields }: OtherRecord) =>
     toCanonicalRecord({ ...fields, ID: "" }, {}).content;
-  return filterByKind(gone, "ca-provider-state").flatMap((before) => {
-    const after = filterByKind(made, "ca-provider-state").find(
+  return filterByKind(onlyBefore, "ca-provider-state").flatMap((before) => {
+    const after = filterByKind(onlyAfter, "ca-provider-state").find(
       (candidate) => toContentWithoutId(candidate) === toContentWithoutId(before),
     );
     return after === undefined || getTextField(before.fields, "PrivateKey") === ""
@@ -40,37 +43,43 @@ function pairProviderStates({ gone, made }: Unpaired): ExplainedRecords {
 }
 
 /** Tokens from before 1.4 had no accessor. The first leader adds one and keeps the secret. */
-function pairLegacyTokens({ gone, made }: Unpaired): ExplainedRecords {
+function pairLegacyTokens({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecords {
   const why = "tokens created before 1.4 now have an AccessorID";
   const bySecret = new Map(
-    filterByKind(made, "acl-token").map((newToken) => [getTextField(newToken.fields, "SecretID"), newToken]),
+    filterByKind(onlyAfter, "acl-token").map((newToken) => [
+      getTextField(newToken.fields, "SecretID"),
+      newToken,
+    ]),
   );
-  return filterByKind(gone, "acl-legacy", "acl-token").flatMap((before) => {
+  return filterByKind(onlyBefore, "acl-legacy", "acl-token").flatMap((before) => {
     const { kind, fields } = before;
     if (kind === "acl-token" && getTextField(fields, "AccessorID") !== "") return [];
     const after = bySecret.get(getTextField(fields, kind === "acl-token" ? "SecretID" : "ID"));
     const name = getTextField(fields, kind === "acl-token" ? "Description" : "Name");
     return after !== undefined &&
       getTextField(after.fields, "Description") === name &&
-      mayTheSame(fields, after.fields)
+      hasSamePermissions(fields, after.fields)
       ? [[before, why] as const, [after, why] as const]
       : [];
   });
 }
 
-function mayTheSame(before: RecordFields, after: RecordFields): boolean {
+function hasSamePermissions(before: RecordFields, after: RecordFields): boolean {
   const same = ["Type", "Rules"].every((name) => getTextField(before, name) === getTextField(after, name));
   return same && (getTextField(before, "Type") !== "management" || hasPolicy(after, globalManagement));
 }
 
 /** Since 1.9, all intentions with the same destination are one config entry. Its sources keep the old IDs. */
-function pairLegacyIntentions({ gone, made }: Unpaired): ExplainedRecords {
+function pairLegacyIntentions({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecords {
   const before = new Map(
-    filterByKind(gone, "intention").map((intention) => [getTextField(intention.fields, "ID"), intention]),
+    filterByKind(onlyBefore, "intention").map((intention) => [
+      getTextField(intention.fields, "ID"),
+      intention,
+    ]),
   );
   if (before.size === 0) return [];
   const explainedRecords: (readonly [OtherRecord, string])[] = [];
-  for (const entry of filterByKind(made, "config-entry")) {
+  for (const entry of filterByKind(onlyAfter, "config-entry")) {
     if (getTextField(entry.fields, "Kind") !== "service-intentions") continue;
     const fields = getMapField(entry.fields, "Entry");
     const sources = getListField(fields, "Sources").filter(isMap);

@@ -150,7 +150,7 @@ function toEntry(record: OtherRecord, identity: string, position: number): Recor
   };
 }
 
-/** Null where the record was not held on to. */
+/** Returns null if the record's bytes weren't kept. */
 export function toRecord(entry: RecordEntry | null): OtherRecord | null {
   if (entry === null || entry.raw === null) return null;
   const record = decodeRecord(Buffer.from(entry.raw, "latin1"), entry.offset);

@@ -35,6 +35,6 @@ export function explainReplicated(
   return isSent() ? { act: "replicated", text: `Replicated from ${datacenter}.` } : null;
 }
 
-/** Tokens from before 1.4 that were never migrated have none, and replication skips them. */
+/** Tokens from before 1.4 that were never migrated have no AccessorID, and replication skips them. */
 const hasAccessor = ({ fields }: Pick<OtherRecord, "fields">): boolean =>
   getTextField(fields, "AccessorID") !== "";

@@ -18,7 +18,9 @@ export function createServerVersions() {
     },
     /** The latest version among the servers of the raft configuration, or null if the catalog doesn't contain it. */
     of(meta: SnapshotMeta | null): string | null {
-      const serverVersions = (meta?.servers ?? []).flatMap(({ id }) => versions.get(id) ?? []);
+      const serverVersions = (meta?.servers ?? [])
+        .map(({ id }) => versions.get(id))
+        .filter((version) => version !== undefined);
       return serverVersions.sort(compareNames).at(-1) ?? null;
     },
   };

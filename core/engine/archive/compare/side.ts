@@ -43,15 +43,15 @@ export function readSide(
   let report: VerifyReport | null = null;
   const verifier = start({
     kv: (record) => {
-      pace.seen(record.offset + record.bytes);
+      pace.onDecoded(record.offset + record.bytes);
       sink.kv(record);
     },
     other: (record, raw) => {
-      pace.seen(record.offset + record.bytes);
+      pace.onDecoded(record.offset + record.bytes);
       sink.other(record, raw);
     },
     recognizes: (raw, offset) => {
-      pace.seen(offset + raw.length);
+      pace.onDecoded(offset + raw.length);
       return sink.recognizes(raw, offset);
     },
   });
@@ -73,7 +73,7 @@ export function readSide(
         const piece = chunk.subarray(at, at + pace.pieceBytes());
         at += piece.length;
         await verifier.write(piece);
-        await pace.written(piece.length);
+        await pace.onWritten(piece.length);
       }
       signal.throwIfAborted();
     }
@@ -111,11 +111,11 @@ function createFlow(): Flow {
       }
       const before = waiting;
       waiting = [];
-      for (const each of before) {
-        if (each.condition()) {
-          each.resolve();
+      for (const waiter of before) {
+        if (waiter.condition()) {
+          waiter.resolve();
         } else {
-          waiting.push(each);
+          waiting.push(waiter);
         }
       }
     },
@@ -130,14 +130,14 @@ function createFlow(): Flow {
 type Pace = {
   readonly pieceBytes: () => number;
   /** Reports the position in state.bin that decoding has reached. */
-  readonly seen: (stateBytes: number) => void;
+  readonly onDecoded: (stateBytes: number) => void;
   /** To be awaited after a piece was written. */
-  readonly written: (bytes: number) => Promise<void> | undefined;
+  readonly onWritten: (bytes: number) => Promise<void> | undefined;
 };
 
-const recordBytesOnTheirWay = 4 * 1024 * 1024;
-const archiveBytesOnTheirWay = { min: 32 * 1024, max: 1024 * 1024 };
-const piecesOnTheirWay = 4;
+const recordBytesInTransit = 4 * 1024 * 1024;
+const archiveBytesInTransit = { min: 32 * 1024, max: 1024 * 1024 };
+const piecesInTransit = 4;
 /** The estimate until the first record. Go's default compression is rarely better. */
 const ratioAtFirst = 16;
 /** A record can be longer than the data in transit, so waiting for a record must end. */
@@ -147,32 +147,32 @@ function createPace(): Pace {
   let writtenBytes = 0;
   let stateBytes = 0;
   let unseenBytes = 0;
-  let goOn: (() => void) | null = null;
+  let resume: (() => void) | null = null;
 
-  const onTheirWayMax = (): number => {
+  const getBytesInTransitMax = (): number => {
     const ratio = stateBytes === 0 ? ratioAtFirst : Math.max(1, stateBytes / writtenBytes);
-    const { min, max } = archiveBytesOnTheirWay;
-    return Math.min(max, Math.max(min, Math.floor(recordBytesOnTheirWay / ratio)));
+    const { min, max } = archiveBytesInTransit;
+    return Math.min(max, Math.max(min, Math.floor(recordBytesInTransit / ratio)));
   };
 
   return {
-    pieceBytes: () => Math.ceil(onTheirWayMax() / piecesOnTheirWay),
-    seen: (bytes) => {
+    pieceBytes: () => Math.ceil(getBytesInTransitMax() / piecesInTransit),
+    onDecoded: (bytes) => {
       stateBytes = bytes;
       unseenBytes = 0;
-      goOn?.();
-      goOn = null;
+      resume?.();
+      resume = null;
     },
-    written: (bytes) => {
+    onWritten: (bytes) => {
       writtenBytes += bytes;
       unseenBytes += bytes;
-      if (unseenBytes < onTheirWayMax()) {
+      if (unseenBytes < getBytesInTransitMax()) {
         return undefined;
       }
       unseenBytes = 0;
       return new Promise((resolve) => {
         const timer = setTimeout(resolve, waitMs);
-        goOn = () => {
+        resume = () => {
           clearTimeout(timer);
           resolve();
         };

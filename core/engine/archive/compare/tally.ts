@@ -17,7 +17,7 @@ export type Tally = {
   readonly summary: () => CompareSummary;
 };
 
-const none: DifferenceCounts = {
+const zeroCounts: DifferenceCounts = {
   added: 0,
   changed: 0,
   removed: 0,
@@ -39,7 +39,7 @@ export function createTally(): Tally {
     }
     let counts = types.get(type);
     if (counts === undefined) {
-      counts = { kind, type, typeName, ...none };
+      counts = { kind, type, typeName, ...zeroCounts };
       types.set(type, counts);
     }
     return counts;
@@ -66,7 +66,7 @@ export function createTally(): Tally {
       const kinds = differenceOrder.flatMap((kind) =>
         [...(rows.get(kind)?.values() ?? [])].sort((a, b) => a.type - b.type),
       );
-      const total = kinds.reduce<DifferenceCounts>(sum, none);
+      const total = kinds.reduce<DifferenceCounts>(sum, zeroCounts);
       return { identical: total.added + total.changed + total.removed === 0, total, kinds };
     },
   };

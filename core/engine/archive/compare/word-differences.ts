@@ -17,11 +17,11 @@ const commonShareMin = 0.3;
 
 /** A line as a single part, without its line feed. */
 export function toWholeLineParts(line: string, changed: boolean): TextPart[] {
-  const text = withoutEnd(line);
+  const text = stripLineFeed(line);
   return text === "" ? [] : [{ text, changed }];
 }
 
-function withoutEnd(line: string): string {
+function stripLineFeed(line: string): string {
   return line.endsWith("\n") ? line.slice(0, -1) : line;
 }
 
@@ -46,8 +46,8 @@ export function markChangedTokens(
 type MarkedPair = { readonly before: TextPart[]; readonly after: TextPart[] };
 
 function markPair(lineBefore: string, lineAfter: string | undefined, budget: { edits: number }): MarkedPair {
-  const before = withoutEnd(lineBefore);
-  const after = withoutEnd(lineAfter ?? "");
+  const before = stripLineFeed(lineBefore);
+  const after = stripLineFeed(lineAfter ?? "");
   const unmarked = { before: toWholeLineParts(before, false), after: toWholeLineParts(after, false) };
   if (lineAfter === undefined) {
     return unmarked;

@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
 import { ArchiveFormatError } from "../format-error.ts";
 
-/** Consul's own header has 10 bytes; `gzip` adds a file name. More than this is not worth reading on. */
+/** Consul's own header has 10 bytes; `gzip` adds a file name. A longer header is refused. */
 const gzipHeaderBytesMax = 4 * 1024;
 
 const fixedBytes = 10;
@@ -51,13 +51,13 @@ export function createShortHeaderError(bytes: Buffer): ArchiveFormatError {
       offset: 0,
     });
   }
-  const words = "failed to decompress snapshot: unexpected EOF.";
+  const eofText = "failed to decompress snapshot: unexpected EOF.";
   if (hasGzipStart(bytes)) {
-    return new ArchiveFormatError("GZIP_TRUNCATED", words, { offset: bytes.length });
+    return new ArchiveFormatError("GZIP_TRUNCATED", eofText, { offset: bytes.length });
   }
   // Go reads ten bytes before it checks them.
   return bytes.length < fixedBytes
-    ? new ArchiveFormatError("GZIP_HEADER", words + quoteText(bytes), { offset: 0 })
+    ? new ArchiveFormatError("GZIP_HEADER", eofText + quoteText(bytes), { offset: 0 })
     : createInvalidHeaderError(quoteText(bytes));
 }
 

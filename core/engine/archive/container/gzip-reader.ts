@@ -4,7 +4,7 @@ import { createShortHeaderError, parseGzipHeader } from "./gzip-header.ts";
 import { createGzipTail, type GzipTail } from "./gzip-tail.ts";
 import { createInflater, type Inflater } from "./inflater.ts";
 
-/** Chunks that wait for their turn, handed on in pieces of a worthwhile size. */
+/** A queue of chunks that joins small ones into larger pieces. */
 type ByteQueue = {
   readonly push: (chunk: Uint8Array) => void;
   /** Removes whole chunks from the front, joined up to about `pieceBytes`. A larger chunk comes alone. */
@@ -25,17 +25,17 @@ function createByteQueue(): ByteQueue {
     },
     take: (pieceBytes) => {
       let count = 0;
-      let taken = 0;
+      let takenBytes = 0;
       for (const chunk of chunks) {
-        if (count > 0 && taken + chunk.length > pieceBytes) {
+        if (count > 0 && takenBytes + chunk.length > pieceBytes) {
           break;
         }
         count += 1;
-        taken += chunk.length;
+        takenBytes += chunk.length;
       }
       const front = chunks.splice(0, count);
-      bytes -= taken;
-      return front.length > 1 ? Buffer.concat(front, taken) : (front[0] ?? null);
+      bytes -= takenBytes;
+      return front.length > 1 ? Buffer.concat(front, takenBytes) : (front[0] ?? null);
     },
     bytes: () => bytes,
     clear: () => {

@@ -74,8 +74,8 @@ function judgeRest(rest: Buffer, restBytes: number, offset: number): ArchiveForm
     const sentence = `A second gzip member follows the archive, ${restBytes} bytes from byte ${offset} on.`;
     return new ArchiveFormatError("GZIP_SECOND_MEMBER", sentence, { offset });
   }
-  const words = restBytes < 10 ? "unexpected EOF" : "gzip: invalid header";
-  const sentence = `${words}. ${restBytes} bytes follow the end of the archive at byte ${offset}.`;
+  const goErrorText = restBytes < 10 ? "unexpected EOF" : "gzip: invalid header";
+  const sentence = `${goErrorText}. ${restBytes} bytes follow the end of the archive at byte ${offset}.`;
   return new ArchiveFormatError("GZIP_TRAILING_BYTES", sentence, { offset });
 }
 

@@ -30,9 +30,9 @@ export type Inflater = {
  */
 export function createInflater(events: InflaterEvents): Inflater {
   const stream = createInflateRaw({ chunkSize: outputChunkBytes });
-  const guardAgainstClosed = (act: () => void) => () => {
+  const guardAgainstClosed = (callback: () => void) => () => {
     if (!stream.destroyed) {
-      act();
+      callback();
     }
   };
   stream.on("data", (output: Buffer) => queueMicrotask(guardAgainstClosed(() => events.onOutput(output))));

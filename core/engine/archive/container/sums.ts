@@ -11,12 +11,12 @@ type SumLine = { readonly sha256: string; readonly name: string; readonly offset
  */
 export function checkSums(text: string, digests: MemberDigests): ArchiveFormatError[] {
   const faults: ArchiveFormatError[] = [];
-  const seen = new Set<string>();
+  const listedNames = new Set<string>();
   const mismatched = new Set<string>();
   const { lines, badLine } = parseSums(text);
   for (const { name, sha256, offset } of lines) {
     const digest = digests.get(name);
-    seen.add(name);
+    listedNames.add(name);
     if (digest === undefined) {
       faults.push(createInvalidSumsError(`list missing hash for ${JSON.stringify(name)}`, offset));
     } else if (digest !== null && digest !== sha256) {
@@ -32,7 +32,7 @@ export function checkSums(text: string, digests: MemberDigests): ArchiveFormatEr
     return [...faults, badLine];
   }
   for (const member of digests.keys()) {
-    if (!seen.has(member)) {
+    if (!listedNames.has(member)) {
       faults.push(
         new ArchiveFormatError("SUM_MISSING", `file missing for ${JSON.stringify(member)}`, { member }),
       );

@@ -8,14 +8,14 @@ export type MemberSink = { readonly write: (bytes: Buffer) => void; readonly end
 export type TarMember = { readonly name: string; readonly bytes: number; readonly kind: TarHeader["kind"] };
 
 export type TarEvents = {
-  /** A member begins, its header at `offset` in the tar. Null when its content is of no interest. */
+  /** A member begins, its header at `offset` in the tar. Returning null skips its content. */
   readonly onMember: (member: TarMember, offset: number) => MemberSink | null;
   /** A fault after which reading continues. */
   readonly onFault: (fault: ArchiveFormatError) => void;
 };
 
 export type TarWalker = {
-  /** @throws ArchiveFormatError when the rest cannot be read; the walker must then be left alone */
+  /** @throws ArchiveFormatError when the rest cannot be read; don't use the walker after that */
   readonly write: (chunk: Buffer) => void;
   /** Ends the tar and checks its end. @throws ArchiveFormatError TAR_TRUNCATED, DOUBLE_GZIP */
   readonly end: () => void;

@@ -1,6 +1,6 @@
 import type { ByteReader } from "./byte-reader.ts";
 
-/** Bytes that grow. Reused from block to block: `view` is only valid until the next call. */
+/** A growing buffer. It is reused for each block: `view` is only valid until the next call. */
 export class ByteWriter {
   private bytes: Buffer;
   length = 0;

@@ -5,25 +5,25 @@ import { keyBytesMax, pageItemsMax } from "./limits.ts";
 // A cursor contains the next position in bytes and a checksum of the query. A cursor of another query or a changed one
 // is rejected, so it can't give a wrong result. It contains no secret and needs no signature.
 
-/** @param question everything that the answer depends on, but for the page */
-export function encodeCursor(question: string, resume: Uint8Array): string {
+/** @param queryKey everything that the result depends on, except the page */
+export function encodeCursor(queryKey: string, resume: Uint8Array): string {
   const sum = Buffer.alloc(4);
-  sum.writeUInt32BE(computeChecksum(question, resume));
+  sum.writeUInt32BE(computeChecksum(queryKey, resume));
   return Buffer.concat([sum, resume]).toString("base64url");
 }
 
 /** @throws ContentsQueryError */
-export function decodeCursor(question: string, cursor: string): Buffer {
+export function decodeCursor(queryKey: string, cursor: string): Buffer {
   const bytes = Buffer.from(cursor, "base64url");
   const resume = bytes.subarray(4);
   const isWhole =
     bytes.length >= 4 && bytes.length <= keyBytesMax + 8 && bytes.toString("base64url") === cursor;
-  if (isWhole && bytes.readUInt32BE(0) === computeChecksum(question, resume)) return resume;
+  if (isWhole && bytes.readUInt32BE(0) === computeChecksum(queryKey, resume)) return resume;
   throw new ContentsQueryError("after", "This cursor belongs to another query.");
 }
 
-function computeChecksum(question: string, resume: Uint8Array): number {
-  return crc32(resume, crc32(question));
+function computeChecksum(queryKey: string, resume: Uint8Array): number {
+  return crc32(resume, crc32(queryKey));
 }
 
 /** @throws ContentsQueryError */

@@ -42,7 +42,7 @@ async function isRefusedOrSame(bytes: Uint8Array, whole: string): Promise<"refus
 }
 
 describe("a damaged index", () => {
-  it("with any byte changed is refused, or answers the same", async () => {
+  it("with any byte changed is refused, or returns the same results", async () => {
     const whole = await answers(small);
     let same = 0;
     for (let at = 0; at < small.length; at += 1) {

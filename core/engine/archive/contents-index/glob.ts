@@ -68,15 +68,15 @@ function matchRest(codes: Uint16Array, bytes: Uint8Array, start: number, end: nu
   let starCode = -1;
   let starAt = 0;
   while (at < end) {
-    const wanted = codes[code];
-    if (wanted === anyBytes) {
+    const patternCode = codes[code];
+    if (patternCode === anyBytes) {
       starCode = code;
       starAt = at;
       code += 1;
-    } else if (wanted === oneCharacter) {
+    } else if (patternCode === oneCharacter) {
       at = skipCharacter(bytes, at, end);
       code += 1;
-    } else if (wanted === bytes[at]) {
+    } else if (patternCode === bytes[at]) {
       at += 1;
       code += 1;
     } else if (starCode >= 0) {

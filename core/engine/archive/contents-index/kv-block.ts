@@ -48,12 +48,12 @@ export function decodeKvBlock(raw: Uint8Array): KvBlock {
       return keyNumbers;
     },
     marks: () => decodeMarks(new ByteReader(numberColumn), count),
-    rank: (wanted) => {
+    rank: (soughtKey) => {
       let low = 0;
       let high = count;
       while (low < high) {
         const middle = (low + high) >>> 1;
-        const isBefore = keys.compare(wanted, 0, wanted.length, ends[middle], ends[middle + 1]) < 0;
+        const isBefore = keys.compare(soughtKey, 0, soughtKey.length, ends[middle], ends[middle + 1]) < 0;
         if (isBefore) low = middle + 1;
         else high = middle;
       }

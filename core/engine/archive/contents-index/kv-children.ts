@@ -30,7 +30,7 @@ export type ChildrenQuery = {
  */
 export async function listChildren(
   keys: KvSequence,
-  entriesIn: (from: KvCursor, to: KvCursor) => Promise<readonly KvEntry[]>,
+  readEntries: (from: KvCursor, to: KvCursor) => Promise<readonly KvEntry[]>,
   prefixInput: KeyInput,
   query: ChildrenQuery,
 ): Promise<KvChildrenPage> {
@@ -40,12 +40,12 @@ export async function listChildren(
   if (separator.length < 1 || separator.length > 16) {
     throw new ContentsQueryError("separator", "A separator has 1 to 16 bytes.");
   }
-  const question = `children ${prefix.toString("hex")} ${separator.toString("hex")}`;
+  const queryKey = `children ${prefix.toString("hex")} ${separator.toString("hex")}`;
   const start = await keys.locate(prefix);
   const end = await keys.locate(toPrefixEnd(prefix));
   let at = start;
   if (query.after !== undefined) {
-    at = await keys.locate(decodeCursor(question, query.after));
+    at = await keys.locate(decodeCursor(queryKey, query.after));
     if (at.keysBefore < start.keysBefore)
       throw new ContentsQueryError("after", "This cursor doesn't belong to this folder.");
   }
@@ -61,7 +61,7 @@ export async function listChildren(
     const to: KvCursor = await keys.locate(resume);
     if (to.keysBefore <= at.keysBefore) throw createDamagedIndexError("its keys are out of order");
     const name = toKeyName(path.subarray(prefix.length)).text;
-    const entries = isFolder ? [] : await entriesIn(at, to);
+    const entries = isFolder ? [] : await readEntries(at, to);
     if (entries.length > 1) items.push(...entries.map((entry) => toItem(name, entry)));
     else
       items.push({
@@ -82,7 +82,7 @@ export async function listChildren(
       keys: end.keysBefore - start.keysBefore,
       valueBytes: end.valueBytesBefore - start.valueBytesBefore,
     },
-    next: isMore && resume !== null ? encodeCursor(question, resume) : null,
+    next: isMore && resume !== null ? encodeCursor(queryKey, resume) : null,
   };
 }
 

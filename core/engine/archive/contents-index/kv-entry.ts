@@ -5,7 +5,7 @@ import { byNamespace } from "./key-namespaces.ts";
 import type { KvCursor, KvSequence } from "./kv-sequence.ts";
 import { pageItemsMax } from "./limits.ts";
 
-/** Field by field: two spreads cost ten times as much, which a listing of a million keys feels. */
+/** Copies each field, because two spreads take ten times as long, which matters for a million keys. */
 export function toKvEntry(key: Uint8Array, numbers: KvNumbers): KvEntry {
   const { keyId, text, isUtf8 } = toKeyName(key);
   return {
@@ -28,14 +28,14 @@ export function toKvEntry(key: Uint8Array, numbers: KvNumbers): KvEntry {
 
 /** The last of several records with the same key, which is what a restore leaves. */
 export async function readLastKvEntry(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry> {
-  let left = to.keysBefore - from.keysBefore;
+  let remainingKeys = to.keysBefore - from.keysBefore;
   for await (const { block, start, end } of keys.slices(from)) {
     const count = end - start;
-    if (count >= left) {
-      const index = start + left - 1;
+    if (count >= remainingKeys) {
+      const index = start + remainingKeys - 1;
       return toKvEntry(block.key(index), block.numbers(index));
     }
-    left -= count;
+    remainingKeys -= count;
   }
   throw createDamagedIndexError("it ends before its last key");
 }

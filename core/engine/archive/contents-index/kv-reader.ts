@@ -82,12 +82,12 @@ export function createKvReader(
     },
     slices: async function* ({ from, to } = allKeys) {
       const { start: cursor, count } = await locateRange(from, to);
-      let left = count;
-      if (left === 0) return;
+      let remainingKeys = count;
+      if (remainingKeys === 0) return;
       for await (const { block, start, end } of keys.slices(cursor)) {
-        yield { block, start, end: Math.min(end, start + left) };
-        left -= end - start;
-        if (left <= 0) return;
+        yield { block, start, end: Math.min(end, start + remainingKeys) };
+        remainingKeys -= end - start;
+        if (remainingKeys <= 0) return;
       }
     },
   };

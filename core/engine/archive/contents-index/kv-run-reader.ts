@@ -51,7 +51,7 @@ export function createKvRunReader(
     const number = findLastBlockBefore(run, key);
     const block = await load(number);
     const index = block?.rank(key) ?? 0;
-    // Past the last key of a block is before the first of the next.
+    // The position after a block's last key is the start of the next block.
     if (block === undefined || index === block.count) return createCursor(number + 1, 0, 0);
     return createCursor(number, index, block.valueBytesBefore(index));
   };

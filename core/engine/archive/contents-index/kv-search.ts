@@ -22,8 +22,8 @@ export type SearchQuery = {
   readonly budgetMs?: number | undefined;
 };
 
-/** Slices between two looks at the clock; each has up to 256 keys. */
-const slicesPerLook = 8;
+/** The time is checked once per this many slices. Each has up to 256 keys. */
+const slicesPerTimeCheck = 8;
 
 /**
  * Finds matching keys in byte order, once for each partition and namespace that has them. See `byNamespace`.
@@ -35,9 +35,9 @@ export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<
   const endsAtMs = performance.now() + checkBudget(query.budgetMs, 250);
   const prefix = toKeyBytes(query.prefix ?? "");
   const glob = parseGlob(query.pattern ?? "");
-  const question = `search ${prefix.toString("hex")} ${query.pattern ?? ""}`;
+  const queryKey = `search ${prefix.toString("hex")} ${query.pattern ?? ""}`;
   const common = prefix.length > glob.head.length ? prefix : glob.head;
-  const after = query.after === undefined ? (query.from ?? null) : decodeCursor(question, query.after);
+  const after = query.after === undefined ? (query.from ?? null) : decodeCursor(queryKey, query.after);
   if (!hasKeyPrefix(common, prefix) || !hasKeyPrefix(common, glob.head)) {
     return { items: [], next: null, ended: "end", scanned: 0 };
   }
@@ -48,15 +48,15 @@ export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<
   for await (const { block, start, end: sliceEnd } of keys.slices(from)) {
     if (page.take(block, start, sliceEnd)) break;
     slices += 1;
-    if (slices % slicesPerLook !== 1) continue;
+    if (slices % slicesPerTimeCheck !== 1) continue;
     if (performance.now() >= endsAtMs) {
       await page.settleLast(keys);
-      return page.answer(question, "budget");
+      return page.toResult(queryKey, "budget");
     }
     // Cached blocks come without a pause, so other work needs a turn.
     await setImmediate();
   }
-  return page.answer(question, page.isFull ? "limit" : "end");
+  return page.toResult(queryKey, page.isFull ? "limit" : "end");
 }
 
 /**
@@ -66,7 +66,7 @@ class Page {
   private readonly items: KvEntry[] = [];
   private readonly glob: Glob;
   private readonly limit: number;
-  private left: number;
+  private remainingKeys: number;
   private lastKey: Uint8Array = new Uint8Array();
   private lastMatched = false;
   /** The position of the last key's first record. */
@@ -75,16 +75,16 @@ class Page {
   private nameBytes = 0;
   isFull = false;
 
-  constructor(glob: Glob, limit: number, left: number) {
+  constructor(glob: Glob, limit: number, remainingKeys: number) {
     this.glob = glob;
     this.limit = limit;
-    this.left = left;
+    this.remainingKeys = remainingKeys;
   }
 
   /** True when the page is complete. */
   take(block: KvBlock, start: number, end: number): boolean {
     for (let index = start; index < end; index += 1) {
-      if (this.left <= 0) return true;
+      if (this.remainingKeys <= 0) return true;
       const isSame = this.isLastKey(block, index, start);
       if (!isSame) this.settle();
       if (!isSame && (this.items.length >= this.limit || this.nameBytes >= pageKeyBytesFull)) {
@@ -92,7 +92,7 @@ class Page {
         this.lastKey = index > start ? block.key(index - 1) : this.lastKey;
         return true;
       }
-      this.left -= 1;
+      this.remainingKeys -= 1;
       this.scanned += 1;
       const from = block.ends[index] as number;
       const to = block.ends[index + 1] as number;
@@ -102,7 +102,7 @@ class Page {
       this.nameBytes += to - from;
     }
     if (end > start) this.lastKey = block.key(end - 1);
-    return this.left <= 0;
+    return this.remainingKeys <= 0;
   }
 
   /** Whether a key repeats the previous one. Most differ in length or in their last bytes. */
@@ -136,14 +136,14 @@ class Page {
     this.lastFrom = this.items.length;
   }
 
-  answer(question: string, ended: KvSearchPage["ended"]): KvSearchPage {
+  toResult(queryKey: string, ended: KvSearchPage["ended"]): KvSearchPage {
     this.settle();
     const { items, scanned } = this;
-    const reallyEnded = this.left <= 0 ? "end" : ended;
+    const reallyEnded = this.remainingKeys <= 0 ? "end" : ended;
     const isOver = reallyEnded === "end";
     return {
       items,
-      next: isOver ? null : encodeCursor(question, toKeySuccessor(this.lastKey)),
+      next: isOver ? null : encodeCursor(queryKey, toKeySuccessor(this.lastKey)),
       ended: reallyEnded,
       scanned,
     };

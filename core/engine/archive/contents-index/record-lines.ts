@@ -60,7 +60,7 @@ export function toNeedle(filter: string): Needle {
   const text = filter.toLowerCase();
   const json = JSON.stringify(text).slice(1, -1);
   const isIn = (record: IndexedRecord) =>
-    text === "" || record.identity.toLowerCase().includes(text) || holds(record.fields, text);
+    text === "" || record.identity.toLowerCase().includes(text) || containsText(record.fields, text);
   return { text, json, isIn };
 }
 
@@ -69,10 +69,10 @@ export function matchesText(line: string, needle: Needle): boolean {
   return line.toLowerCase().includes(needle.json);
 }
 
-function holds(value: FieldValue, text: string): boolean {
+function containsText(value: FieldValue, text: string): boolean {
   if (typeof value === "string") return value.toLowerCase().includes(text);
   if (typeof value === "number" || typeof value === "bigint") return String(value).includes(text);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
   // Also searches the fingerprints of secrets, so that users can find other places with the same secret.
-  return Object.values(value).some((child) => holds(child, text));
+  return Object.values(value).some((child) => containsText(child, text));
 }

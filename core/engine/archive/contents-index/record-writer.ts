@@ -17,7 +17,7 @@ export type KindWriter = {
 export function createKindWriter(
   kind: RecordKind,
   sink: BlockSink,
-  fingerprintOf: Fingerprinter,
+  computeFingerprint: Fingerprinter,
 ): KindWriter {
   const rows = new ByteWriter();
   let lines: string[] = [];
@@ -36,7 +36,7 @@ export function createKindWriter(
   };
   return {
     add: (record) => {
-      const line = toLine(record, fingerprintOf);
+      const line = toLine(record, computeFingerprint);
       lines.push(line);
       chars += line.length;
       count += 1;
@@ -54,8 +54,8 @@ export function createKindWriter(
   };
 }
 
-function toLine(record: OtherRecord, fingerprintOf: Fingerprinter): string {
-  const { identity, fields } = redactRecord(record, fingerprintOf);
+function toLine(record: OtherRecord, computeFingerprint: Fingerprinter): string {
+  const { identity, fields } = redactRecord(record, computeFingerprint);
   const shortIdentity =
     identity.length > fieldBytesMax / 4 ? `${identity.slice(0, fieldBytesMax / 4)}…` : identity;
   const head = JSON.stringify([shortIdentity, record.type, record.typeName, record.offset, record.bytes]);

@@ -43,16 +43,16 @@ export function createRecordsReader(
   return async (kind, query) => {
     const limit = checkLimit(query.limit);
     const endsAtMs = performance.now() + checkBudget(query.budgetMs, 250);
-    const needle = toNeedle(query.filter ?? "");
-    const question = `records ${kind} ${needle.text}`;
-    const first = query.after === undefined ? 0 : decodeOrdinal(decodeCursor(question, query.after));
+    const filter = toNeedle(query.filter ?? "");
+    const queryKey = `records ${kind} ${filter.text}`;
+    const first = query.after === undefined ? 0 : decodeOrdinal(decodeCursor(queryKey, query.after));
     const directory = kinds.find((candidate) => candidate.kind === kind);
     if (directory === undefined) return emptyPage;
     const items: IndexedRecord[] = [];
     let at = first;
     let chars = 0;
     const buildPage = (ended: RecordsPage["ended"]): RecordsPage => {
-      const next = ended === "end" ? null : encodeCursor(question, Buffer.from(String(at)));
+      const next = ended === "end" ? null : encodeCursor(queryKey, Buffer.from(String(at)));
       return { items, next, ended, scanned: at - first };
     };
     for (let block = findRecordBlock(directory, first); block < directory.ranges.length; block += 1) {
@@ -61,11 +61,11 @@ export function createRecordsReader(
       for (const line of lines.slice(at - start)) {
         if (items.length >= limit || chars >= pageRecordCharsFull) return buildPage("limit");
         at += 1;
-        if (needle.text !== "" && !matchesText(line, needle)) continue;
+        if (filter.text !== "" && !matchesText(line, filter)) continue;
         const stored = decodeRecord(kind, line);
         const record =
           query.redact === undefined ? stored : { ...stored, fields: query.redact(stored.fields) };
-        if (!needle.isIn(record)) continue;
+        if (!filter.isIn(record)) continue;
         items.push(record);
         chars += line.length;
       }

@@ -57,7 +57,7 @@ const movingKinds: ReadonlySet<RecordKind> = new Set([
   "chunking-state",
 ]);
 /** Names of removed keys are kept until the tombstones, which come last, show when the keys were deleted. */
-const heldKeysMax = 200_000;
+const removedKeysMax = 200_000;
 const examplesMax = 10;
 
 /**
@@ -71,7 +71,7 @@ export async function compareIdentity(options: IdentityOptions): Promise<Identit
     new Set(options.endsByItself),
     new Set(options.externalNodes),
   );
-  const result = await (options.inProcess === true ? compareHere : compareInThread)(options, judge.take);
+  const result = await (options.inProcess === true ? compareInProcess : compareInThread)(options, judge.take);
   if (result.summary === null) throw createNotComparedError(result.reports, result.outcome);
   const [{ meta: wanted }, { meta: fetchedMeta }] = result.reports;
   const hasOtherLeader = wanted !== null && wanted.servers.length > 1 && wanted.term !== fetchedMeta?.term;
@@ -81,24 +81,24 @@ export async function compareIdentity(options: IdentityOptions): Promise<Identit
   };
 }
 
-type Take = (line: DifferenceLine) => void;
+type OnLine = (line: DifferenceLine) => void;
 
-async function compareInThread(options: IdentityOptions, take: Take): Promise<CompareResult> {
+async function compareInThread(options: IdentityOptions, take: OnLine): Promise<CompareResult> {
   const { signal, wanted, found, version, primary } = options;
   const onOutput = createLineReader(take).write;
   const job = { kind: "compare", version, primary } as const;
   return (await readInThread(job, [wanted, found], { signal, onOutput })).result;
 }
 
-async function compareHere(options: IdentityOptions, take: Take): Promise<CompareResult> {
+async function compareInProcess(options: IdentityOptions, take: OnLine): Promise<CompareResult> {
   const { signal, wanted, found, version, primary } = options;
-  const made = createDifferenceLines();
+  const lineWriter = createDifferenceLines();
   const lines = createLineReader(take);
   return compareArchives(await wanted(), await found(), {
     includeChurn: true,
     version,
     primary,
-    onDifference: (difference) => lines.write(made.next(difference)),
+    onDifference: (difference) => lines.write(lineWriter.next(difference)),
     ...(signal !== undefined && { signal }),
   });
 }
@@ -111,7 +111,7 @@ type Tally = {
   replicated: number;
   unexplained: number;
   /** Records that exist on only one side and don't matter. They don't count as equal. */
-  aside: number;
+  ignoredOneSided: number;
 };
 
 const catalogKinds: ReadonlySet<RecordKind> = new Set(["node", "service", "check"]);
@@ -123,7 +123,7 @@ function createJudge(
 ) {
   const tallies = new Map<string, Tally>();
   const examples: string[] = [];
-  const done = createDoneByConsul();
+  const automaticChanges = createDoneByConsul();
   const removedKeys = new Set<string>();
   const isSince = (index: number | null | undefined) =>
     sinceIndex !== null && index !== null && index !== undefined && index > sinceIndex;
@@ -132,14 +132,22 @@ function createJudge(
     const name = `${line.kind}\0${line.typeName}`;
     const existingTally = tallies.get(name);
     if (existingTally !== undefined) return existingTally;
-    const made = { moved: 0, writtenSince: 0, migrated: 0, lost: 0, replicated: 0, unexplained: 0, aside: 0 };
-    tallies.set(name, made);
-    return made;
+    const newTally = {
+      moved: 0,
+      writtenSince: 0,
+      migrated: 0,
+      lost: 0,
+      replicated: 0,
+      unexplained: 0,
+      ignoredOneSided: 0,
+    };
+    tallies.set(name, newTally);
+    return newTally;
   }
 
   function noteUnexplained(line: Pick<DifferenceLine, "kind" | "typeName" | "change">, label: string): void {
     getOrCreateTally(line).unexplained += 1;
-    if (examples.length < examplesMax) examples.push(`${words[line.change]} ${line.kind} ${label}`);
+    if (examples.length < examplesMax) examples.push(`${changeLabels[line.change]} ${line.kind} ${label}`);
   }
 
   function settleKey(id: string): void {
@@ -157,12 +165,12 @@ function createJudge(
       }
       const tally = getOrCreateTally(line);
       if (line.churn) {
-        if (line.change === "added" || line.change === "removed") tally.aside += 1;
+        if (line.change === "added" || line.change === "removed") tally.ignoredOneSided += 1;
         return;
       }
       if (line.byConsul !== undefined) {
         tally[line.byConsul.act] += 1;
-        done.add(line.byConsul, `${line.kind} ${line.id}`);
+        automaticChanges.add(line.byConsul, `${line.kind} ${line.id}`);
         return;
       }
       const isLockOnly =
@@ -171,18 +179,18 @@ function createJudge(
         line.parts.every((part) => part === "session" || part === "lockIndex");
       const hasEnded =
         line.change === "removed" && endsByItself.has(toKindAndIdentityKey(line.kind, line.id));
-      const isKept =
+      const isExternal =
         line.change === "removed" &&
         catalogKinds.has(line.kind) &&
         externalNodes.has(toNodeIdentity(line.kind, line.id));
-      if ((movingKinds.has(line.kind) && !isKept) || isLockOnly || hasEnded) tally.moved += 1;
+      if ((movingKinds.has(line.kind) && !isExternal) || isLockOnly || hasEnded) tally.moved += 1;
       else if (isSince(line.after?.modifyIndex)) tally.writtenSince += 1;
       else if (
         line.kind === "kv" &&
         line.change === "removed" &&
         sinceIndex !== null &&
         line.ns === "" &&
-        removedKeys.size < heldKeysMax
+        removedKeys.size < removedKeysMax
       )
         removedKeys.add(line.id);
       else {
@@ -197,7 +205,7 @@ function createJudge(
       const kinds = comparedKinds
         .map((counts) => toKindIdentity(counts, tallies.get(`${counts.kind}\0${counts.typeName}`)))
         .filter(({ wanted, found }) => wanted + found > 0);
-      const sum = (name: Exclude<keyof Tally, "aside"> | "wanted" | "found" | "equal") =>
+      const sum = (name: Exclude<keyof Tally, "ignoredOneSided"> | "wanted" | "found" | "equal") =>
         kinds.reduce((total, kind) => total + kind[name], 0);
       const unexplainedTotal = sum("unexplained");
       return {
@@ -212,7 +220,7 @@ function createJudge(
         lost: sum("lost"),
         replicated: sum("replicated"),
         unexplained: unexplainedTotal,
-        byConsul: done.result(),
+        byConsul: automaticChanges.result(),
         kinds,
         examples,
         foundIndex,
@@ -221,7 +229,7 @@ function createJudge(
   };
 }
 
-const words = { added: "unknown", changed: "other", removed: "missing", touched: "touched" } as const;
+const changeLabels = { added: "unknown", changed: "other", removed: "missing", touched: "touched" } as const;
 
 function decodeKeyText(id: string): string {
   return Buffer.from(id, "base64url").toString("utf8");
@@ -230,7 +238,7 @@ function decodeKeyText(id: string): string {
 function toKindIdentity(counts: KindCounts, tally: Tally | undefined): KindIdentity {
   const { kind, typeName, added, changed, removed, churn, identical } = counts;
   // Churn means that a record was written again with the same content, so both sides have it.
-  const equal = identical + churn - (tally?.aside ?? 0);
+  const equal = identical + churn - (tally?.ignoredOneSided ?? 0);
   return {
     kind,
     typeName,
@@ -246,7 +254,7 @@ function toKindIdentity(counts: KindCounts, tally: Tally | undefined): KindIdent
   };
 }
 
-/** Lines of JSON out of chunks that end anywhere. */
+/** Parses lines of JSON from chunks that can end within a line. */
 function createLineReader(take: (line: DifferenceLine) => void) {
   let rest = "";
   const decoder = new TextDecoder();

@@ -46,7 +46,7 @@ export type RestoreFactsOptions = {
 /** Values of this size can be read back together in one response. */
 const sampledValueBytesMax = 1024 * 1024;
 /** The names need memory. Further expired tokens are reported as missing. */
-const endsMax = 200_000;
+const recordNamesMax = 200_000;
 const nodesMax = 200_000;
 
 export const toKindAndIdentityKey = (kind: string, identity: string): string => `${kind} ${identity}`;
@@ -65,8 +65,8 @@ export function toNodeIdentity(kind: string, identity: string): string {
 export function createRestoreFacts(options: RestoreFactsOptions) {
   const inspector = createInspector();
   const sampler = createSampler(options.sampleKeys);
-  const ends: string[] = [];
-  const issued: string[] = [];
+  const expiringRecords: string[] = [];
+  const issuedTokens: string[] = [];
   const nodes = createExternalNodes();
   const vaults = createVaultFinder();
   const visitor: RecordVisitor = {
@@ -78,10 +78,10 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
     other: (record) => {
       inspector.other?.(record);
       nodes.take(record);
-      if (issued.length < endsMax && isIssuedToken(record))
-        issued.push(toKindAndIdentityKey(record.kind, record.identity));
-      if (ends.length < endsMax && mayEnd(record, options.endsBeforeMs))
-        ends.push(toKindAndIdentityKey(record.kind, record.identity));
+      if (issuedTokens.length < recordNamesMax && isIssuedToken(record))
+        issuedTokens.push(toKindAndIdentityKey(record.kind, record.identity));
+      if (expiringRecords.length < recordNamesMax && mayEnd(record, options.endsBeforeMs))
+        expiringRecords.push(toKindAndIdentityKey(record.kind, record.identity));
     },
   };
   return {
@@ -96,8 +96,8 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
         edition,
         hasAclTokens: counts.aclTokens + counts.legacyAcls > 0,
         vaults: vaults.result(),
-        endsByItself: ends,
-        issuedTokens: issued,
+        endsByItself: expiringRecords,
+        issuedTokens,
         externalNodes: nodes.result(),
         sample: sampler.result(),
       };
@@ -138,15 +138,15 @@ function createExternalNodes() {
 }
 
 /** Samples every nth key. The total is only known at the end, so n doubles whenever there are too many samples. */
-function createSampler(wanted: number) {
+function createSampler(sampleSize: number) {
   let stride = 1;
-  let seen = 0;
+  let readableKeys = 0;
   let samples: SampledKey[] = [];
   return {
     take(record: KvRecord): void {
       if (!isReadable(record)) return;
-      const isNext = seen % stride === 0;
-      seen += 1;
+      const isNext = readableKeys % stride === 0;
+      readableKeys += 1;
       if (!isNext) return;
       const value = record.value ?? new Uint8Array();
       samples.push({
@@ -154,14 +154,14 @@ function createSampler(wanted: number) {
         valueSha256: createHash("sha256").update(value).digest("hex"),
         flags: String(record.flags),
       });
-      if (samples.length < wanted * 2) return;
+      if (samples.length < sampleSize * 2) return;
       samples = samples.filter((_, at) => at % 2 === 0);
       stride *= 2;
     },
     result(): SampledKey[] {
-      const step = samples.length / wanted;
+      const step = samples.length / sampleSize;
       if (step <= 1) return samples;
-      return Array.from({ length: wanted }, (_, at) => samples[Math.floor(at * step)]).filter(
+      return Array.from({ length: sampleSize }, (_, at) => samples[Math.floor(at * step)]).filter(
         (key) => key !== undefined,
       );
     },

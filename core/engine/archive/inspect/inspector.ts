@@ -47,7 +47,7 @@ export function createInspector({ kvDepth = 2, kvFilter = "" }: InspectorOptions
     },
     result: ({ meta, records }) => ({
       ...facts.result(meta),
-      types: withHeader(records, firstType),
+      types: addHeaderBytes(records, firstType),
       stateBytes: sumBytes(records.byType) + (firstType === null ? 0 : records.headerBytes),
       kv: keys.result(),
       counts: objects.counts(),
@@ -57,12 +57,14 @@ export function createInspector({ kvDepth = 2, kvFilter = "" }: InspectorOptions
   };
 }
 
-function withHeader(
+function addHeaderBytes(
   { byType, headerBytes }: VerifyReport["records"],
   firstType: number | null,
 ): RecordTypeCount[] {
   return byType
-    .map((each) => (each.type === firstType ? { ...each, bytes: each.bytes + headerBytes } : each))
+    .map((typeCount) =>
+      typeCount.type === firstType ? { ...typeCount, bytes: typeCount.bytes + headerBytes } : typeCount,
+    )
     .sort((a, b) => b.bytes - a.bytes || (a.name < b.name ? -1 : 1));
 }
 

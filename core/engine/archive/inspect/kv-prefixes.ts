@@ -40,7 +40,7 @@ export class KvPrefixes {
     if (!hasPrefix(record.key, this.#filter)) {
       return;
     }
-    const tally = this.#tallyOf(record.key);
+    const tally = this.#getOrCreateTally(record.key);
     tally.count += 1;
     tally.bytes += record.bytes + extraBytes;
   }
@@ -64,7 +64,7 @@ export class KvPrefixes {
     };
   }
 
-  #tallyOf(key: Uint8Array): Tally {
+  #getOrCreateTally(key: Uint8Array): Tally {
     const length = measurePrefix(key, this.#depth);
     if (this.#last !== null && length === this.#lastPrefix.length && hasPrefix(key, this.#lastPrefix)) {
       return this.#last;

@@ -8,7 +8,7 @@ const nodesMax = 100_000;
 
 type SeenNode = { readonly name: string; id: string; isAlive: boolean };
 /** `isWhole` is false if the node occurred earlier, because some of its services can have come then. */
-type NodeInHand = { readonly key: string; readonly services: Set<string>; readonly isWhole: boolean };
+type CurrentNode = { readonly key: string; readonly services: Set<string>; readonly isWhole: boolean };
 
 /**
  * Checks registrations together, because a check needs its node and its service. Consul writes each node, then its
@@ -17,7 +17,7 @@ type NodeInHand = { readonly key: string; readonly services: Set<string>; readon
 export class CatalogCheck {
   readonly #faults: FaultList;
   readonly #nodes = new Map<string, SeenNode>();
-  #inHand: NodeInHand = { key: "", services: new Set(), isWhole: true };
+  #currentNode: CurrentNode = { key: "", services: new Set(), isWhole: true };
 
   constructor(faults: FaultList) {
     this.#faults = faults;
@@ -26,8 +26,8 @@ export class CatalogCheck {
   add({ fields }: OtherRecord): void {
     const name = getTextField(fields, "Node");
     const key = toNodeKey(fields, name);
-    if (key !== this.#inHand.key) {
-      this.#inHand = { key, services: new Set(), isWhole: !this.#nodes.has(key) };
+    if (key !== this.#currentNode.key) {
+      this.#currentNode = { key, services: new Set(), isWhole: !this.#nodes.has(key) };
     }
     this.#addNode(key, name, getTextField(fields, "ID"));
     const service = getMapField(fields, "Service");
@@ -58,11 +58,11 @@ export class CatalogCheck {
 
   #addService(node: string, fields: RecordFields, service: RecordFields): void {
     const id = getTextField(service, "ID");
-    this.#inHand.services.add(toServiceKey(service, id));
+    this.#currentNode.services.add(toServiceKey(service, id));
     if (isOfOtherPeer(fields, service)) {
       this.#faults.add("other-peer", `service ${node}/${id}`);
     }
-    if (!isServiceMetaTaken(getTextField(service, "Kind"), service.Meta)) {
+    if (!isServiceMetaAccepted(getTextField(service, "Kind"), service.Meta)) {
       this.#faults.add("service-meta", `service ${node}/${id}`);
     }
   }
@@ -84,13 +84,13 @@ export class CatalogCheck {
       this.#faults.add("other-peer", `check ${node}/${id}`);
     }
     const serviceId = getTextField(check, "ServiceID");
-    const { services, isWhole } = this.#inHand;
+    const { services, isWhole } = this.#currentNode;
     if (serviceId !== "" && isWhole && !services.has(toServiceKey(check, serviceId))) {
       this.#faults.add("check-of-missing-service", `check ${node}/${id} of service ${serviceId}`);
     }
-    const seen = this.#nodes.get(this.#inHand.key);
-    if (seen !== undefined && id === "serfHealth") {
-      seen.isAlive = !["", "critical"].includes(getTextField(check, "Status"));
+    const currentNode = this.#nodes.get(this.#currentNode.key);
+    if (currentNode !== undefined && id === "serfHealth") {
+      currentNode.isAlive = !["", "critical"].includes(getTextField(check, "Status"));
     }
   }
 }
@@ -125,15 +125,15 @@ const valueBytesMax = 512;
 const federationKey = "consul-wan-federation";
 
 /** Whether Consul accepts a service with this metadata. Each restore checks it again. */
-function isServiceMetaTaken(serviceKind: string, meta: FieldValue | undefined): boolean {
+function isServiceMetaAccepted(serviceKind: string, meta: FieldValue | undefined): boolean {
   if (!isFields(meta)) {
     return true;
   }
   const pairs = Object.entries(meta);
-  return pairs.length <= pairsMax && pairs.every(([key, value]) => isPairTaken(serviceKind, key, value));
+  return pairs.length <= pairsMax && pairs.every(([key, value]) => isPairAccepted(serviceKind, key, value));
 }
 
-function isPairTaken(serviceKind: string, key: string, value: FieldValue): boolean {
+function isPairAccepted(serviceKind: string, key: string, value: FieldValue): boolean {
   if (key.length > keyBytesMax || !/^[a-zA-Z0-9_-]+$/.test(key)) {
     return false;
   }

@@ -41,7 +41,7 @@ async function loads(records: readonly TestRecord[]): Promise<boolean> {
 const isKnown = (since: readonly [number, number] = [1, 8]) => isAtLeast(agent.version, ...since);
 
 describe("a real Consul", () => {
-  it("loads the neighbour of every fault, all in one snapshot", async () => {
+  it("loads the valid variant of every faulty record, all in one snapshot", async () => {
     const good = loadCases.filter(({ since }) => isKnown(since)).flatMap((each) => each.good);
     expect(await loads(good)).toBe(true);
   });

@@ -103,13 +103,13 @@ function checkEntry({ fields }: OtherRecord, faults: FaultList): void {
   if (kind === "sameness-group") {
     faults.add("sameness-group", `${kind} ${getTextField(entry, "Name")}`);
   }
-  if (kind === "proxy-defaults" && !isProtocolRead(getMapField(entry, "Config"))) {
+  if (kind === "proxy-defaults" && !isProtocolReadable(getMapField(entry, "Config"))) {
     faults.add("proxy-protocol", `${kind} ${getTextField(entry, "Name")}`);
   }
 }
 
 /** Numbers and switches become text there; lists and structures don't. */
-function isProtocolRead(config: RecordFields | null): boolean {
+function isProtocolReadable(config: RecordFields | null): boolean {
   const name = Object.keys(config ?? {}).find((key) => key.toLowerCase() === "protocol");
   const protocol = name === undefined ? null : config?.[name];
   return protocol === null || typeof protocol !== "object" || protocol instanceof Uint8Array;
@@ -123,10 +123,10 @@ function checkVirtualIp({ fields, identity }: OtherRecord, faults: FaultList): v
 
 /** Its kind and name. For a token without an accessor, its description. */
 function describeRecord({ kind, identity, fields }: OtherRecord): string {
-  const word = kind.replace("acl-", "ACL ").replaceAll("-", " ");
-  if (identity !== "") return `${word} ${identity}`;
+  const kindLabel = kind.replace("acl-", "ACL ").replaceAll("-", " ");
+  if (identity !== "") return `${kindLabel} ${identity}`;
   const description = getTextField(fields, "Description");
   return description === ""
-    ? `${word} made at index ${String(fields.CreateIndex ?? 0)}`
-    : `${word} "${description}"`;
+    ? `${kindLabel} made at index ${String(fields.CreateIndex ?? 0)}`
+    : `${kindLabel} "${description}"`;
 }

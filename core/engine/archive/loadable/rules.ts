@@ -21,7 +21,7 @@ export type LoadRule = {
   readonly onlyCommunity?: true;
 };
 
-const every: readonly VersionSpan[] = [{}];
+const allVersions: readonly VersionSpan[] = [{}];
 
 export const loadRules = {
   "check-node-case": {
@@ -34,13 +34,13 @@ export const loadRules = {
   "check-of-other-node": {
     title: "Health checks refer to a different node",
     because: "A check and its node must have the same node name.",
-    fails: every,
+    fails: allVersions,
     fix: null,
   },
   "check-of-missing-service": {
     title: "Health checks refer to a service that doesn't exist on their node",
     because: "Consul accepts a service check only if the service exists.",
-    fails: every,
+    fails: allVersions,
     fix: "Remove these checks with PUT /v1/catalog/deregister (Node and CheckID).",
   },
   "other-peer": {
@@ -52,14 +52,14 @@ export const loadRules = {
   "node-name-taken": {
     title: "Two nodes have the same name, ignoring case",
     because: "The first node is alive and has a different ID, so its name is reserved.",
-    fails: every,
+    fails: allVersions,
     fix: "Remove one of them with PUT /v1/catalog/deregister (Node).",
   },
   "service-meta": {
     title: "Services have invalid metadata",
     because:
       "Consul allows up to 64 pairs. Keys can have up to 128 letters, digits, - and _ and can't start with consul-. Values can have up to 512 bytes.",
-    fails: every,
+    fails: allVersions,
     fix: "Register these services again with less metadata.",
   },
   "token-without-accessor": {
@@ -72,7 +72,7 @@ export const loadRules = {
   "token-expiry": {
     title: "ACL tokens expired before 1970",
     because: "Consul sorts tokens by the seconds since then.",
-    fails: every,
+    fails: allVersions,
     fix: null,
   },
   "policy-link": {
@@ -84,13 +84,13 @@ export const loadRules = {
   "no-value": {
     title: "Records are missing an indexed value",
     because: "Consul needs it to index the record.",
-    fails: every,
+    fails: allVersions,
     fix: null,
   },
   "no-uuid": {
     title: "Records have an ID that isn't a UUID",
     because: "Consul sorts them by its 16 bytes.",
-    fails: every,
+    fails: allVersions,
     fix: null,
   },
   "session-id": {
@@ -108,13 +108,13 @@ export const loadRules = {
   "query-template-type": {
     title: "Prepared queries have an unknown template type",
     because: "Consul only supports name_prefix_match.",
-    fails: every,
+    fails: allVersions,
     fix: null,
   },
   "query-template": {
     title: "Prepared query templates may not compile",
     because: "Consul compiles each template when it loads it.",
-    fails: every,
+    fails: allVersions,
     fix: "Save these queries again. PUT /v1/query/<ID> reports template errors.",
     isGuess: true,
   },

@@ -33,7 +33,7 @@ export type UnknownRecords = {
   isOwn: boolean;
 };
 
-type Doubt = { words: string; loads: Loads };
+type Doubt = { label: string; loads: Loads };
 
 /** Finds the records that the target's version doesn't know. Those of Enterprise are judged separately. */
 export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
@@ -43,7 +43,7 @@ export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
   const doubts = findDoubtfulRecords(question, target);
   const isOwn = source !== null && !isOlder(target, source) && !isOlder(source, target);
   const refused = isOwn ? [] : doubts.filter(({ loads }) => loads === false || isRefused(target, source));
-  const describeDoubt = ({ words }: Doubt): string => words;
+  const describeDoubt = ({ label }: Doubt): string => label;
   return { refused: refused.map(describeDoubt), doubtful: doubts.map(describeDoubt), isOwn };
 }
 
@@ -56,15 +56,15 @@ function findDoubtfulRecords(
   { types, configKinds, targetVersion }: RecordQuestion,
   target: ConsulVersion,
 ): Doubt[] {
-  const ofTypes = types
+  const typeDoubts = types
     .filter(({ type }) => !isEnterpriseType(type))
     .map(({ name, type, count: number }) => ({
-      words: `${name} (type ${type}, ${formatCount(number)})`,
+      label: `${name} (type ${type}, ${formatCount(number)})`,
       loads: canLoadRecordType(target, type),
     }));
-  const ofKinds = configKinds
+  const kindDoubts = configKinds
     // For the community edition, the check of the edition covers them.
     .filter((kind) => isEnterprise(targetVersion) || !isEnterpriseKind(kind))
-    .map((kind) => ({ words: `config entries of the kind ${kind}`, loads: canLoadConfigKind(target, kind) }));
-  return [...ofTypes, ...ofKinds].filter(({ loads }) => loads !== true);
+    .map((kind) => ({ label: `config entries of the kind ${kind}`, loads: canLoadConfigKind(target, kind) }));
+  return [...typeDoubts, ...kindDoubts].filter(({ loads }) => loads !== true);
 }

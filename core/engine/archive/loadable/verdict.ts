@@ -33,16 +33,22 @@ export function judgeLoad(
 ): LoadVerdict {
   const version = parseConsulVersion(consulVersion);
 
-  const met = faults.filter((fault) => canStop(getLoadRule(fault), version, isEnterprise(build)));
+  const applicableFaults = faults.filter((fault) =>
+    canStop(getLoadRule(fault), version, isEnterprise(build)),
+  );
   const isSure = (fault: LoadFault) => {
     if (build === null && needsEnterprise(fault)) return false;
     const { fails, isGuess } = getLoadRule(fault);
-    return isGuess !== true && (version !== null || fails.some(isEvery));
+    return isGuess !== true && (version !== null || fails.some(coversAllVersions));
   };
-  return { stops: met.filter(isSure), mayStop: met.filter((fault) => !isSure(fault)) };
+  return {
+    stops: applicableFaults.filter(isSure),
+    mayStop: applicableFaults.filter((fault) => !isSure(fault)),
+  };
 }
 
-const isEvery = ({ from, before }: VersionSpan): boolean => from === undefined && before === undefined;
+const coversAllVersions = ({ from, before }: VersionSpan): boolean =>
+  from === undefined && before === undefined;
 
 function canStop(rule: LoadRule, version: ConsulVersion | null, hasEnterprise: boolean): boolean {
   if (rule.onlyCommunity === true && hasEnterprise) return false;

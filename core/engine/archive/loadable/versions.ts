@@ -4,10 +4,10 @@ import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/co
 
 /** During an upgrade, the latest version may have written records that others can't read. */
 export function findNewestConsulVersion(versions: readonly string[]): string | null {
-  return versions.reduce<string | null>((newest, each) => {
+  return versions.reduce<string | null>((newest, candidate) => {
     const a = parseConsulVersion(newest);
-    const b = parseConsulVersion(each);
-    return b === null || (a !== null && !isOlder(a, b)) ? newest : each;
+    const b = parseConsulVersion(candidate);
+    return b === null || (a !== null && !isOlder(a, b)) ? newest : candidate;
   }, null);
 }
 

@@ -9,7 +9,7 @@ export type LoadWords = {
 };
 
 export function describeLoadFaults(faults: readonly LoadFault[]): LoadWords {
-  const fixes = faults.flatMap((fault) => getLoadRule(fault).fix ?? []);
+  const fixes = faults.map((fault) => getLoadRule(fault).fix).filter((fix) => fix !== null);
   return { detail: faults.map(toSentences).join(" "), fix: fixes.length === 0 ? null : fixes.join(" ") };
 }
 

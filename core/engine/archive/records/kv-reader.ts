@@ -90,7 +90,7 @@ export class KvReader {
     }
     let fieldsLeft = lengthBytes === 0 ? lead & 0x0f : readLength(bytes, at + 1, lengthBytes);
     for (; fieldsLeft > 0; fieldsLeft--) {
-      next = this.#field(next);
+      next = this.#readField(next);
       if (next === notRead) {
         return notRead;
       }
@@ -109,7 +109,7 @@ export class KvReader {
     this.flagsHigh = this.flagsLow = 0;
   }
 
-  #field(at: number): number {
+  #readField(at: number): number {
     const bytes = this.#bytes;
     const lead = at < this.#end ? (bytes[at] ?? 0) : 0;
     if (lead < 0xa3 || lead > 0xab) {
@@ -125,7 +125,7 @@ export class KvReader {
     if (field === undefined || !matches(bytes, at + 1, field.bytes)) {
       return this.#skip(next, 1);
     }
-    return this.#known(field.name, next);
+    return this.#readKnownField(field.name, next);
   }
 
   /**
@@ -140,49 +140,49 @@ export class KvReader {
     return at + 1 + lengthBytes > this.#end || readLength(this.#bytes, at + 1, lengthBytes) < 32;
   }
 
-  #known(name: KvField, at: number): number {
+  #readKnownField(name: KvField, at: number): number {
     let next = notRead;
     switch (name) {
       case "CreateIndex":
-        next = this.#index(at);
+        next = this.#readIndex(at);
         this.createIndex = this.#intHigh * 2 ** 32 + this.#intLow;
         return next;
       case "ModifyIndex":
-        next = this.#index(at);
+        next = this.#readIndex(at);
         this.modifyIndex = this.#intHigh * 2 ** 32 + this.#intLow;
         return next;
       case "LockIndex":
-        next = this.#index(at);
+        next = this.#readIndex(at);
         this.lockIndex = this.#intHigh * 2 ** 32 + this.#intLow;
         return next;
       case "Flags":
-        next = this.#integer(at);
+        next = this.#readInteger(at);
         this.flagsHigh = this.#intHigh;
         this.flagsLow = this.#intLow;
         return next;
       case "Key":
-        next = this.#raw(at);
+        next = this.#readRaw(at);
         this.keyFrom = this.#rawFrom;
         this.keyTo = next;
         return next;
       case "Value":
-        next = this.#raw(at);
+        next = this.#readRaw(at);
         this.valueFrom = this.#rawFrom;
         this.valueBytes = this.#rawBytes;
         this.hasValue = !this.#rawIsNil;
         return next;
       case "Session":
-        next = this.#raw(at);
+        next = this.#readRaw(at);
         this.sessionFrom = this.#rawFrom;
         this.sessionTo = next;
         return next;
       case "Namespace":
-        next = this.#raw(at);
+        next = this.#readRaw(at);
         this.namespaceFrom = this.#rawFrom;
         this.namespaceTo = next;
         return next;
       case "Partition":
-        next = this.#raw(at);
+        next = this.#readRaw(at);
         this.partitionFrom = this.#rawFrom;
         this.partitionTo = next;
         return next;
@@ -192,7 +192,7 @@ export class KvReader {
   }
 
   /** A string, bytes or nil. */
-  #raw(at: number): number {
+  #readRaw(at: number): number {
     if (at >= this.#end) {
       return notRead;
     }
@@ -219,13 +219,13 @@ export class KvReader {
   }
 
   /** An integer that a JavaScript number can represent exactly. */
-  #index(at: number): number {
-    const next = this.#integer(at);
+  #readIndex(at: number): number {
+    const next = this.#readInteger(at);
     return this.#intHigh < indexHighMax ? next : notRead;
   }
 
   /** An integer from 0 to 2^64 - 1, or nil for 0. */
-  #integer(at: number): number {
+  #readInteger(at: number): number {
     this.#intHigh = 0;
     this.#intLow = 0;
     const lead = at < this.#end ? (this.#bytes[at] ?? 0) : 0xff;
@@ -279,9 +279,9 @@ export class KvReader {
   }
 }
 
-function matches(bytes: Uint8Array, at: number, wanted: Uint8Array): boolean {
-  for (let index = 1; index < wanted.length; index++) {
-    if (bytes[at + index] !== wanted[index]) {
+function matches(bytes: Uint8Array, at: number, expectedName: Uint8Array): boolean {
+  for (let index = 1; index < expectedName.length; index++) {
+    if (bytes[at + index] !== expectedName[index]) {
       return false;
     }
   }

@@ -46,22 +46,22 @@ export class MsgpackReader {
       return null;
     }
     const lengthBytes = lengthBytesByLead[byte] ?? 0;
-    const length = lengthBytes === 0 ? 0 : this.#length(lengthBytes);
+    const length = lengthBytes === 0 ? 0 : this.#readLength(lengthBytes);
     if ((byte >= 0xa0 && byte <= 0xbf) || (byte >= 0xd9 && byte <= 0xdb) || (byte >= 0xc4 && byte <= 0xc6)) {
-      return this.#raw(lengthBytes === 0 ? byte - 0xa0 : length, shape);
+      return this.#readRaw(lengthBytes === 0 ? byte - 0xa0 : length, shape);
     }
     if ((byte >= 0x80 && byte <= 0x8f) || byte >= 0xde) {
       if (byte <= 0x8f || byte <= 0xdf) {
-        return this.#map(lengthBytes === 0 ? byte - 0x80 : length, shape);
+        return this.#readMap(lengthBytes === 0 ? byte - 0x80 : length, shape);
       }
     }
     if ((byte >= 0x90 && byte <= 0x9f) || byte === 0xdc || byte === 0xdd) {
-      return this.#array(lengthBytes === 0 ? byte - 0x90 : length, shape);
+      return this.#readArray(lengthBytes === 0 ? byte - 0x90 : length, shape);
     }
     if ((byte >= 0xc7 && byte <= 0xc9) || (byte >= 0xd4 && byte <= 0xd8)) {
-      return this.#ext(lengthBytes === 0 ? (payloadBytesByLead[byte] ?? 1) - 1 : length, shape);
+      return this.#readExtension(lengthBytes === 0 ? (payloadBytesByLead[byte] ?? 1) - 1 : length, shape);
     }
-    return fitScalar(this.#scalar(byte), shape);
+    return fitScalar(this.#readScalar(byte), shape);
   }
 
   #take(bytes: number, what: string): number {
@@ -73,11 +73,11 @@ export class MsgpackReader {
     return at;
   }
 
-  #length(bytes: number): number {
+  #readLength(bytes: number): number {
     return this.#bytes.readUIntBE(this.#take(bytes, "a length"), bytes);
   }
 
-  #raw(length: number, shape: Shape): FieldValue {
+  #readRaw(length: number, shape: Shape): FieldValue {
     const from = this.#take(length, "text");
     const to = from + length;
     if (shape === "any" || shape === "text") {
@@ -95,12 +95,12 @@ export class MsgpackReader {
       return time ?? Uint8Array.from(bytes);
     }
     if (typeof shape === "object" && shape.kind === "packed") {
-      return readOnly(bytes, shape.content, this.#budget, this.#depth + 1);
+      return readSingleValue(bytes, shape.content, this.#budget, this.#depth + 1);
     }
     throw createMismatchError("text", shape);
   }
 
-  #map(count: number, shape: Shape): FieldValue {
+  #readMap(count: number, shape: Shape): FieldValue {
     const inner = typeof shape === "object" && shape.kind === "packed" ? shape.content : shape;
     if (
       inner !== "any" &&
@@ -109,18 +109,18 @@ export class MsgpackReader {
       throw createMismatchError("a map", shape);
     }
     this.#goDeeper();
-    const entries = this.#entries(count, inner);
+    const entries = this.#readEntries(count, inner);
     this.#depth -= 1;
     return entries;
   }
 
-  #entries(count: number, shape: Shape): FieldValue {
+  #readEntries(count: number, shape: Shape): FieldValue {
     const fields = typeof shape === "object" && shape.kind === "struct" ? shape.fields : null;
     const item = typeof shape === "object" && shape.kind === "map" ? shape.item : "any";
     const object = newFields();
     let pairs: [FieldValue, FieldValue][] | null = null;
-    for (let left = count; left > 0; left--) {
-      const key = this.#key();
+    for (let remaining = count; remaining > 0; remaining--) {
+      const key = this.#readKey();
       const value = this.value(typeof key === "string" ? (fields?.get(key) ?? item) : item);
       if (typeof key === "string" && pairs === null) {
         object[key] = value;
@@ -135,7 +135,7 @@ export class MsgpackReader {
     return pairs ?? object;
   }
 
-  #key(): FieldValue {
+  #readKey(): FieldValue {
     const at = this.#at;
     const lead = at < this.#end ? (this.#bytes[at] ?? 0) : 0;
     const length = lead - 0xa0;
@@ -150,21 +150,21 @@ export class MsgpackReader {
     return this.value("any");
   }
 
-  #array(count: number, shape: Shape): FieldValue {
+  #readArray(count: number, shape: Shape): FieldValue {
     if (shape !== "any" && !(typeof shape === "object" && shape.kind === "list")) {
       throw createMismatchError("a list", shape);
     }
     const item = shape === "any" ? "any" : shape.item;
     this.#goDeeper();
     const list: FieldValue[] = [];
-    for (let left = count; left > 0; left--) {
+    for (let remaining = count; remaining > 0; remaining--) {
       list.push(this.value(item));
     }
     this.#depth -= 1;
     return list;
   }
 
-  #ext(length: number, shape: Shape): FieldValue {
+  #readExtension(length: number, shape: Shape): FieldValue {
     const type = this.#bytes.readInt8(this.#take(1, "an extension"));
     const from = this.#take(length, "an extension");
     const bytes = this.#bytes.subarray(from, from + length);
@@ -178,7 +178,7 @@ export class MsgpackReader {
     return Object.assign(newFields(), { Ext: type, Data: Uint8Array.from(bytes) });
   }
 
-  #scalar(byte: number): boolean | number | bigint {
+  #readScalar(byte: number): boolean | number | bigint {
     if (byte < 0x80) {
       return byte;
     }
@@ -216,7 +216,7 @@ export class MsgpackReader {
 }
 
 /** Reads `bytes` as exactly one value. */
-function readOnly(bytes: Buffer, shape: Shape, budget: ValueBudget, depth: number): FieldValue {
+function readSingleValue(bytes: Buffer, shape: Shape, budget: ValueBudget, depth: number): FieldValue {
   const reader = new MsgpackReader(bytes, 0, bytes.length, budget, depth);
   const value = reader.value(shape);
   if (!reader.atEnd()) {
@@ -258,11 +258,11 @@ function fitScalar(value: boolean | number | bigint, shape: Shape): FieldValue {
   throw createMismatchError(String(value), shape);
 }
 
-const shapeWords = { text: "text", bytes: "bytes", time: "a time", index: "a raft index", any: "anything" };
+const shapeLabels = { text: "text", bytes: "bytes", time: "a time", index: "a raft index", any: "anything" };
 
 function createMismatchError(actual: string, shape: Shape): Undecodable {
-  const wanted = typeof shape === "string" ? shapeWords[shape] : `a ${shape.kind}`;
-  return new Undecodable(`${actual} stands where ${wanted} should.`);
+  const expected = typeof shape === "string" ? shapeLabels[shape] : `a ${shape.kind}`;
+  return new Undecodable(`${actual} stands where ${expected} should.`);
 }
 
 export function isFields(value: unknown): value is RecordFields {

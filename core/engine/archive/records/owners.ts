@@ -1,4 +1,4 @@
-// Whose a record is, if it isn't a user's. Losses, the list of differences and plans all decide that here.
+// Finds the owner of a record that doesn't belong to a user. Losses, the list of differences and plans all decide that here.
 import { isConsulsOwn } from "../names.ts";
 import { getTextField } from "./identity.ts";
 import type { OtherRecord } from "./visitor.ts";

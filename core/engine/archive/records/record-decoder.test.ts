@@ -103,7 +103,7 @@ describe("KV records", () => {
     expect(keys.every(({ lockIndex }) => lockIndex === 2 ** 53 - 1)).toBe(true);
   });
 
-  it("have zero values for fields that are missing, and pass over those that are new", () => {
+  it("have zero values for fields that are missing, and skip unknown fields", () => {
     const newField = {
       Zone: { Value: [1, { Key: "inner" }] },
       "A name that is longer than thirty-one bytes": long,

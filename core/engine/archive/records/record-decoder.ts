@@ -31,13 +31,13 @@ export function createRecordDecoder(
   counter: RecordCounter,
   { visitor, values = false }: RecordDecoderOptions,
 ): RecordSink {
-  const showKv = visitor?.kv;
-  const showOther = visitor?.other;
+  const visitKv = visitor?.kv;
+  const visitOther = visitor?.other;
   const recognizes = visitor?.recognizes;
   const finishKv = (source: Uint8Array, range: RecordRange, hasHole: boolean): void => {
     counter.add(kvsType, range.bytes);
-    if (showKv !== undefined) {
-      callVisitor(showKv, toKvRecord(reader, source, range, values && !hasHole));
+    if (visitKv !== undefined) {
+      callVisitor(visitKv, toKvRecord(reader, source, range, values && !hasHole));
     }
   };
 
@@ -65,8 +65,8 @@ export function createRecordDecoder(
       const isRecognized = recognizes !== undefined && callVisitor(recognizes, raw, record.offset);
       const other = isRecognized ? null : decode(raw, record, limits.recordValuesMax);
       counter.add(record.type, record.bytes);
-      if (showOther !== undefined && other !== null) {
-        callVisitor(showOther, other, raw);
+      if (visitOther !== undefined && other !== null) {
+        callVisitor(visitOther, other, raw);
       }
     },
   };

@@ -98,9 +98,12 @@ function describeLegacyAcl(fields: RecordFields): ReturnType<RecordForm["describ
 
 function describeCoordinates(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const updates = getListField(fields, "Updates").map((update) => {
-    const of = isFields(update) ? update : null;
-    const segment = getTextField(of, "Segment");
-    return toIdentity(segment === "" ? [getTextField(of, "Node")] : [getTextField(of, "Node"), segment], of);
+    const coordinate = isFields(update) ? update : null;
+    const segment = getTextField(coordinate, "Segment");
+    return toIdentity(
+      segment === "" ? [getTextField(coordinate, "Node")] : [getTextField(coordinate, "Node"), segment],
+      coordinate,
+    );
   });
   return { kind: "coordinate", identity: updates.join(", ") };
 }

@@ -1,4 +1,4 @@
-// When two records are the same one. Losses, the list of differences and plans all decide that here. Losses store these
+// The names by which two records count as the same. Losses, the list of differences and plans all decide that here. Losses store these
 // names, so they must not change.
 
 import { getListField, getMapField, getTextField } from "./identity.ts";
@@ -10,7 +10,7 @@ const formatIntentionName = (source: string, destination: string): string => `${
 /** A snapshot wraps a config entry, and Consul's API doesn't. */
 const unwrapConfigEntry = (fields: RecordFields): RecordFields => getMapField(fields, "Entry") ?? fields;
 
-/** A rule has no name, so its effect stands for one. The API writes its variable as `name`, and a snapshot as `Name`. */
+/** A binding rule has no name, so its effect is used instead. The API writes its variable as `name`, and a snapshot as `Name`. */
 function formatBindingRuleName(fields: RecordFields): string {
   const variables = getMapField(fields, "BindVars");
   const variable = getTextField(variables, "Name") || getTextField(variables, "name");

@@ -46,7 +46,7 @@ const names: ReadonlyMap<number, string> = new Map([
   [42, "Resource"],
   [43, "UpdateManualVirtualIPRequestType"],
   [44, "Census"],
-  // Newer than the programs that were at hand: those print a number.
+  // The tested Consul versions don't have this name yet, and print the number.
   [45, "FeatureGate"],
 ]);
 

@@ -74,7 +74,7 @@ export type KvRecord = RecordRange & {
   readonly session: string;
   readonly createIndex: number;
   readonly modifyIndex: number;
-  /** Enterprise's, else empty: a key is only alone within its partition and namespace. */
+  /** Only Consul Enterprise sets these. A key is only unique within its partition and namespace. */
   readonly namespace: string;
   readonly partition: string;
 };

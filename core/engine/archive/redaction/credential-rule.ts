@@ -40,7 +40,7 @@ export function findCredentialNameRule(name: string): string | null {
   if (isUrl) return `*${words.at(-2)}_${words.at(-1)}`;
   // Names with capitals are split in two ways, because "APIkey" can be two words or one.
   const together = splitName(lower);
-  return wordRules.find((rule) => fits(rule, words) || fits(rule, together))?.glob ?? null;
+  return wordRules.find((rule) => matchesRule(rule, words) || matchesRule(rule, together))?.glob ?? null;
 }
 
 /** @param segments of the path in lower case; the last one is the key's own name */
@@ -56,7 +56,7 @@ function findFolderRule(segments: readonly string[]): string | null {
   return null;
 }
 
-function fits(rule: WordRule, words: readonly string[]): boolean {
+function matchesRule(rule: WordRule, words: readonly string[]): boolean {
   if (isKeyRule(rule) && isHarmlessKey(words)) return false;
   const last = words.at(-1) ?? "";
   return (

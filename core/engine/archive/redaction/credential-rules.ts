@@ -157,7 +157,7 @@ export const closedNames: readonly string[] = [
   "id_ed25519",
 ];
 
-/** "database_url" and its like hold a password more often than not. */
+/** Names such as "database_url" usually have a password in their value. */
 export const closedUrlOwners: readonly string[] = [
   "database",
   "db",
@@ -172,7 +172,7 @@ export const closedUrlOwners: readonly string[] = [
   "broker",
 ];
 
-/** Folders, at any depth, whose contents are closed. */
+/** Folders, at any depth, whose contents are redacted. */
 export const closedFolders: readonly string[] = [
   "secret",
   "secrets",

@@ -50,7 +50,7 @@ function createRules(kind: RecordKind): FieldRules {
     }
     if (kind === "system-metadata" && name === "Value") return classifySystemMetadata(owner);
     if (name === "JWKS" && typeof value === "string") return holdsPrivateKeys(value) ? "closed" : "open";
-    return isClosedByName(name, owner, value) ? "closed" : "open";
+    return isSecretByName(name, owner, value) ? "closed" : "open";
   };
   return { verdict };
 }
@@ -59,8 +59,8 @@ function classifySystemMetadata(owner: RecordFields): FieldTreatment {
   return typeof owner.Key === "string" && harmlessSystemMetadata.includes(owner.Key) ? "open" : "closed";
 }
 
-function isClosedByName(name: string, owner: RecordFields, value: FieldValue): boolean {
-  // A number of tokens is no token.
+function isSecretByName(name: string, owner: RecordFields, value: FieldValue): boolean {
+  // A number isn't a secret, even with a name such as "MaxTokens".
   if (
     value === null ||
     typeof value === "number" ||

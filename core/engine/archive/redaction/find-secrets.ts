@@ -8,8 +8,7 @@ import { findShapedSecrets, type Span } from "./secret-shapes.ts";
 const jsonDepthMax = 4;
 
 /**
- * Finds the parts of a text that are secret by their name or their format, in linear time. It is the one answer for
- * every view of a value or a field.
+ * Finds the parts of a text that are secret by their name or their format, in linear time. Every view of a value or a field uses it.
  *
  * @returns spans in the order of the text. None is empty, and none touches another.
  */

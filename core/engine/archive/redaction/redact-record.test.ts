@@ -5,7 +5,7 @@ import { type FieldValue, type RecordFields, type RecordKind, recordKinds } from
 import { findSecretPaths, redactFields, redactRecord } from "./redact-record.ts";
 import { isRedactedValue } from "./redacted-value.ts";
 
-const fingerprintOf = (bytes: Uint8Array) =>
+const computeFingerprint = (bytes: Uint8Array) =>
   createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
 const pem = "-----BEGIN EC PRIVATE KEY-----\nMHc\n-----END EC PRIVATE KEY-----\n";
 const jwks = (key: object) => Buffer.from(JSON.stringify({ keys: [key] })).toString("base64");
@@ -135,17 +135,21 @@ describe("the fields that are secrets", () => {
 
   it("are replaced by their length and a fingerprint, and nothing else changes", () => {
     for (const [kind, fields, wanted] of cases) {
-      const redacted = redactFields(kind, fields, fingerprintOf);
+      const redacted = redactFields(kind, fields, computeFingerprint);
       for (const path of wanted) expect(isRedactedValue(valueAt(redacted, path))).toBe(true);
       if (wanted.length === 0) expect(redacted).toEqual(Object.assign(Object.create(null), fields));
     }
-    const token = redactFields("acl-token", { SecretID: "sécret" }, fingerprintOf).SecretID;
-    expect(token).toEqual({ redacted: true, bytes: 7, fingerprint: fingerprintOf(Buffer.from("sécret")) });
+    const token = redactFields("acl-token", { SecretID: "sécret" }, computeFingerprint).SecretID;
+    expect(token).toEqual({
+      redacted: true,
+      bytes: 7,
+      fingerprint: computeFingerprint(Buffer.from("sécret")),
+    });
   });
 
   it("have the same fingerprint for the same secret anywhere, with its parts in any order", () => {
-    const one = redactFields("unknown", { a: { x: 1, y: "b" } }, fingerprintOf).a;
-    const two = redactFields("unknown", { b: { y: "b", x: 1 } }, fingerprintOf).b;
+    const one = redactFields("unknown", { a: { x: 1, y: "b" } }, computeFingerprint).a;
+    const two = redactFields("unknown", { b: { y: "b", x: 1 } }, computeFingerprint).b;
     expect(one).toEqual(two);
   });
 
@@ -178,7 +182,7 @@ describe("the fields that are secrets", () => {
         const redacted = redactFields(
           kind,
           { SecretID: nested, PrivateKey: nested, Token: nested },
-          fingerprintOf,
+          computeFingerprint,
         );
         expect(JSON.stringify(redacted)).not.toContain(needle);
       }),
@@ -188,17 +192,17 @@ describe("the fields that are secrets", () => {
   it("are never part of identities", () => {
     const legacy = redactRecord(
       { kind: "acl-legacy", identity: "the token", fields: { ID: "the token" } },
-      fingerprintOf,
+      computeFingerprint,
     );
-    expect(legacy.identity).toBe(`sealed ${fingerprintOf(Buffer.from("the token"))}`);
+    expect(legacy.identity).toBe(`sealed ${computeFingerprint(Buffer.from("the token"))}`);
     const other = redactRecord(
       { kind: "unknown", identity: "x/hidden-name", fields: { Name: "hidden-name" } },
-      fingerprintOf,
+      computeFingerprint,
     );
     expect(other.identity).not.toContain("hidden-name");
     const token = redactRecord(
       { kind: "acl-token", identity: "accessor", fields: { AccessorID: "accessor", SecretID: "a" } },
-      fingerprintOf,
+      computeFingerprint,
     );
     expect(token.identity).toBe("accessor");
   });
@@ -206,7 +210,7 @@ describe("the fields that are secrets", () => {
   it("include values that are nested too deeply to check", () => {
     let deep: FieldValue = "bottom";
     for (let i = 0; i < 5000; i += 1) deep = [deep];
-    expect(JSON.stringify(redactFields("service", { Meta: { deep } }, fingerprintOf))).toContain(
+    expect(JSON.stringify(redactFields("service", { Meta: { deep } }, computeFingerprint))).toContain(
       '"redacted":true',
     );
   });

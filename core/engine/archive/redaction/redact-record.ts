@@ -20,12 +20,12 @@ export function findSecretPaths(kind: RecordKind, fields: RecordFields): readonl
 export function redactFields(
   kind: RecordKind,
   fields: RecordFields,
-  fingerprintOf: Fingerprinter,
+  computeFingerprint: Fingerprinter,
 ): RecordFields {
-  return replaceSecrets(kind, fields, (value) => redactValue(value, fingerprintOf));
+  return replaceSecrets(kind, fields, (value) => redactValue(value, computeFingerprint));
 }
 
-/** Shorter secrets would be found in innocent identities by chance. */
+/** Shorter secrets would match unrelated identities by chance. */
 const identitySecretCharsMin = 6;
 
 /**
@@ -35,12 +35,12 @@ const identitySecretCharsMin = 6;
  */
 export function redactRecord(
   record: { readonly kind: RecordKind; readonly identity: string; readonly fields: RecordFields },
-  fingerprintOf: Fingerprinter,
+  computeFingerprint: Fingerprinter,
 ): { readonly identity: string; readonly fields: RecordFields } {
   let identity =
-    record.kind === "acl-legacy" ? redactLegacyIdentity(record.fields, fingerprintOf) : record.identity;
+    record.kind === "acl-legacy" ? redactLegacyIdentity(record.fields, computeFingerprint) : record.identity;
   const redactSecret = (value: FieldValue): RedactedValue => {
-    const redacted = redactValue(value, fingerprintOf);
+    const redacted = redactValue(value, computeFingerprint);
     if (isPartOf(value, identity)) identity = `sealed ${redacted.fingerprint}`;
     return redacted;
   };
@@ -48,8 +48,8 @@ export function redactRecord(
   return { identity, fields };
 }
 
-function redactLegacyIdentity(fields: RecordFields, fingerprintOf: Fingerprinter): string {
-  const redacted = `sealed ${redactValue(fields.ID ?? "", fingerprintOf).fingerprint}`;
+function redactLegacyIdentity(fields: RecordFields, computeFingerprint: Fingerprinter): string {
+  const redacted = `sealed ${redactValue(fields.ID ?? "", computeFingerprint).fingerprint}`;
   return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${redacted}` : redacted;
 }
 

@@ -10,10 +10,13 @@ const namingFields: readonly string[] = ["Name", "Description"];
  * Redacts each text that has a secret inside, such as a tag, a value of the metadata or a check's address. An index
  * keeps these texts, so this is applied to the fields that were read from it.
  */
-export function redactTextsWithSecrets(fields: RecordFields, fingerprintOf: Fingerprinter): RecordFields {
+export function redactTextsWithSecrets(
+  fields: RecordFields,
+  computeFingerprint: Fingerprinter,
+): RecordFields {
   function redact(value: FieldValue, name: string): FieldValue {
     if (typeof value === "string")
-      return findSecrets(value).length > 0 ? redactValue(value, fingerprintOf) : value;
+      return findSecrets(value).length > 0 ? redactValue(value, computeFingerprint) : value;
     if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
     if (isList(value)) return value.map((item) => redact(item, name));
     // Users choose the names in the metadata.

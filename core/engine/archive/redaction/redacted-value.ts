@@ -25,9 +25,9 @@ export function toSecretBytes(value: FieldValue): Uint8Array {
   return new TextEncoder().encode(typeof value === "string" ? value : toSortedJson(value, 0));
 }
 
-export function redactValue(value: FieldValue, fingerprintOf: Fingerprinter): RedactedValue {
+export function redactValue(value: FieldValue, computeFingerprint: Fingerprinter): RedactedValue {
   const bytes = toSecretBytes(value);
-  return { redacted: true, bytes: bytes.length, fingerprint: fingerprintOf(bytes) };
+  return { redacted: true, bytes: bytes.length, fingerprint: computeFingerprint(bytes) };
 }
 
 /** Go writes maps in random order, so the names are sorted. */

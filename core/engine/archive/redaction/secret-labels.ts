@@ -86,7 +86,7 @@ export function isReference(value: string): boolean {
   return value.length <= harmlessCharsMax && reference.test(value);
 }
 
-/** Whether a value is no secret although its name suggests one. A number of tokens is no token, but can be a password. */
+/** Whether a value is no secret although its name suggests one. A number only counts as a secret if it is a password. */
 export function isHarmlessValue(label: string, value: string): boolean {
   if (value.length > harmlessCharsMax) return false;
   if (quantity.test(value)) return !passwordLabel.test(label);

@@ -40,7 +40,7 @@ export type WalkerLimits = {
 };
 
 export type RecordWalker = {
-  /** @throws ArchiveFormatError RECORD_INVALID, RECORD_TRUNCATED, RECORD_LIMIT; the walker must then be left alone */
+  /** @throws ArchiveFormatError RECORD_INVALID, RECORD_TRUNCATED, RECORD_LIMIT; don't use the walker after that */
   readonly write: (chunk: Uint8Array) => void;
   /** @throws ArchiveFormatError RECORD_TRUNCATED when the last record is not whole */
   readonly end: () => void;
@@ -75,7 +75,7 @@ export function createRecordWalker(
     type: 0,
     valuesLeft: 0,
     payloadBytesLeft: 0,
-    kept: new KeptBytes(),
+    buffered: new KeptBytes(),
     keepsFrom: 0,
     hole: null,
     rest: new Uint8Array(),
@@ -85,7 +85,7 @@ export function createRecordWalker(
     write: (chunk) => walkChunk(walk, walk.rest.length === 0 ? chunk : Buffer.concat([walk.rest, chunk])),
     end: () => {
       if (walk.offset + walk.rest.length !== walk.recordOffset) {
-        throw cutRecord(walk);
+        throw createTruncatedRecordError(walk);
       }
     },
   };
@@ -104,10 +104,10 @@ type Walk = WalkerLimits & {
   valuesLeft: number;
   payloadBytesLeft: number;
   /** The bytes of this record from earlier chunks. */
-  readonly kept: KeptBytes;
+  readonly buffered: KeptBytes;
   /** The position in the next chunk from which its bytes belong to the record. */
   keepsFrom: number;
-  /** The long value of this KV record, and where its bytes were left out of `kept`, if they were. */
+  /** The long value of this KV record, and where its bytes were left out of `buffered`, if they were. */
   hole: { readonly at: number } | null;
   /** The beginning of a value whose length is not whole yet. */
   rest: Uint8Array;
@@ -164,7 +164,7 @@ function walkChunk(walk: Walk, chunk: Uint8Array): void {
     }
     // Every value has at least one byte, so the announced values must fit into the rest of state.bin.
     if (at + valuesLeft > bytesLeft) {
-      throw cutRecord(walk);
+      throw createTruncatedRecordError(walk);
     }
     if (at + valuesLeft > bound) {
       throw createRecordTooLargeError(walk);
@@ -190,7 +190,9 @@ function isFirstKvValue(walk: Walk, chunk: Uint8Array, at: number): boolean {
   const from = at - valueName.length;
   return valueName.every((byte, index) => {
     const position = from + index - walk.keepsFrom;
-    return (position >= 0 ? chunk[from + index] : walk.kept.getByte(walk.kept.length + position)) === byte;
+    return (
+      (position >= 0 ? chunk[from + index] : walk.buffered.getByte(walk.buffered.length + position)) === byte
+    );
   });
 }
 
@@ -199,31 +201,31 @@ function leaveOutValue(walk: Walk, chunk: Uint8Array, payloadAt: number, bytes: 
     walk.hole = { at: -1 };
     return;
   }
-  walk.kept.add(chunk.subarray(walk.keepsFrom, payloadAt));
-  walk.hole = { at: walk.kept.length };
+  walk.buffered.add(chunk.subarray(walk.keepsFrom, payloadAt));
+  walk.hole = { at: walk.buffered.length };
   walk.keepsFrom = payloadAt + bytes;
 }
 
 function keepRest(walk: Walk, chunk: Uint8Array, end: number, isInRecord: boolean): void {
   if (isInRecord && walk.keepsFrom < end) {
-    walk.kept.add(chunk.subarray(walk.keepsFrom, end));
+    walk.buffered.add(chunk.subarray(walk.keepsFrom, end));
   }
   walk.keepsFrom = isInRecord ? Math.max(0, walk.keepsFrom - end) : 0;
 }
 
 function endRecord(walk: Walk, chunk: Uint8Array, at: number): void {
-  const { type, recordOffset: offset, kept, sink } = walk;
+  const { type, recordOffset: offset, buffered, sink } = walk;
   const next = walk.offset + at;
   const bytes = next - offset;
-  if (kept.length === 0) {
+  if (buffered.length === 0) {
     sink.take({ type, offset, bytes, source: chunk, from: walk.keepsFrom, to: at, holeAt: -1 });
   } else {
     if (walk.keepsFrom < at) {
-      kept.add(chunk.subarray(walk.keepsFrom, at));
+      buffered.add(chunk.subarray(walk.keepsFrom, at));
     }
     const holeAt = walk.hole?.at ?? -1;
-    sink.take({ type, offset, bytes, source: kept.bytes(), from: 0, to: kept.length, holeAt });
-    kept.clear();
+    sink.take({ type, offset, bytes, source: buffered.bytes(), from: 0, to: buffered.length, holeAt });
+    buffered.clear();
   }
   walk.hole = null;
   walk.recordOffset = next;
@@ -234,7 +236,7 @@ function createInvalidRecordError(walk: Walk, at: number): ArchiveFormatError {
   return new ArchiveFormatError("RECORD_INVALID", text, { member: "state.bin", offset: walk.offset + at });
 }
 
-function cutRecord(walk: Walk): ArchiveFormatError {
+function createTruncatedRecordError(walk: Walk): ArchiveFormatError {
   const text = `The record of type ${walk.type} at byte ${walk.recordOffset} of state.bin is truncated.`;
   return new ArchiveFormatError("RECORD_TRUNCATED", text, { member: "state.bin", offset: walk.recordOffset });
 }

@@ -7,7 +7,7 @@ import {
 } from "./record-walker.ts";
 
 export type StateReader = {
-  /** @throws ArchiveFormatError RECORD_*; the reader must then be left alone */
+  /** @throws ArchiveFormatError RECORD_*; don't use the reader after that */
   readonly write: (chunk: Uint8Array) => void;
   /** @throws ArchiveFormatError RECORD_TRUNCATED */
   readonly end: () => void;

@@ -17,11 +17,11 @@ export function createFollower(job: Job) {
   let isWhole = false;
   let isReading = false;
 
-  async function readOn(from: number): Promise<void> {
+  async function readWrittenBytes(from: number): Promise<void> {
     while (at < written) {
       const position = at % ringBytes;
-      const wanted = Math.min(pieceBytes, written - at, ringBytes - position);
-      const bytes = readSync(from, ring, position, wanted, at);
+      const bytesToRead = Math.min(pieceBytes, written - at, ringBytes - position);
+      const bytes = readSync(from, ring, position, bytesToRead, at);
       if (bytes === 0) throw new Error("The file has fewer bytes than were written.");
       at += bytes;
       await job.write(0, ring.subarray(position, position + bytes));
@@ -35,7 +35,7 @@ export function createFollower(job: Job) {
       if (isReading) return;
       isReading = true;
       file ??= openSync(path, "r");
-      await readOn(file);
+      await readWrittenBytes(file);
       isReading = false;
       if (!isWhole) return;
       closeSync(file);

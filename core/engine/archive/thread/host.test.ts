@@ -160,7 +160,7 @@ describe("an archive thread", () => {
 });
 
 describe("a thread that has finished its job", () => {
-  /** Ends the idle thread of earlier tests and stops the time. @returns the threads that start from now on. */
+  /** Ends the idle thread of earlier tests and fakes the timers. @returns the threads that start from now on. */
   async function watchThreads(): Promise<Worker[]> {
     await takeThread().terminate();
     const started: Worker[] = [];

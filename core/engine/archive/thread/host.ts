@@ -32,25 +32,25 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
 ): ArchiveThread<ThreadResults[Kind]> {
   const { port, release } = assignJobToThread(job, (reason) => fail(reason));
   const sources = [createThreadSource(port, 0), createThreadSource(port, 1)] as const;
-  const answer = createAnswer<ThreadResults[Kind]>();
+  const outcome = createDeferred<ThreadResults[Kind]>();
   const fail = (reason: unknown): void => {
-    answer.reject(reason);
+    outcome.reject(reason);
     for (const source of sources) source.fail(reason);
     release({ isReusable: false });
   };
-  let takenBytes = 0;
+  let consumedBytes = 0;
   let followedBytes = 0;
   let output = Promise.resolve();
   const write = async (bytes: Uint8Array): Promise<void> => {
     // A message turns a Buffer into a Uint8Array.
     await onOutput?.(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
-    const message: ToThread = { say: "written", bytes: bytes.length };
+    const message: ToThread = { type: "outputWritten", bytes: bytes.length };
     port.postMessage(message);
   };
   port.on("message", (message: FromThread) => {
-    switch (message.say) {
-      case "taken":
-        takenBytes += message.bytes;
+    switch (message.type) {
+      case "bytesConsumed":
+        consumedBytes += message.bytes;
         sources[message.source]?.taken(message.bytes);
         return;
       case "output":
@@ -58,9 +58,9 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
         output.catch(fail);
         return;
       case "result":
-        // The last of the output has been heard before, but perhaps not been written.
-        output.then(() => answer.resolve(message.value as ThreadResults[Kind]), fail);
-        release({ isReusable: takenBytes + followedBytes <= reusedUpToBytes });
+        // All output has arrived by now, but some of it may not be written yet.
+        output.then(() => outcome.resolve(message.value as ThreadResults[Kind]), fail);
+        release({ isReusable: consumedBytes + followedBytes <= reusedUpToBytes });
         return;
       case "failed":
         fail(message.error);
@@ -73,10 +73,10 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
     sources,
     follow: (file, bytes, isWhole) => {
       followedBytes = bytes;
-      const message: ToThread = { say: "grown", file, bytes, isWhole };
+      const message: ToThread = { type: "fileGrew", file, bytes, isWhole };
       port.postMessage(message);
     },
-    result: answer.promise,
+    result: outcome.promise,
     abort: () => fail(new DOMException("The work was aborted.", "AbortError")),
   };
 }
@@ -102,12 +102,12 @@ function assignJobToThread(job: ThreadJob, onLost: (reason: unknown) => void) {
 }
 
 /** A promise that is settled from outside. Its rejection can stay unhandled. */
-function createAnswer<T>() {
+function createDeferred<T>() {
   let resolve: (value: T) => void = () => undefined;
   let reject: (reason: unknown) => void = () => undefined;
-  const promise = new Promise<T>((give, refuse) => {
-    resolve = give;
-    reject = refuse;
+  const promise = new Promise<T>((onResolved, onRejected) => {
+    resolve = onResolved;
+    reject = onRejected;
   });
   promise.catch(() => undefined);
   return { promise, resolve, reject };

@@ -18,7 +18,7 @@ export type VerifyJob = {
   readonly outline?: { readonly fingerprintKey: string };
 };
 
-/** Compares two archives; puts out a line of JSON per difference (`DifferenceLine`), churn included. */
+/** Compares two archives; outputs a line of JSON per difference (`DifferenceLine`), churn included. */
 export type CompareJob = {
   readonly kind: "compare";
   readonly limits?: Partial<ArchiveLimits>;
@@ -61,17 +61,17 @@ export type ThreadResults = { verify: VerifyJobResult; compare: CompareJobResult
 
 /** From the process to its thread. The buffers are handed over, not shared. */
 export type ToThread =
-  | { readonly say: "data"; readonly source: number; readonly bytes: Uint8Array }
-  | { readonly say: "end"; readonly source: number }
+  | { readonly type: "data"; readonly source: number; readonly bytes: Uint8Array }
+  | { readonly type: "end"; readonly source: number }
   /** The file contains this many bytes of the first source. More follow unless `isWhole` is set. */
-  | { readonly say: "grown"; readonly file: string; readonly bytes: number; readonly isWhole: boolean }
+  | { readonly type: "fileGrew"; readonly file: string; readonly bytes: number; readonly isWhole: boolean }
   /** This many bytes of the output have been written. */
-  | { readonly say: "written"; readonly bytes: number };
+  | { readonly type: "outputWritten"; readonly bytes: number };
 
 /** From the thread to its process. */
 export type FromThread =
   /** The thread has consumed this many bytes of the source, so the same amount can be sent again. */
-  | { readonly say: "taken"; readonly source: number; readonly bytes: number }
-  | { readonly say: "output"; readonly bytes: Uint8Array }
-  | { readonly say: "result"; readonly value: ThreadResults[keyof ThreadResults] }
-  | { readonly say: "failed"; readonly error: Error };
+  | { readonly type: "bytesConsumed"; readonly source: number; readonly bytes: number }
+  | { readonly type: "output"; readonly bytes: Uint8Array }
+  | { readonly type: "result"; readonly value: ThreadResults[keyof ThreadResults] }
+  | { readonly type: "failed"; readonly error: Error };

@@ -1,6 +1,6 @@
 import type { FromThread } from "./messages.ts";
 
-/** Small pieces are put together: a message costs more than a kilobyte is worth. */
+/** Small pieces are joined up to this size, because each message has a fixed cost. */
 const pieceBytes = 64 * 1024;
 /** The maximum size of output that is not written yet. */
 const waitingBytesMax = 2 * 1024 * 1024;
@@ -15,7 +15,7 @@ export type ThreadOutput = {
 };
 
 /** Sends a job's output to the main thread, which writes it. */
-export function createThreadOutput(say: (message: FromThread) => void): ThreadOutput {
+export function createThreadOutput(sendMessage: (message: FromThread) => void): ThreadOutput {
   let pieces: Uint8Array[] = [];
   let pending = 0;
   let waiting = 0;
@@ -23,7 +23,7 @@ export function createThreadOutput(say: (message: FromThread) => void): ThreadOu
   const flush = (): void => {
     if (pending === 0) return;
     waiting += pending;
-    say({ say: "output", bytes: Buffer.concat(pieces) });
+    sendMessage({ type: "output", bytes: Buffer.concat(pieces) });
     pieces = [];
     pending = 0;
   };

@@ -10,7 +10,7 @@ let idle: { worker: Worker; timer: NodeJS.Timeout } | null = null;
 
 /** The idle thread or a new one. Starting one and compiling its code takes longer than reading a usual archive. */
 export function takeThread(): Worker {
-  const worker = removeIdle() ?? start();
+  const worker = removeIdle() ?? startArchiveThread();
   worker.ref();
   return worker;
 }
@@ -42,7 +42,7 @@ function removeIdle(): Worker | undefined {
   return removed?.worker;
 }
 
-function start(): Worker {
+function startArchiveThread(): Worker {
   const worker = startThread("archive-thread", "core/engine/archive/thread/worker.ts", {
     // Buffers are freed whenever the young generation is full, so it is as small as possible.
     resourceLimits: { maxYoungGenerationSizeMb: 1 },

@@ -4,7 +4,7 @@ import type { ToThread } from "./messages.ts";
 /** Bytes are sent in blocks of this size, because a message takes about ten microseconds, whatever its size. */
 const blockBytes = 256 * 1024;
 /** How many bytes of a source can be in the thread without being consumed. */
-const underWayBytesMax = 512 * 1024;
+const unconsumedBytesMax = 512 * 1024;
 
 /** Sends the bytes of one archive to a thread. */
 export type ThreadSource = {
@@ -24,14 +24,14 @@ export type HostedSource = ThreadSource & {
 export function createThreadSource(port: MessagePort, source: number): HostedSource {
   let block = Buffer.allocUnsafeSlow(blockBytes);
   let filled = 0;
-  let underWayBytes = 0;
+  let unconsumedBytes = 0;
   let failure: { readonly reason: unknown } | null = null;
   let wake: (() => void)[] = [];
 
   const flush = (): void => {
     if (filled === 0) return;
-    underWayBytes += filled;
-    const message: ToThread = { say: "data", source, bytes: block.subarray(0, filled) };
+    unconsumedBytes += filled;
+    const message: ToThread = { type: "data", source, bytes: block.subarray(0, filled) };
     port.postMessage(message, [block.buffer]);
     block = Buffer.allocUnsafeSlow(blockBytes);
     filled = 0;
@@ -42,7 +42,7 @@ export function createThreadSource(port: MessagePort, source: number): HostedSou
     for (const resolve of waiting) resolve();
   };
   const waitForSpace = async (): Promise<void> => {
-    while (failure === null && underWayBytes > underWayBytesMax) {
+    while (failure === null && unconsumedBytes > unconsumedBytesMax) {
       await new Promise<void>((resolve) => wake.push(resolve));
     }
     if (failure !== null) throw failure.reason;
@@ -57,17 +57,17 @@ export function createThreadSource(port: MessagePort, source: number): HostedSou
         at += part.length;
         if (filled === blockBytes) flush();
       }
-      return failure !== null || underWayBytes > underWayBytesMax ? waitForSpace() : undefined;
+      return failure !== null || unconsumedBytes > unconsumedBytesMax ? waitForSpace() : undefined;
     },
     end: () => {
       flush();
       block = Buffer.alloc(0);
-      const message: ToThread = { say: "end", source };
+      const message: ToThread = { type: "end", source };
       port.postMessage(message);
     },
     taken: (bytes) => {
-      underWayBytes -= bytes;
-      if (underWayBytes <= underWayBytesMax) wakeAll();
+      unconsumedBytes -= bytes;
+      if (unconsumedBytes <= unconsumedBytesMax) wakeAll();
     },
     fail: (reason) => {
       failure ??= { reason };

@@ -12,7 +12,7 @@ import type { Job } from "./job.ts";
 import type { VerifyJob, VerifyJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
 
-const nothing = { inspection: null, isIndexed: false, indexFault: null };
+const withoutIndex = { inspection: null, isIndexed: false, indexFault: null };
 
 /** Verifies an archive, and creates its index or outline in the same pass if requested. */
 export function startVerifyJob({ limits, index, outline }: VerifyJob, output: ThreadOutput): Job {
@@ -33,7 +33,7 @@ export function startVerifyJob({ limits, index, outline }: VerifyJob, output: Th
       await output.drained();
     },
     end: () =>
-      finish(verifier.end().then((report) => ({ report, ...(indexing?.finish(report) ?? nothing) }))),
+      finish(verifier.end().then((report) => ({ report, ...(indexing?.finish(report) ?? withoutIndex) }))),
     result,
   };
 }
@@ -45,7 +45,7 @@ type Indexing = {
 
 function createOutlining(fingerprintKey: string): Indexing {
   const { visitor, finish } = createOutlinePass(createFingerprinter(fingerprintKey));
-  return { visitor, finish: (report) => ({ ...nothing, ...finish(report) }) };
+  return { visitor, finish: (report) => ({ ...withoutIndex, ...finish(report) }) };
 }
 
 /** A failed index says nothing about the archive. It is dropped and can be created again later. */
@@ -55,16 +55,16 @@ export function createIndexing(
 ): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
   const inspector = createInspector({ kvDepth: 0 });
-  const keeper = createFactKeeper();
+  const factsCollector = createFactKeeper();
   const writer = createContentsIndexWriter({
     onBytes: output.put,
     fingerprintOf: createFingerprinter(fingerprintKey),
   });
   let fault: string | null = null;
-  const runUnlessFailed = (act: () => void): void => {
+  const runUnlessFailed = (step: () => void): void => {
     if (fault !== null) return;
     try {
-      act();
+      step();
     } catch (error) {
       fault = error instanceof Error ? error.message : String(error);
     }
@@ -73,19 +73,21 @@ export function createIndexing(
     visitor: {
       kv: (record) => {
         inspector.kv?.(record);
-        keeper.kv(record);
+        factsCollector.kv(record);
         runUnlessFailed(() => writer.kv(record));
       },
       other: (record) => {
         inspector.other?.(record);
-        keeper.other(record);
+        factsCollector.other(record);
         runUnlessFailed(() => writer.other(record));
       },
     },
     finish: (report) => {
-      if (!report.ok) return nothing;
+      if (!report.ok) return withoutIndex;
       const inspection = inspector.result(report);
-      runUnlessFailed(() => writer.finish({ ...toContentsFacts(report, inspection), kept: keeper.result() }));
+      runUnlessFailed(() =>
+        writer.finish({ ...toContentsFacts(report, inspection), kept: factsCollector.result() }),
+      );
       output.flush();
       return { inspection, isIndexed: fault === null, indexFault: fault };
     },

@@ -10,7 +10,7 @@ import { createThreadOutput, type ThreadOutput } from "./output.ts";
 import { createUsedBlocks } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
 
-function start(job: ThreadJob, output: ThreadOutput): Job {
+function startJob(job: ThreadJob, output: ThreadOutput): Job {
   switch (job.kind) {
     case "verify":
       return startVerifyJob(job, output);
@@ -23,31 +23,31 @@ function start(job: ThreadJob, output: ThreadOutput): Job {
   }
 }
 
-function run({ job: wanted, port }: JobOrder): void {
-  const say = (message: FromThread): void => port.postMessage(message);
+function runJob({ job: requestedJob, port }: JobOrder): void {
+  const sendMessage = (message: FromThread): void => port.postMessage(message);
   const fail = (error: unknown): void =>
-    say({ say: "failed", error: error instanceof Error ? error : new Error(String(error)) });
-  const output = createThreadOutput(say);
-  const job = start(wanted, output);
-  const used = [createUsedBlocks(), createUsedBlocks()];
+    sendMessage({ type: "failed", error: error instanceof Error ? error : new Error(String(error)) });
+  const output = createThreadOutput(sendMessage);
+  const job = startJob(requestedJob, output);
+  const blockReleasers = [createUsedBlocks(), createUsedBlocks()];
   let follower: ReturnType<typeof createFollower> | null = null;
-  job.result.then((value) => say({ say: "result", value }), fail);
+  job.result.then((value) => sendMessage({ type: "result", value }), fail);
 
   async function handleMessage(message: ToThread): Promise<void> {
-    switch (message.say) {
+    switch (message.type) {
       case "data":
         await job.write(message.source, message.bytes);
-        say({ say: "taken", source: message.source, bytes: message.bytes.length });
-        used[message.source]?.(message.bytes);
+        sendMessage({ type: "bytesConsumed", source: message.source, bytes: message.bytes.length });
+        blockReleasers[message.source]?.(message.bytes);
         return;
       case "end":
         job.end(message.source);
         return;
-      case "grown":
+      case "fileGrew":
         follower ??= createFollower(job);
         await follower.grown(message.file, message.bytes, message.isWhole);
         return;
-      case "written":
+      case "outputWritten":
         output.written(message.bytes);
         return;
       default:
@@ -60,4 +60,4 @@ function run({ job: wanted, port }: JobOrder): void {
 
 if (parentPort === null) throw new Error("This is the program of a thread.");
 // In a thread, `process.exit` only ends that thread.
-parentPort.on("message", (order: ThreadOrder) => (order === "end" ? process.exit() : run(order)));
+parentPort.on("message", (order: ThreadOrder) => (order === "end" ? process.exit() : runJob(order)));

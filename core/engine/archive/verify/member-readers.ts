@@ -72,10 +72,10 @@ function parseOrReport(metaJson: string, onFault: OnFault): SnapshotMeta | null 
   return runOrReportFault(() => parseSnapshotMeta(metaJson), onFault) ?? null;
 }
 
-/** Returns the result of `act`. Passes its format errors to `onFault` and returns undefined. */
-export function runOrReportFault<T>(act: () => T, onFault: OnFault): T | undefined {
+/** Returns the result of `step`. Passes its format errors to `onFault` and returns undefined. */
+export function runOrReportFault<T>(step: () => T, onFault: OnFault): T | undefined {
   try {
-    return act();
+    return step();
   } catch (error) {
     if (!(error instanceof ArchiveFormatError)) {
       throw error;
@@ -111,11 +111,11 @@ export function createStateSink(
   });
   const progress: StateProgress = { reader, counter, firstByte: null, bytes: 0, sha256: null };
   let readable = true;
-  const runWhileReadable = (act: () => void): void => {
+  const runWhileReadable = (step: () => void): void => {
     if (readable) {
       readable = false;
       runOrReportFault(() => {
-        act();
+        step();
         readable = true;
       }, onFault);
     }

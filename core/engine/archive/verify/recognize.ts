@@ -14,7 +14,7 @@ const createPackedFileError = (name: string) =>
 /** By the first bytes of a file, in hex. */
 type Beginnings = readonly (readonly [RegExp, ArchiveFormatError])[];
 
-const closed: Beginnings = [
+const unsupportedContainers: Beginnings = [
   [/^504b(0304|0506)/, createPackedFileError("a zip file")],
   [/^425a68/, createPackedFileError("a bzip2 file")],
   [/^fd377a585a00/, createPackedFileError("an xz file")],
@@ -35,7 +35,7 @@ const closed: Beginnings = [
 
 /** Whether a file has a format that can hold a snapshot, but that Snapkeep doesn't open. */
 export const isClosed = (start: Buffer): boolean =>
-  closed.some(([pattern]) => pattern.test(start.toString("hex", 0, 16)));
+  unsupportedContainers.some(([pattern]) => pattern.test(start.toString("hex", 0, 16)));
 
 const beginnings: Beginnings = [
   // The first three bytes of a gzip file, taken for text of some code page and written as UTF-16 or UTF-8.
@@ -52,7 +52,7 @@ const beginnings: Beginnings = [
       "This is only the state.bin from Consul's raft folder. An archive also contains meta.json and checksums. Use a file from consul snapshot save.",
     ),
   ],
-  ...closed,
+  ...unsupportedContainers,
   [
     /^53514c69746520666f726d61742033/,
     createNotSnapshotError("This is an SQLite database, not a Consul snapshot."),

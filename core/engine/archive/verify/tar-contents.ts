@@ -97,11 +97,11 @@ class ThreeMembers implements TarContents {
     };
   };
 
-  #whileReadable(act: () => void): void {
+  #whileReadable(step: () => void): void {
     if (this.#readable) {
       this.#readable = false;
       runOrReportFault(() => {
-        act();
+        step();
         this.#readable = true;
       }, this.#onFault);
     }
@@ -114,7 +114,7 @@ class ThreeMembers implements TarContents {
     }
     this.#members.push(member);
     const quoted = JSON.stringify(member.name);
-    const name = archiveMemberNames.find((wanted) => wanted === member.name);
+    const name = archiveMemberNames.find((expectedName) => expectedName === member.name);
     const location = { offset, member: member.name };
     if (name === undefined) {
       this.#onFault(
@@ -130,10 +130,10 @@ class ThreeMembers implements TarContents {
       return null;
     }
     this.#begun.add(name);
-    return this.#sinkFor(name, member.bytes);
+    return this.#createMemberSink(name, member.bytes);
   }
 
-  #sinkFor(name: ArchiveMemberName, bytes: number): MemberSink {
+  #createMemberSink(name: ArchiveMemberName, bytes: number): MemberSink {
     switch (name) {
       case "meta.json":
         return createMetaSink(this.#limits.metaBytesMax, this.#onFault, (result) => {

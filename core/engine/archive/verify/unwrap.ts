@@ -86,10 +86,10 @@ function createReader(source: AsyncIterable<Buffer>) {
   }
 
   async function* take(bytes: number): AsyncGenerator<Buffer> {
-    for (let left = bytes; left > 0 && (await peek(1)).length > 0; ) {
-      const piece = ahead.subarray(0, Math.min(left, ahead.length));
+    for (let remainingBytes = bytes; remainingBytes > 0 && (await peek(1)).length > 0; ) {
+      const piece = ahead.subarray(0, Math.min(remainingBytes, ahead.length));
       ahead = ahead.subarray(piece.length);
-      left -= piece.length;
+      remainingBytes -= piece.length;
       offset += piece.length;
       yield piece;
     }

@@ -192,7 +192,7 @@ function describeReadFailure(position: string): string {
 }
 
 /**
- * Words a fault of the outer layers as Consul would at this position of the tar (`position` comes from a tar walker).
+ * Describes a fault of the outer layers as Consul would at this position of the tar (`position` comes from a tar walker).
  * Faults with their own text stay unchanged.
  */
 function toConsulStyleError(fault: ArchiveFormatError, position: string): ArchiveFormatError {

@@ -88,13 +88,13 @@ function assertEscaped(authority: string, rest: string): void {
 }
 
 function parseServers(text: string, parameters: Address["parameters"], env: Address["parameters"]): Server[] {
-  const written = text.split(",").map((serverText) => {
+  const serversInUrl = text.split(",").map((serverText) => {
     const [, bracketed, plain = "", port = ""] = /^(?:\[(.*)\]|([^:]*))(?::(.*))?$/s.exec(serverText) ?? [];
     return { host: decodePercentEscapes(bracketed ?? plain), port };
   });
-  const hostList = parameters.host ?? (written.map(({ host }) => host).join(",") || parameters.hostaddr);
+  const hostList = parameters.host ?? (serversInUrl.map(({ host }) => host).join(",") || parameters.hostaddr);
   const hosts = (hostList || env.PGHOST)?.split(",") ?? defaultHosts;
-  const ports = parameters.port?.split(",") ?? written.map(({ port }) => port);
+  const ports = parameters.port?.split(",") ?? serversInUrl.map(({ port }) => port);
   if (ports.length > 1 && ports.length !== hosts.length)
     throw createInvalidUrlError(`it has ${ports.length} ports, but ${hosts.length} hosts`);
   return hosts.map((host, index) => {

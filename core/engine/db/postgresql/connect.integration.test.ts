@@ -13,7 +13,7 @@ import { examinePostgresql } from "./examine.ts";
 import { holdLease } from "./lease.ts";
 import { openPostgresql } from "./open.ts";
 
-describe("PostgreSQL as administrators hand it out", () => {
+describe("typical PostgreSQL setups", () => {
   let postgres: Postgres;
   let count = 0;
   beforeAll(async () => {

@@ -111,7 +111,7 @@ SELECT pg_backend_pid() AS "pid", array_remove(current_schemas(false), 'pg_catal
 
 const findTables = `SELECT FROM pg_tables WHERE "schemaname" = $1 AND "tablename" = 'AuditHead'`;
 
-/** A pooler would pass these on to other clients. */
+/** Only for a direct connection, because a pooler would pass these settings on to other clients. */
 const setOwn = `
 SELECT set_config('default_transaction_isolation', 'read committed', false),
   set_config('extra_float_digits', '1', false), set_config('statement_timeout', $1, false),

@@ -17,8 +17,8 @@ SELECT CASE WHEN to_regclass('"AuditHead"') IS NULL AND to_regclass('"AuditEntry
 
 /** Whether a database has Snapkeep's tables. It writes and locks nothing. */
 export async function readContents(
-  ask: <Row extends QueryResultRow>(text: string) => Promise<Row[]>,
+  query: <Row extends QueryResultRow>(text: string) => Promise<Row[]>,
 ): Promise<Contents> {
-  const [contents = { state: "partial", isRestoring: false }] = await ask<Contents>(readState);
+  const [contents = { state: "partial", isRestoring: false }] = await query<Contents>(readState);
   return contents;
 }

@@ -118,7 +118,7 @@ const byText: [RegExp, Fault][] = [
   [/^Connection terminated/, createTemporaryFault("the connection was closed", checkRunning)],
 ];
 
-const nameCa = `Add the file of its CA to ${setting}: sslrootcert=/path/to/ca.pem, or sslrootcert=system for the CAs of the Snapkeep host.`;
+const caAdvice = `Add the file of its CA to ${setting}: sslrootcert=/path/to/ca.pem, or sslrootcert=system for the CAs of the Snapkeep host.`;
 
 function toTlsFault(error: unknown): Fault | null {
   const tls = readTlsFault(findInnermostFault(error));
@@ -129,7 +129,7 @@ function toTlsFault(error: unknown): Fault | null {
       () => `Use a name of the certificate in ${setting}.`,
     );
   if (tls.problem === "unknown_ca" || tls.problem === "self_signed")
-    return createLastingFault(tls.what, () => nameCa);
+    return createLastingFault(tls.what, () => caAdvice);
   return { cause: tls.what, isLasting: tls.problem !== "closed" };
 }
 
@@ -177,13 +177,13 @@ export function toDatabaseConnectionError(url: string, cause: unknown): AppError
     database: quoteIdentifier(database ?? process.env.PGDATABASE ?? user),
     schema: quoteIdentifier(schema ?? "public"),
   });
-  const isOfServer = cause instanceof Error && "severity" in cause;
-  const words = isOfServer
+  const isFromServer = cause instanceof Error && "severity" in cause;
+  const reason = isFromServer
     ? cause.message
     : (readTlsFault(findInnermostFault(cause))?.what ?? readFault(cause).cause);
   return new AppError({
     code: "storage_failed",
-    userMessage: `Can't use the database ${formatDatabaseAddress(url)}: ${words}.${advice === undefined ? "" : ` ${advice}`}`,
+    userMessage: `Can't use the database ${formatDatabaseAddress(url)}: ${reason}.${advice === undefined ? "" : ` ${advice}`}`,
     retryable: true,
     cause,
   });

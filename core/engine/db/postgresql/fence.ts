@@ -26,7 +26,9 @@ RETURNING (extract(epoch FROM "expiresAt") * 1000)::bigint::text, ${limitIdle}`;
 export function addWriterLock(factory: Factory, lease: Holding | null): Factory {
   const connect = factory.connect.bind(factory);
   const lock =
-    lease === null ? (transaction: Transaction) => askFence(transaction, null) : createCounting(lease);
+    lease === null
+      ? (transaction: Transaction) => lockFenceRow(transaction, null)
+      : createCountingLock(lease);
   factory.connect = async () => {
     const adapter = sanitizeNullsInQueries(await connect());
     const startTransaction = adapter.startTransaction.bind(adapter);
@@ -52,7 +54,7 @@ export function addWriterLock(factory: Factory, lease: Holding | null): Factory 
   return factory;
 }
 
-async function askFence(transaction: Transaction, holder: string | null): Promise<number> {
+async function lockFenceRow(transaction: Transaction, holder: string | null): Promise<number> {
   const { rows } = await transaction.queryRaw(
     holder === null
       ? { sql: lockForCommand, args: [], argTypes: [] }
@@ -67,11 +69,11 @@ async function askFence(transaction: Transaction, holder: string | null): Promis
  * or a restored dump can lose some, and a commit can succeed without a response. Rows would then stay in progress for
  * ever. A start ends them.
  */
-function createCounting(lease: Holding) {
+function createCountingLock(lease: Holding) {
   let confirmed: Promise<number | null> = Promise.resolve(null);
 
   return async (transaction: Transaction): Promise<void> => {
-    const count = await askFence(transaction, lease.holder);
+    const count = await lockFenceRow(transaction, lease.holder);
     if (((await confirmed) ?? count - 1) !== count - 1) {
       lease.giveUp(divergedWords);
       throw new Error(divergedWords);

@@ -6,9 +6,9 @@ import { withoutNull } from "./without-null.ts";
 
 const batchRows = 1_000;
 /** PostgreSQL has its own rows in these. The audit log fills its search table. */
-const leftOut = ["_prisma_migrations", "Lease", "AuditSearch"];
+const skippedTables = ["_prisma_migrations", "Lease", "AuditSearch"];
 /** Their texts are hashed, so they have to be read back as they were. */
-const hashed = ["AuditEntry"];
+const hashedTables = ["AuditEntry"];
 
 type Table = { name: string; columns: Map<string, string> };
 type Row = Record<string, unknown>;
@@ -58,7 +58,7 @@ async function listTables(client: Connection): Promise<Table[]> {
       FROM information_schema.columns AS "c" JOIN information_schema.tables AS "t" USING (table_schema, table_name)
       WHERE table_schema = current_schema() AND table_type = 'BASE TABLE' AND NOT "c".table_name = ANY($1)
       ORDER BY "refers", "table", ordinal_position`,
-    [leftOut],
+    [skippedTables],
   );
   const tables = new Map<string, Table>();
   for (const { table: name, column, type } of rows) {
@@ -85,7 +85,7 @@ async function copyTable(
   for (const row of source.prepare<[], Row>(`SELECT ${list} FROM "${name}"`).iterate()) {
     for (const [column, value] of Object.entries(row))
       row[column] =
-        hashed.includes(name) && typeof value === "string"
+        hashedTables.includes(name) && typeof value === "string"
           ? value.replaceAll("\0", hashedNull)
           : toPostgresql(value, columns.get(column) ?? "");
     batch.push(row);

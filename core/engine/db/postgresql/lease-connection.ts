@@ -43,7 +43,7 @@ export function createLeaseConnection(source: Source, timer: Timer) {
   }
 
   return {
-    /** How many connections it has opened. A new one means that the way to the database was interrupted. */
+    /** How many connections it has opened. A new one means that the previous one was interrupted. */
     opened: () => opened,
     close(): void {
       drop();

@@ -18,7 +18,7 @@ export type Lease = {
   fault(): string | null;
   /** Resolves when there is a {@link fault}. */
   whenPaused(): Promise<void>;
-  /** Changes whenever the way to the database was interrupted. */
+  /** Changes whenever the connection to the database was interrupted. */
   era(): number;
   /** Runs `work` while the lease is held, and again if an interruption made it fail. It must change nothing. */
   persist<T>(work: () => Promise<T>): Promise<T>;
@@ -66,8 +66,9 @@ export function keepLease(options: Options): Lease {
   let failing: { sinceMs: number; era: number; times: number } | null = null;
   let waiting: (() => void)[] = [];
 
-  const hasRunOut = () => timer.monotonicMs() >= renewedMs + lifeMs - marginMs;
-  const fault = () => (failure !== null && hasRunOut() ? describeDatabaseFaultPublicly(failure.error) : null);
+  const hasExpired = () => timer.monotonicMs() >= renewedMs + lifeMs - marginMs;
+  const fault = () =>
+    failure !== null && hasExpired() ? describeDatabaseFaultPublicly(failure.error) : null;
 
   function wake(): void {
     for (const resume of waiting) resume();
@@ -77,7 +78,7 @@ export function keepLease(options: Options): Lease {
   async function waitUntil(isTrue: () => boolean): Promise<void> {
     while (!isReleased && !isTrue()) await waitForNextAttempt();
   }
-  const whenHeld = () => waitUntil(() => !ended.signal.aborted && failure === null && !hasRunOut());
+  const whenHeld = () => waitUntil(() => !ended.signal.aborted && failure === null && !hasExpired());
 
   function giveUp(reason: string): void {
     if (ended.signal.aborted) return;
@@ -95,20 +96,20 @@ export function keepLease(options: Options): Lease {
     } catch (error) {
       if (getPostgresqlErrorCode(error) === noTableCode)
         return giveUp("Snapkeep's tables were removed from the database.");
-      const words = toDatabaseConnectionError(url, error).userMessage;
+      const reason = toDatabaseConnectionError(url, error).userMessage;
       // A restart reads the settings again, for example a new password.
-      if (needsAdministrator(error) && hasRunOut()) return giveUp(words);
-      if (timer.monotonicMs() - renewedMs >= pauseMaxMs) return giveUp(words);
+      if (needsAdministrator(error) && hasExpired()) return giveUp(reason);
+      if (timer.monotonicMs() - renewedMs >= pauseMaxMs) return giveUp(reason);
       if (
         failure === null ||
         describeDatabaseFaultPublicly(failure.error) !== describeDatabaseFaultPublicly(error)
       )
-        log.warn({ reason: words }, "this instance pauses until the database is back");
+        log.warn({ reason }, "this instance pauses until the database is back");
       failure = { error };
     }
   }
 
-  async function keep(): Promise<void> {
+  async function runRenewalLoop(): Promise<void> {
     for (;;) {
       await timer.sleep(failure === null ? renewEveryMs : retryEveryMs, ended.signal).catch(() => undefined);
       if (ended.signal.aborted) return;
@@ -116,7 +117,7 @@ export function keepLease(options: Options): Lease {
       wake();
     }
   }
-  const renewalLoop = keep();
+  const renewalLoop = runRenewalLoop();
 
   async function persist<T>(work: () => Promise<T>): Promise<T> {
     for (;;) {

@@ -66,7 +66,7 @@ describe("several instances on one database", () => {
   const hasWritten = (name: string) =>
     waitFor(`a row of ${name}`, async () => (await entries()).some(({ by }) => by === name) || null);
 
-  /** No number twice, none left out, and after the first row of the second instance none of the first. */
+  /** Checks that no number is repeated or missing, and that the first instance wrote nothing after the takeover. */
   async function expectOneAfterTheOther(...names: string[]): Promise<void> {
     const rows = await entries();
     expect(rows.map(({ entry }) => entry)).toEqual(rows.map((_, index) => index + 1));

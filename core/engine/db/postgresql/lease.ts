@@ -28,7 +28,7 @@ export type LeaseOptions = Source & {
   /** Asked before each attempt. @returns why nothing may be written yet, or null. */
   obstacle?: ((ask: LeaseConnection["ask"]) => Promise<string | null>) | undefined;
   /** Called twice per second until this instance is active. */
-  onWaiting?: ((seen: Seen) => void) | undefined;
+  onWaiting?: ((status: Seen) => void) | undefined;
   /** Called when this instance can no longer be the active one. The process must end at once. */
   onLost: (reason: string) => void;
   /** Ends the waiting with a rejection. */
@@ -121,7 +121,7 @@ async function waitForLease(
   connection: LeaseConnection,
   holder: string,
 ): Promise<number> {
-  let seen: Seen = { active: null, fault: null };
+  let status: Seen = { active: null, fault: null };
   let failedMs = Number.NEGATIVE_INFINITY;
   let notRefusedMs = 0;
   for (let isFirst = true; ; isFirst = false) {
@@ -130,15 +130,17 @@ async function waitForLease(
       const fault = (await obstacle?.(connection.ask)) ?? null;
       // After an outage, the active instance gets the time to renew its lease, and so to continue its work.
       const other =
-        fault === null ? await take(connection, holder, askedMs - failedMs > lifeMs) : { address: null };
+        fault === null
+          ? await tryTakeLease(connection, holder, askedMs - failedMs > lifeMs)
+          : { address: null };
       if (other === null) {
         onWaiting?.({ active: null, fault: null });
         return askedMs;
       }
       // The tables can appear in another schema than the one that this connection has chosen.
       if (fault !== null) connection.close();
-      if (fault !== null && fault !== seen.fault) log.warn(fault);
-      seen = { active: other.address, fault };
+      if (fault !== null && fault !== status.fault) log.warn(fault);
+      status = { active: other.address, fault };
       notRefusedMs = askedMs;
     } catch (error) {
       if (!needsAdministrator(error)) notRefusedMs = askedMs;
@@ -146,12 +148,12 @@ async function waitForLease(
       if (isFirst ? readFault(error).isLasting : askedMs - notRefusedMs >= refusedMs) throw explained;
       const fault = describeDatabaseFaultPublicly(error);
       if (!(error instanceof StoodStill)) {
-        if (fault !== seen.fault) log.warn(explained.userMessage);
+        if (fault !== status.fault) log.warn(explained.userMessage);
         failedMs = timer.monotonicMs();
       }
-      seen = { active: seen.active, fault };
+      status = { active: status.active, fault };
     }
-    onWaiting?.(seen);
+    onWaiting?.(status);
     await timer.sleep(checkEveryMs, signal).catch(() => signal?.throwIfAborted());
   }
 }
@@ -162,21 +164,21 @@ const parseHolderAddress = (holder: string): string => holder.slice(0, holder.la
  * @param mayTake false: it leaves the lease to another instance, also if it has expired
  * @returns null if the lease and the fence now belong to this instance, else the active instance.
  */
-async function take(
+async function tryTakeLease(
   connection: LeaseConnection,
   holder: string,
   mayTake: boolean,
 ): Promise<{ address: string | null } | null> {
   for (;;) {
-    const [mine] = await askOrCreate<{ fence: string }>(connection, takeOrRenew, [holder, mayTake]);
-    if (mine === undefined) {
+    const [ownRow] = await queryOrCreateTable<{ fence: string }>(connection, takeOrRenew, [holder, mayTake]);
+    if (ownRow === undefined) {
       const [other] = await connection.ask<{ holder: string; isAlive: boolean }>(readHolder);
       if (other === undefined) await connection.ask(createRows);
       return { address: other?.isAlive === true ? parseHolderAddress(other.holder) : null };
     }
-    if (mine.fence === holder) return null;
+    if (ownRow.fence === holder) return null;
     try {
-      await connection.ask(moveFence, [holder, mine.fence]);
+      await connection.ask(moveFence, [holder, ownRow.fence]);
     } catch (error) {
       if (getPostgresqlErrorCode(error) !== lockedCode) throw error;
       await connection.ask(endOpenTransaction);
@@ -184,7 +186,7 @@ async function take(
   }
 }
 
-async function askOrCreate<Row extends Record<string, unknown>>(
+async function queryOrCreateTable<Row extends Record<string, unknown>>(
   connection: LeaseConnection,
   text: string,
   values: unknown[],

@@ -45,8 +45,8 @@ export async function migratePostgresql(
     );
     const applied = await listAppliedMigrations(client);
     assertKnown(applied, knownMigrations, address);
-    const done = new Set(applied.map((row) => row.migration_name));
-    const pending = knownMigrations.filter((migration) => !done.has(migration.name));
+    const appliedNames = new Set(applied.map((row) => row.migration_name));
+    const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
     if (pending.length > 0 && !options.mayMigrate)
       throw new AppError({
         code: "conflict",
@@ -61,7 +61,7 @@ export async function migratePostgresql(
     }
     for (const { name, sql, checksum } of pending) {
       await client.query(sql).catch((cause: Error) => {
-        // These have advice of their own.
+        // `faults.ts` has better advice for these errors.
         if (applied.length === 0 && [deniedCode, readOnlyCode].includes(getPostgresqlErrorCode(cause)))
           throw cause;
         throw new AppError({

@@ -17,7 +17,7 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
       $allOperations: async ({ model, operation, args, query }) => {
         noteProgress();
         const table = findWrittenTable(model, operation, args);
-        const queryArgs = /Unsafe$/.test(operation) ? withNumbers(args) : args;
+        const queryArgs = /Unsafe$/.test(operation) ? numberSqlPlaceholders(args) : args;
         if (table === null) return query(queryArgs);
         if (gate.current() !== null) {
           const result = await query(queryArgs);
@@ -58,15 +58,15 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
   });
   return new Proxy(oneWriter, {
     get(target, name) {
-      const of =
+      const client =
         name === "$transaction" || name === "$disconnect" ? target : (gate.openTransaction() ?? target);
-      const value: unknown = Reflect.get(of, name);
-      return typeof value === "function" ? value.bind(of) : value;
+      const value: unknown = Reflect.get(client, name);
+      return typeof value === "function" ? value.bind(client) : value;
     },
   }) as unknown as PrismaClient;
 }
 
-function withNumbers(args: unknown): unknown {
+function numberSqlPlaceholders(args: unknown): unknown {
   const [text, ...values] = args as [string, ...unknown[]];
   return [numberPlaceholders(text), ...values];
 }

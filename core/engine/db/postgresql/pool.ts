@@ -11,9 +11,9 @@ type Pooled = { connection: Connection; era: number; timer?: NodeJS.Timeout };
 
 /**
  * The connections of Prisma's adapter. The driver's own pool can't try several servers.
- * @param eraOf connections of an earlier era aren't used again
+ * @param getEra connections of an earlier era aren't used again
  */
-export async function createPool(connect: () => Promise<Connection>, eraOf: () => number): Promise<Pool> {
+export async function createPool(connect: () => Promise<Connection>, getEra: () => number): Promise<Pool> {
   const idle: Pooled[] = [];
   const waiting: (() => void)[] = [];
   let inUse = 0;
@@ -30,11 +30,12 @@ export async function createPool(connect: () => Promise<Connection>, eraOf: () =
     else next();
   }
 
-  async function take(): Promise<Pooled> {
+  async function acquireConnection(): Promise<Pooled> {
     if (inUse < connectionsMax) inUse += 1;
     else await new Promise<void>((resolve) => waiting.push(resolve));
-    const era = eraOf();
-    for (const pooled of idle.filter((each) => each.era !== era || !each.connection.isFree())) drop(pooled);
+    const era = getEra();
+    for (const pooled of idle.filter((candidate) => candidate.era !== era || !candidate.connection.isFree()))
+      drop(pooled);
     const idleConnection = idle.pop();
     clearTimeout(idleConnection?.timer);
     try {
@@ -46,7 +47,7 @@ export async function createPool(connect: () => Promise<Connection>, eraOf: () =
   }
 
   async function lend() {
-    const pooled = await take();
+    const pooled = await acquireConnection();
     let isLent = true;
     // The adapter listens for errors of a connection, but only to log them.
     return Object.assign(new EventEmitter(), {

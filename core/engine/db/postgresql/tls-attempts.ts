@@ -18,7 +18,7 @@ function resolveSslMode({ sslmode, ssl, sslrootcert, sslcert, sslnegotiation }: 
   return ssl === "0" || ssl === "false" ? "disable" : "require";
 }
 
-function readNamed(file: string): Buffer {
+function readFileFromUrl(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (cause) {
@@ -39,8 +39,8 @@ function readTlsFiles({
   const ca = readCaFile(caFile);
   return {
     ...(ca === undefined ? {} : { ca }),
-    ...(sslcert === undefined ? {} : { cert: readNamed(sslcert) }),
-    ...(sslkey === undefined ? {} : { key: readNamed(sslkey) }),
+    ...(sslcert === undefined ? {} : { cert: readFileFromUrl(sslcert) }),
+    ...(sslkey === undefined ? {} : { key: readFileFromUrl(sslkey) }),
     ...(sslpassword === undefined ? {} : { passphrase: sslpassword }),
   };
 }

@@ -11,7 +11,7 @@ export type AzureAccess = {
 };
 export type AccessProblem = { field: keyof TypedAccess; problem: string };
 
-const none: AzureAccess = { endpoint: "", account: "", container: "", accountKey: "", sas: "" };
+const emptyAccess: AzureAccess = { endpoint: "", account: "", container: "", accountKey: "", sas: "" };
 const isConnectionString = /(?:^|;)(?:AccountName|BlobEndpoint|SharedAccessSignature)=/i;
 /** 64 bytes in base64. */
 const isAccountKey = /^[A-Za-z0-9+/]{86}==$/;
@@ -27,10 +27,10 @@ export function readAccess(
   typed: TypedAccess & { signIn?: "key" | "identity" | undefined },
 ): AzureAccess | AccessProblem {
   const fields = ["key", "account", "container"] as const;
-  let merged = none;
+  let merged = emptyAccess;
   for (const field of fields) {
     const text = typed[field].replace(/\s+/g, "");
-    const parsed = text === "" ? none : readField(field, text);
+    const parsed = text === "" ? emptyAccess : readField(field, text);
     if ("problem" in parsed) return parsed;
     for (const name of ["account", "container", "endpoint"] as const) {
       if (parsed[name] !== "" && merged[name] !== "" && parsed[name] !== merged[name])
@@ -78,8 +78,8 @@ function completeAccess(merged: AzureAccess, usesIdentity: boolean): AzureAccess
 function readField(field: keyof TypedAccess, text: string): AzureAccess | AccessProblem {
   if (isConnectionString.test(text)) return readConnectionString(field, text);
   if (text.includes("://")) return readAddress(field, text);
-  if (isSas.test(text)) return { ...none, sas: text.replace(/^\?/, "") };
-  if (isAccountKey.test(text)) return { ...none, accountKey: text };
+  if (isSas.test(text)) return { ...emptyAccess, sas: text.replace(/^\?/, "") };
+  if (isAccountKey.test(text)) return { ...emptyAccess, accountKey: text };
   if (field === "key")
     return {
       field,
@@ -89,10 +89,10 @@ function readField(field: keyof TypedAccess, text: string): AzureAccess | Access
   const name = text.toLowerCase();
   if (field === "account")
     return isAccount.test(name)
-      ? { ...none, account: name }
+      ? { ...emptyAccess, account: name }
       : { field, problem: "Account names have 3 to 24 letters and digits" };
   return isContainer.test(name)
-    ? { ...none, container: name }
+    ? { ...emptyAccess, container: name }
     : { field, problem: "Container names have 3 to 63 letters, digits and single dashes" };
 }
 
@@ -112,7 +112,7 @@ function readAddress(field: keyof TypedAccess, text: string): AzureAccess | Acce
   if (rest.length > 0) return { field, problem: `Enter ${rest.join("/")}/ in the Prefix field` };
   const origin = account === "" ? url.origin : `${url.protocol}//${account}.blob.${domain}`;
   const endpoint = isInPath ? `${origin}/${inPath}` : origin;
-  return { ...none, endpoint, account: account || inPath, container: container.toLowerCase(), sas };
+  return { ...emptyAccess, endpoint, account: account || inPath, container: container.toLowerCase(), sas };
 }
 
 function readConnectionString(field: keyof TypedAccess, text: string): AzureAccess | AccessProblem {

@@ -62,10 +62,10 @@ const skewMsMax = 15 * 60_000;
 function explainAuthFailure(error: unknown, sas: string): string | null {
   if (!["AuthenticationFailed", "AuthorizationFailure"].includes(getAzureErrorCode(error))) return null;
   const { response } = error as ServiceError;
-  const theirs = Date.parse(response?.headers.get("date") ?? "");
-  if (Math.abs(theirs - Date.now()) > skewMsMax) return "The Snapkeep host's clock is wrong.";
+  const serverTimeMs = Date.parse(response?.headers.get("date") ?? "");
+  if (Math.abs(serverTimeMs - Date.now()) > skewMsMax) return "The Snapkeep host's clock is wrong.";
   const end = new URLSearchParams(sas).get("se") ?? "";
-  return Date.parse(end) < theirs ? `The SAS expired on ${end}.` : null;
+  return Date.parse(end) < serverTimeMs ? `The SAS expired on ${end}.` : null;
 }
 
 /** @param access everything that the service was given. */
@@ -80,7 +80,7 @@ export function toAzureError(
   const code = getAzureErrorCode(error);
   const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
   // The server may not be Azure, and may respond with a page.
-  const words = message.startsWith("<") ? [code] : [code, message];
+  const errorParts = message.startsWith("<") ? [code] : [code, message];
   const explanation =
     explainAuthFailure(error, sas) ??
     (usesIdentity ? identityAdvice[code] : undefined) ??
@@ -93,7 +93,8 @@ export function toAzureError(
       userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,
     },
     {
-      said: explanation === undefined ? [...new Set(words.filter((text) => text !== ""))].join(": ") : "",
+      said:
+        explanation === undefined ? [...new Set(errorParts.filter((text) => text !== ""))].join(": ") : "",
       secrets: [accountKey, sas, new URLSearchParams(sas).get("sig")],
       cause: error,
     },

@@ -15,7 +15,7 @@ type Config = Extract<DriverConfig, { kind: "azure" }>;
 const blockBytes = 8 * 1024 * 1024;
 const blocksAtOnce = 3;
 
-/** A container of Azure Blob Storage. Its versions and locks are the account's business: Azurite, which the tests use, has neither. */
+/** A container of Azure Blob Storage. Snapkeep leaves versions and locks to the account: Azurite, which the tests use, has neither. */
 export function createAzureDriver(
   config: Config,
   { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
@@ -24,7 +24,7 @@ export function createAzureDriver(
   if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
   const { container, sas } = access;
   const { prefix, caFile } = config;
-  const listedPrefix = asListed(prefix);
+  const listedPrefix = toListedPrefix(prefix);
   const explain = (error: unknown, verb: string) => toAzureError(error, verb, access, targets.proxies);
   const { client, close } = connect(access, {
     targets,
@@ -97,13 +97,15 @@ export function createAzureDriver(
     },
     lock: async () => null,
     async check() {
-      const rights = new URLSearchParams(sas).get("sp");
-      const missing = azureRights.filter(({ letter }) => rights !== null && !rights.includes(letter));
+      const sasPermissions = new URLSearchParams(sas).get("sp");
+      const missing = azureRights.filter(
+        ({ letter }) => sasPermissions !== null && !sasPermissions.includes(letter),
+      );
       if (missing.length === 0) return;
-      const words = missing.map(({ word, letter }) => `${word} (${letter})`).join(", ");
+      const permissionList = missing.map(({ word, letter }) => `${word} (${letter})`).join(", ");
       throw new AppError({
         code: "storage_failed",
-        userMessage: `The SAS is missing permissions: ${words}.`,
+        userMessage: `The SAS is missing permissions: ${permissionList}.`,
       });
     },
     close,
@@ -114,7 +116,7 @@ export function createAzureDriver(
  * How the names of the blobs really start. A name travels in the path of a URL, which resolves `./` and `../`, and the
  * service stores a backslash as a slash. The prefix of a listing is compared as it is.
  */
-function asListed(prefix: string): string {
+function toListedPrefix(prefix: string): string {
   const escaped = prefix.split("/").map(encodeURIComponent).join("/");
   // The last letter stands for the rest of a name.
   const { pathname } = new URL(`https://account/${escaped}x`);

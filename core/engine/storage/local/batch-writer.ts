@@ -39,11 +39,11 @@ export function createBatchWriter(
       unsynced = 0;
       await assertDiskSpace();
       syncing = syncing.then(() => file.datasync());
-      syncing.catch(remember);
+      syncing.catch(recordFailure);
     }
   }
 
-  function remember(error: unknown): void {
+  function recordFailure(error: unknown): void {
     failure ??= error;
   }
 
@@ -59,7 +59,7 @@ export function createBatchWriter(
       .finally(() => {
         inFlight -= bytes;
       });
-    tail.catch(remember);
+    tail.catch(recordFailure);
   }
 
   return {

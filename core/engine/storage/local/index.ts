@@ -104,10 +104,10 @@ export function createLocalStore(folder: string): RemovableStore {
     async removePartials(elsewhere = new Set()) {
       const names = await readdir(root).catch(treatMissingAsEmpty);
       const present = new Set(names);
-      const stray = names.filter((name) => isStray(name, present, elsewhere));
-      for (const name of stray) await rm(path.join(root, name), { force: true });
-      if (stray.length > 0) await syncFolder(root);
-      return stray.length;
+      const orphanedFiles = names.filter((name) => isOrphanedFile(name, present, elsewhere));
+      for (const name of orphanedFiles) await rm(path.join(root, name), { force: true });
+      if (orphanedFiles.length > 0) await syncFolder(root);
+      return orphanedFiles.length;
     },
 
     async freeBytes() {
@@ -138,7 +138,7 @@ export function createLocalStore(folder: string): RemovableStore {
 }
 
 /** A partial without a writer, or contents without an archive. */
-function isStray(name: string, present: ReadonlySet<string>, elsewhere: ReadonlySet<string>): boolean {
+function isOrphanedFile(name: string, present: ReadonlySet<string>, elsewhere: ReadonlySet<string>): boolean {
   const id = path.parse(name).name;
   if (Object.values(suffixes).some(({ partial }) => name === id + partial)) return true;
   const hasArchive = present.has(id + archiveSuffix) || elsewhere.has(id);
@@ -245,12 +245,12 @@ async function createHardLinkWriter(
  * later.
  */
 async function findNearestExistingFolder(folder: string): Promise<string> {
-  const isThere = await stat(folder).then(
+  const folderExists = await stat(folder).then(
     () => true,
     () => false,
   );
   const parent = path.dirname(folder);
-  return isThere || parent === folder ? folder : findNearestExistingFolder(parent);
+  return folderExists || parent === folder ? folder : findNearestExistingFolder(parent);
 }
 
 async function syncFolder(folder: string): Promise<void> {
@@ -285,10 +285,10 @@ const folderParts = {
 function toStorageError(error: unknown, verb: keyof typeof folderParts): AppError {
   if (isAppError(error)) return error;
   if (isOutOfSpace(error)) return createStorageFullError(error);
-  const words = error instanceof Error ? error.message : String(error);
+  const reason = error instanceof Error ? error.message : String(error);
   return new AppError({
     code: "storage_failed",
-    userMessage: `Can't ${verb} ${folderParts[verb]}: ${words}.`,
+    userMessage: `Can't ${verb} ${folderParts[verb]}: ${reason}.`,
     cause: error,
   });
 }

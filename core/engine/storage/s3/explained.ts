@@ -33,7 +33,7 @@ const advice: Record<string, string> = {
 /** Alibaba has a code for a locked object. AWS and Google use "access denied" and explain it in the text. */
 const lockedName = /^FileImmutable$/;
 const lockedText = /protected by object lock|retention policy/i;
-const lockedWords = "The object is locked. Nobody can change or delete it until its retention period ends.";
+const lockedAdvice = "The object is locked. Nobody can change or delete it until its retention period ends.";
 
 /** A service that reads the endpoint's path as the bucket stores objects, but takes a listing for the name of one. */
 const listedAsObject =
@@ -51,7 +51,7 @@ export function toS3Error(error: unknown, verb: string, config: Access, proxies:
   const { name = "", message = String(error) } = error instanceof Error ? error : {};
   const isLocked =
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
-  const explanation = isLocked ? lockedWords : (findAdvice(name, verb) ?? describeConnectionError(error));
+  const explanation = isLocked ? lockedAdvice : (findAdvice(name, verb) ?? describeConnectionError(error));
   const help = formatProxyHint(proxies, config.endpoint || awsEndpoint, error);
   return createForeignError(
     {

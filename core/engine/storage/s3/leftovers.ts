@@ -36,7 +36,7 @@ export async function abortOldUploads(
   return count;
 }
 
-/** Objects of trials that a lock kept. Those whose lock hasn't ended stay. */
+/** Removes the objects of connection tests that were locked at the time. Objects that are still locked stay. */
 export async function removeOldTrials(
   client: S3Client,
   { Bucket, prefix, signal }: Where,

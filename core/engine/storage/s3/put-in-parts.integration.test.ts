@@ -92,7 +92,7 @@ describe("an object in parts", () => {
     expect(await read("open", how)).toBe(hashOf(bytes));
   });
 
-  it("is not there, nor any part of it, when the bucket refuses one", async () => {
+  it("leaves no object and no part if the bucket refuses a part", async () => {
     const text = "<Error><Code>AccessDenied</Code></Error>";
     await proxy.use({ kind: "answer-at-once", status: 403, text }, { path: /partNumber=2&/ });
     const source = Readable.from(chunks(randomBytes(9 * partBytes)));
@@ -100,7 +100,7 @@ describe("an object in parts", () => {
     await expectNothing("refused");
   });
 
-  it("is not there, nor any part of it, when its source fails", async () => {
+  it("leaves no object and no part if its source fails", async () => {
     async function* failing(): AsyncGenerator<Buffer> {
       yield* chunks(randomBytes(3 * partBytes));
       throw new Error("the disk is gone");

@@ -36,7 +36,7 @@ export async function putInParts(
     return { done: { PartNumber, ETag, ChecksumCRC32 }, wasRetried: $metadata.attempts !== 1 };
   };
   try {
-    const Parts = await sendAll({ first, fill, sendPart, source, signal });
+    const Parts = await sendAllParts({ first, fill, sendPart, source, signal });
     const whole = new CompleteMultipartUploadCommand({ ...upload, MultipartUpload: { Parts } });
     return await client.send(whole, untilStopped);
   } catch (error) {
@@ -50,7 +50,7 @@ type Sending = {
   first: Buffer;
   fill: (buffer: Buffer) => Promise<Buffer>;
   sendPart: (
-    number: number,
+    number,
     part: Buffer,
     signal: AbortSignal,
   ) => Promise<{ done: CompletedPart; wasRetried: boolean }>;
@@ -62,7 +62,7 @@ type Sending = {
  * Sends two parts at a time and reuses the same two buffers: new memory for each part would take longer than signing
  * and sending it. When it throws, no request is running any more.
  */
-async function sendAll({ first, fill, sendPart, source, signal }: Sending): Promise<CompletedPart[]> {
+async function sendAllParts({ first, fill, sendPart, source, signal }: Sending): Promise<CompletedPart[]> {
   const failed = new AbortController();
   const untilFailed = AbortSignal.any([signal, failed.signal]);
   addAbortSignal(failed.signal, source);
@@ -80,16 +80,16 @@ async function sendAll({ first, fill, sendPart, source, signal }: Sending): Prom
       return part;
     }
   };
-  let other: Promise<Buffer> = Promise.resolve(Buffer.allocUnsafeSlow(first.length));
+  let previousSend: Promise<Buffer> = Promise.resolve(Buffer.allocUnsafeSlow(first.length));
   for (let part = first; part.length > 0; ) {
     const sent = send(part);
-    part = await fill(await other).catch((error: unknown) => {
+    part = await fill(await previousSend).catch((error: unknown) => {
       failed.abort(error);
       return Buffer.alloc(0);
     });
-    other = sent;
+    previousSend = sent;
   }
-  await other;
+  await previousSend;
   failed.signal.throwIfAborted();
   return parts;
 }
