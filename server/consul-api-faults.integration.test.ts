@@ -65,7 +65,7 @@ const claimDelivery = (id: string) =>
 
 describe("an archive that Consul didn't send whole", () => {
   it.each([1, 600, 1_000_000])(
-    "and that lacks %i bytes never looks complete to a client",
+    "doesn't look complete to a client if %i bytes are missing",
     async (beforeEndBytes) => {
       await proxy.use({ kind: "cut-response", at: { beforeEndBytes }, ending: "clean" }, onSnapshot);
       const saved = await saveWithCurl({ address: url(), token });

@@ -99,7 +99,7 @@ export type RequestContext = {
   cause?: Cause;
   /**
    * The server renders a page with the result, and the user may never see it: browsers and Next preload
-   * pages. Only operations that `isQuiet` allows get an answer. A refusal isn't logged, because the open page
+   * pages. Only operations that `isSafeToPrefetch` allows get an answer. A refusal isn't logged, because the open page
    * asks again, and that request is.
    */
   isAhead?: true;

@@ -12,7 +12,7 @@ const patterns = [...textPatterns, ...refusalPatterns, envoyText].map(
 
 /**
  * Removes secrets from a response, and leaves the words whole by which Snapkeep recognizes an error. So `hasConsulErrorText`
- * and `fromAnswer` find the same in the result as in what Consul has sent.
+ * and `toConsulResponseError` find the same in the result as in what Consul has sent.
  */
 export function redactAnswer(text: string, secrets: Secrets): string {
   const original = withoutForwarding(text);

@@ -32,7 +32,7 @@ export async function readRights(
   return isAppError(allowed) ? null : allowed;
 }
 
-/** Like `readRights`, but returns an error instead of null if Consul doesn't report the permissions. */
+/** Like `readAclPermissions`, but returns an error instead of null if Consul doesn't report the permissions. */
 export async function askForRights(
   client: ConsulClient,
   where: Where,

@@ -51,7 +51,7 @@ export function createSnapshotEndpoint(deps: {
       (candidate) => createAddressQuery(candidate, token),
       datacenter,
     );
-    // If this snapshot never starts, `explainSilence` asks the datacenter's first address why.
+    // If this snapshot never starts, `explainSnapshotNotStarted` asks the datacenter's first address why.
     if (address === undefined && ordered[0] !== undefined) addressOrder.answered(datacenter, ordered[0].text);
     return ordered;
   }

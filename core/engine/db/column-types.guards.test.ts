@@ -91,9 +91,9 @@ it("every column that is named like a state has a list of values", () => {
   const named =
     /^ +(\w*(?:state|status|phase|kind|mode|source|trigger|verdict|outcome|severity|code)) +String/gim;
   const untyped = [...schema.matchAll(/^model (\w+) \{$(.*?)^\}/gms)].flatMap(([, table = "", body = ""]) =>
-    [...body.matchAll(named)].flatMap(([, column = ""]) =>
-      lists[table]?.[column] ? [] : `${table}.${column}`,
-    ),
+    [...body.matchAll(named)]
+      .filter(([, column = ""]) => !lists[table]?.[column])
+      .map(([, column]) => `${table}.${column}`),
   );
   // It describes the settings that a change was based on.
   expect(untyped).toEqual(["Approval.state"]);

@@ -65,9 +65,9 @@ function bucketOf(difference: Difference): keyof ChangeCounts {
 
 const counted = ({ kinds }: ChangeSummary): Counted =>
   Object.fromEntries(
-    kinds.flatMap(({ kind, added, changed, removed, churn }) =>
-      added + changed + removed + churn > 0 ? [[kind, { added, changed, removed, churn }]] : [],
-    ),
+    kinds
+      .filter(({ added, changed, removed, churn }) => added + changed + removed + churn > 0)
+      .map(({ kind, added, changed, removed, churn }) => [kind, { added, changed, removed, churn }]),
   );
 
 const folder = join(import.meta.dirname, "../../../../testing/consul-snapshots");

@@ -152,8 +152,8 @@ describe("a record that Consul migrated", () => {
       Kind: "service-intentions",
       Entry: { Name: "db", Sources: sources, ...more },
     });
-  const paired = (gone: OtherRecord, made: OtherRecord) => [
-    ...pairRecords({ gone: [gone], made: [made] }).keys(),
+  const paired = (before: OtherRecord, after: OtherRecord) => [
+    ...pairRecords({ onlyBefore: [before], onlyAfter: [after] }).keys(),
   ];
 
   it("is recognized if an intention became an equal source of a config entry", () => {

@@ -15,13 +15,13 @@ import type { RunDirectory } from "./tail-reader.ts";
  * method can raise ContentsIndexError, ContentsQueryError and errors of the source's `read`.
  */
 export type KvReader = {
-  /** Lists the keys and folders directly below a prefix, with totals. See `listChildren`. */
+  /** Lists the keys and folders directly below a prefix, with totals. See `listIndexedChildren`. */
   readonly children: (prefix: KeyInput, query: ChildrenQuery) => Promise<KvChildrenPage>;
   /** Exact totals of all keys with a prefix, from at most two blocks. "" means all keys. */
   readonly stats: (prefix: KeyInput) => Promise<KvTotals>;
   /** Returns the last record of a key, or null if the key doesn't exist. */
   readonly find: (key: KeyInput) => Promise<KvEntry | null>;
-  /** A key in each partition and namespace that has it, up to 1,000. See `byNamespace`. [] if the key doesn't exist. */
+  /** A key in each partition and namespace that has it, up to 1,000. See `keepLastPerNamespace`. [] if the key doesn't exist. */
   readonly findAll: (key: KeyInput) => Promise<readonly KvEntry[]>;
   readonly search: (query: SearchQuery) => Promise<KvSearchPage>;
   /**

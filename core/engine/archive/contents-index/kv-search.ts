@@ -26,7 +26,7 @@ export type SearchQuery = {
 const slicesPerTimeCheck = 8;
 
 /**
- * Finds matching keys in byte order, once for each partition and namespace that has them. See `byNamespace`.
+ * Finds matching keys in byte order, once for each partition and namespace that has them. See `keepLastPerNamespace`.
  *
  * @throws ContentsQueryError; ContentsIndexError
  */

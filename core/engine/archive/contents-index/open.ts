@@ -15,7 +15,7 @@ export type ContentsIndex = {
   readonly count: (kind: RecordKind) => number;
   readonly kv: KvReader;
   readonly records: RecordsReader;
-  /** All records of a kind as lines for `decodeRecord`, block by block. Comparing most lines needs no decoding. */
+  /** All records of a kind as lines for `decodeRecordLine`, block by block. Comparing most lines needs no decoding. */
   readonly lines: (kind: RecordKind) => AsyncGenerator<readonly string[], void, undefined>;
 };
 

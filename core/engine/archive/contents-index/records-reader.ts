@@ -76,7 +76,7 @@ export function createRecordsReader(
   };
 }
 
-/** The stored lines of one block, for `decodeRecord`. */
+/** The stored lines of one block, for `decodeRecordLine`. */
 export async function readLines(
   source: IndexSource,
   directory: KindDirectory,

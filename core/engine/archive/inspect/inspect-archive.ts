@@ -11,7 +11,7 @@ type InspectArchiveOptions = InspectorOptions & {
 
 /**
  * Verifies an archive and summarizes its contents in the same pass. For a damaged archive, the inspection covers the
- * data before the first fault. Rejects as `verifyArchive` does.
+ * data before the first fault. Rejects as `verifySnapshotArchive` does.
  */
 export async function inspectArchive(
   source: Readable | AsyncIterable<Uint8Array>,

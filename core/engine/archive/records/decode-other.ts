@@ -11,7 +11,7 @@ import type { FieldValue, OtherRecord, RecordFields } from "./visitor.ts";
 /**
  * Decodes any record except KVS: `bytes` from its type byte to its end.
  *
- * @throws Undecodable
+ * @throws UndecodableValueError
  */
 export function decodeOther(bytes: Buffer, offset: number, valuesMax: number): OtherRecord {
   const type = bytes[0] ?? 0;

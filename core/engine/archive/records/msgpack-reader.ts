@@ -15,7 +15,7 @@ export type ValueBudget = { valuesLeft: number };
 
 /**
  * Reads msgpack values one after another. All results are copies, so the bytes can change afterwards. Its methods throw
- * `Undecodable`.
+ * `UndecodableValueError`.
  */
 export class MsgpackReader {
   readonly #bytes: Buffer;

@@ -26,7 +26,7 @@ const depthMax = 64;
  * Decodes a Protocol Buffers 3 message. Unset fields are missing, like zero values in the encoding. Fields that
  * `message` doesn't know become a list `Field<number>`.
  *
- * @throws Undecodable
+ * @throws UndecodableValueError
  */
 export function decodeProto(
   bytes: Buffer,

@@ -100,7 +100,7 @@ export type OtherRecord = RecordRange & {
 /** Called in the order of state.bin. An error that a visitor throws ends the reading. */
 export type RecordVisitor = {
   readonly kv?: (record: KvRecord) => void;
-  /** `raw` contains the record's own bytes for `decodeRecord`. It is only valid during the call. */
+  /** `raw` contains the record's own bytes for `decodeStateRecord`. It is only valid during the call. */
   readonly other?: (record: OtherRecord, raw?: Uint8Array) => void;
   /**
    * Gets each record before `other`. If it returns true, the record isn't decoded and counts as valid, so the visitor

@@ -16,7 +16,7 @@ export function findSecretPaths(kind: RecordKind, fields: RecordFields): readonl
   return secretPaths;
 }
 
-/** The fields with a `RedactedValue` in place of each secret. */
+/** The fields with a `RedactedFieldValue` in place of each secret. */
 export function redactFields(
   kind: RecordKind,
   fields: RecordFields,

@@ -7,7 +7,7 @@ import type { FieldValue } from "../records/visitor.ts";
  */
 export type Fingerprinter = (bytes: Uint8Array) => string;
 
-/** A type and not an interface, so that it can be a `FieldValue`. */
+/** A type and not an interface, so that it can be a `DecodedFieldValue`. */
 export type RedactedValue = {
   readonly redacted: true;
   /** The length of the secret: bytes of its UTF-8 or of the bytes, otherwise of its JSON. */

@@ -41,7 +41,7 @@ export async function* unwrap(
   }
 }
 
-/** Whether `unwrap` looks inside. The snapshot in a tar file can come long after its first bytes. */
+/** Whether `unwrapArchives` looks inside. The snapshot in a tar file can come long after its first bytes. */
 export const mayWrap = (fileKind: FileKind): boolean =>
   fileKind.kind === "wrapped" || (fileKind.kind === "other" && fileKind.inside === "tar");
 

@@ -64,7 +64,7 @@ describe("each kind of broken archive gets its finding", () => {
     "%s has to be extracted first",
     async (name) => {
       const { findings } = await verifyPieces(
-        archiveCases.flatMap((each) => (each.name === name ? [each.archive] : [])),
+        archiveCases.filter((archiveCase) => archiveCase.name === name).map(({ archive }) => archive),
       );
       expect(findings[0]?.text).toContain("extract it first");
     },

@@ -50,7 +50,7 @@ type Sending = {
   first: Buffer;
   fill: (buffer: Buffer) => Promise<Buffer>;
   sendPart: (
-    number,
+    partNumber: number,
     part: Buffer,
     signal: AbortSignal,
   ) => Promise<{ done: CompletedPart; wasRetried: boolean }>;
