@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
 import { parseAs } from "./facts.ts";
 
-type DatacenterAndToken = { datacenter: string; token: string | undefined };
+type ChecksQuery = { datacenter: string; token: string | undefined };
 
 /** Reads a list of any length. Memory only holds the fields that the schema of an item names. */
 export async function readList<Item extends z.ZodObject>(
@@ -15,12 +15,12 @@ export async function readList<Item extends z.ZodObject>(
   return parseAs(z.array(item), json, path);
 }
 
-const buildChecksPath = (state: string, { datacenter }: DatacenterAndToken): string =>
+const buildChecksPath = (state: string, { datacenter }: ChecksQuery): string =>
   `/v1/health/state/${state}?dc=${encodeURIComponent(datacenter)}`;
 const check = z.object({ Node: z.string(), CheckID: z.string(), Status: z.string() });
 
 /** The nodes with a Consul agent that the token can read. Only they have the check serfHealth. */
-export async function readAgentNodes(client: ConsulClient, where: DatacenterAndToken) {
+export async function readAgentNodes(client: ConsulClient, where: ChecksQuery) {
   const path = `${buildChecksPath("any", where)}&filter=${encodeURIComponent('CheckID == "serfHealth"')}`;
   const checks = await readList(client, path, check, where.token);
   // Consul before 1.5 ignores the filter.
@@ -32,7 +32,7 @@ export async function readAgentNodes(client: ConsulClient, where: DatacenterAndT
 export type CheckCounts = { total: number; passing: number };
 
 /** Counts the health checks that the token can read. Consul can't count, so it sends each with its output. */
-export async function countChecks(client: ConsulClient, where: DatacenterAndToken): Promise<CheckCounts> {
+export async function countChecks(client: ConsulClient, where: ChecksQuery): Promise<CheckCounts> {
   const checks = await readList(
     client,
     buildChecksPath("any", where),
@@ -43,9 +43,6 @@ export async function countChecks(client: ConsulClient, where: DatacenterAndToke
 }
 
 /** The raft index of the latest change to any health check. It comes with the list of a state that no check has. */
-export async function readChecksIndex(
-  client: ConsulClient,
-  where: DatacenterAndToken,
-): Promise<number | null> {
+export async function readChecksIndex(client: ConsulClient, where: ChecksQuery): Promise<number | null> {
   return (await client.getFresh(buildChecksPath("unknown", where), { token: where.token })).index;
 }
