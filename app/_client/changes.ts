@@ -84,7 +84,7 @@ function keepStreamOpen(broadcast: (message: string | null) => void, stop: Abort
   if (stop.aborted) return Promise.resolve();
   return new Promise((resolve) => {
     let source: EventSource;
-    let again: ReturnType<typeof setTimeout>;
+    let reopenTimer: ReturnType<typeof setTimeout>;
     // 0 for the start of the page load, because the server rendered the page after that.
     let lastMessageMs = 0;
     const open = () => {
@@ -97,13 +97,13 @@ function keepStreamOpen(broadcast: (message: string | null) => void, stop: Abort
         broadcast(null);
         const wasRefused = source.readyState === EventSource.CLOSED;
         source.close();
-        again = setTimeout(open, wasRefused ? reopenAfterMs.refused : reopenAfterMs.ended);
+        reopenTimer = setTimeout(open, wasRefused ? reopenAfterMs.refused : reopenAfterMs.ended);
       };
     };
     open();
     stop.addEventListener("abort", () => {
       source.close();
-      clearTimeout(again);
+      clearTimeout(reopenTimer);
       resolve();
     });
   });

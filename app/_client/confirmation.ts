@@ -5,9 +5,9 @@ import { createStore } from "./store.ts";
 export const waitingActions = createStore<readonly ((isConfirmed: boolean) => void)[]>([]);
 
 export function endConfirmation(isConfirmed: boolean): void {
-  const waiting = waitingActions.get();
+  const pendingActions = waitingActions.get();
   waitingActions.set([]);
-  for (const resume of waiting) resume(isConfirmed);
+  for (const resume of pendingActions) resume(isConfirmed);
 }
 
 /** Runs an action. If it needs a recent sign-in, asks for one and runs it again with the same input. */

@@ -16,6 +16,6 @@ export const settingsParams = {
 };
 
 export function buildScheduleSettingsHref(verb: "add" | "edit", part: SettingsPart, dc?: Datacenter): string {
-  const where = dc && { clusterId: dc.clusterId, datacenter: dc.datacenter };
-  return `/schedules?${new URLSearchParams({ [verb]: part, ...where })}`;
+  const scopeParams = dc && { clusterId: dc.clusterId, datacenter: dc.datacenter };
+  return `/schedules?${new URLSearchParams({ [verb]: part, ...scopeParams })}`;
 }

@@ -41,10 +41,10 @@ const shouldSaveField = ({ element, isText }: FormField): boolean =>
   isText || element.closest("form:not(:has([data-variant^=danger]))") !== null;
 
 const captureFields = (scope: Element): KeptField[] =>
-  readFormFields(scope).flatMap((field, at, fields) => {
+  readFormFields(scope).flatMap((field, index, fields) => {
     const { label, value } = field;
     if (!shouldSaveField(field) || (isSecret(field) && value === "")) return [];
-    const nth = fields.slice(0, at).filter((earlierField) => earlierField.label === label).length;
+    const nth = fields.slice(0, index).filter((earlierField) => earlierField.label === label).length;
     return { label, nth, value: isSecret(field) ? null : value };
   });
 

@@ -9,7 +9,7 @@ import { type ActionResult, unwrapAsync } from "./action-result.ts";
  * @param check throws if the action must not be sent.
  */
 export function useAction<Output, Input = void>(
-  act: (input: Input) => Promise<ActionResult<Output>>,
+  action: (input: Input) => Promise<ActionResult<Output>>,
   onDone?: (output: Output, input: Input) => unknown,
   check?: () => Promise<void>,
 ) {
@@ -19,7 +19,7 @@ export function useAction<Output, Input = void>(
     gcTime: 0,
     async mutationFn(input: Input) {
       if (check !== undefined) await check();
-      return unwrapAsync(act(input));
+      return unwrapAsync(action(input));
     },
     onSuccess: (output, input) => {
       onDone?.(output, input);

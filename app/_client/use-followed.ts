@@ -27,8 +27,8 @@ export function useFollowed() {
   async function follow({ id, queryKey, results }: Followed): Promise<void> {
     setFollowedId(id);
     try {
-      for await (const some of streamUntilSilent(results, silentMs))
-        for (const [key, data] of some) client.setQueryData(key, data);
+      for await (const batch of streamUntilSilent(results, silentMs))
+        for (const [key, data] of batch) client.setQueryData(key, data);
       await new Promise((resolve) => setTimeout(resolve, lateChangeMs));
       // That report has marked the state as outdated. Setting it again saves a request.
       client.setQueryData<{ state: string }>(queryKey, (last) =>

@@ -31,10 +31,10 @@ function stopWriting(): void {
 
 function write(historyMode: HistoryMode): void {
   const query = pendingQuery.get();
-  const left = writing !== null && writing.path !== window.location.pathname;
+  const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
   stopWriting();
   // Another page was opened meanwhile, or the address didn't change.
-  if (query === null || left || query === readQueryString()) {
+  if (query === null || hasLeftPage || query === readQueryString()) {
     pendingQuery.set(null);
     return;
   }

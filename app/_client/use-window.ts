@@ -17,7 +17,7 @@ export function useWindow(area: RefObject<HTMLElement | null>, heights: readonly
   }, [heights]);
   const [range, setRange] = useState<Range>({ first: 0, last: 40 });
 
-  const look = useCallback(() => {
+  const measureViewport = useCallback(() => {
     const element = area.current;
     if (element === null) return;
     const first = Math.max(0, findRowIndexByOffset(tops, element.scrollTop - overscanPx));
@@ -25,18 +25,18 @@ export function useWindow(area: RefObject<HTMLElement | null>, heights: readonly
     setRange((old) => (old.first === first && old.last === last ? old : { first, last }));
   }, [area, tops]);
 
-  useLayoutEffect(look, [look]);
+  useLayoutEffect(measureViewport, [measureViewport]);
   useEffect(() => {
     const element = area.current;
     if (element === null) return;
-    const observer = new ResizeObserver(look);
+    const observer = new ResizeObserver(measureViewport);
     observer.observe(element);
-    element.addEventListener("scroll", look, { passive: true });
+    element.addEventListener("scroll", measureViewport, { passive: true });
     return () => {
       observer.disconnect();
-      element.removeEventListener("scroll", look);
+      element.removeEventListener("scroll", measureViewport);
     };
-  }, [area, look]);
+  }, [area, measureViewport]);
 
   /** Scrolls just enough to show a row, with `above` pixels free for a sticky header. */
   const show = useCallback(
@@ -66,8 +66,8 @@ export function useWindow(area: RefObject<HTMLElement | null>, heights: readonly
 
   const { first } = range;
   const last = Math.min(range.last, heights.length - 1);
-  const seen = Array.from({ length: Math.max(0, last - first + 1) }, (_, offset) => first + offset);
-  return { first, last, seen, tops, show, center };
+  const visibleIndexes = Array.from({ length: Math.max(0, last - first + 1) }, (_, offset) => first + offset);
+  return { first, last, seen: visibleIndexes, tops, show, center };
 }
 
 /** The last row that begins at or above `top`. */

@@ -35,11 +35,15 @@ export function serveEndpoint(request: Request): Promise<Response> {
   });
 }
 
-function createNoEndpointResponse(allowed: string[], requestId: string): Response {
-  const rest = { retryable: false, requestId };
-  if (allowed.length === 0)
-    return toProblemResponse(buildHttpProblem(404, { code: "not_found", message: "Not found.", ...rest }));
-  const allow = allowed.join(", ");
+function createNoEndpointResponse(allowedMethods: string[], requestId: string): Response {
+  const commonFields = { retryable: false, requestId };
+  if (allowedMethods.length === 0)
+    return toProblemResponse(
+      buildHttpProblem(404, { code: "not_found", message: "Not found.", ...commonFields }),
+    );
+  const allow = allowedMethods.join(", ");
   const message = `Method not allowed. Use ${allow}.`;
-  return toProblemResponse(buildHttpProblem(405, { code: "invalid_input", message, ...rest }, { allow }));
+  return toProblemResponse(
+    buildHttpProblem(405, { code: "invalid_input", message, ...commonFields }, { allow }),
+  );
 }

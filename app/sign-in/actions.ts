@@ -47,12 +47,16 @@ export async function passkey(input: PasskeySignInInput): Promise<ActionResult<S
 }
 
 /** @returns the address of the identity provider's page */
-async function beginProviderSignIn(next: string, again: boolean): Promise<ActionResult<string>> {
+async function beginProviderSignIn(next: string, isReauthentication: boolean): Promise<ActionResult<string>> {
   const context = await readRequestContext("action");
   return asResult(context.requestId, async () => {
-    const begun = await getRuntime().sessions.beginProvider(next, new Headers(await headers()), again);
-    await passCookies(begun.setCookies);
-    return begun.url;
+    const providerStart = await getRuntime().sessions.beginProvider(
+      next,
+      new Headers(await headers()),
+      isReauthentication,
+    );
+    await passCookies(providerStart.setCookies);
+    return providerStart.url;
   });
 }
 

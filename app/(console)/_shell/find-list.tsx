@@ -30,8 +30,8 @@ type Props = {
   /** The line that Enter opens; -1: none yet. */
   at: number;
   /** @param isSettled whether the results are for the complete input */
-  onFinds: (finds: readonly Find[], isSettled: boolean) => void;
-  onChoose: (find: Find) => void;
+  onFinds: (results: readonly Find[], isSettled: boolean) => void;
+  onChoose: (result: Find) => void;
 };
 
 const typingPauseMs = 150;
@@ -65,45 +65,52 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
   // Mantine's function is new in each render, but each of them does the same.
   const [actions] = useState({ setScheme: setColorScheme, take: openTake, signOut: leave });
   const times = useTimes();
-  const finds = useMemo(() => {
-    const taken = (snapshots.data?.rows ?? []).map((row) => ({
+  const results = useMemo(() => {
+    const snapshotOptions = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,
       label: `${formatExactSnapshotName(row, times)}${row.note === "" ? "" : ` · ${noteText(row, times)}`}`,
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
     const usernames = users.data?.people.map(({ name }) => name);
-    const sources = { may, actions, keys: keys.rows, snapshots: taken, usernames, sections: sections.data };
+    const sources = {
+      may,
+      actions,
+      keys: keys.rows,
+      snapshots: snapshotOptions,
+      usernames,
+      sections: sections.data,
+    };
     return buildSearchResults(typed, data?.datacenters ?? [], sources, times);
   }, [typed, data, snapshots.data, keys.rows, may, actions, users.data, sections.data, times]);
   // Enter doesn't wait for the last datacenter if something has been found.
-  const hasAnswer = !keys.isSearching || (keys.hasBegun && finds[0]?.isFallback !== true);
+  const hasAnswer = !keys.isSearching || (keys.hasBegun && results[0]?.isFallback !== true);
   const isLoading = snapshots.isFetching || users.isLoading || sections.isFetching;
   const isSettled = debouncedText === typed.trim() && !isLoading && hasAnswer;
   // Before the list is painted, so that an arrow key works immediately.
-  useLayoutEffect(() => onFinds(finds, isSettled), [finds, isSettled, onFinds]);
-  if (finds.length === 0) return null;
+  useLayoutEffect(() => onFinds(results, isSettled), [results, isSettled, onFinds]);
+  if (results.length === 0) return null;
   return (
     <div className={css.finds}>
       <div id={id} role="listbox" aria-label="Search results">
-        {finds.map((find, index) => (
+        {results.map((result, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys
           // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus
           <div
-            key={find.id}
+            key={result.id}
             id={toOptionId(id, index)}
             role="option"
             aria-selected={index === at}
             className={`${popup.item} ${css.find}`}
             // Prevents the field from losing the focus, which would close the list.
             onMouseDown={(event) => event.preventDefault()}
-            onClick={() => onChoose(find)}
+            onClick={() => onChoose(result)}
           >
-            <span>{find.label}</span>
-            <span className={popup.hint}>{find.hint}</span>
-            {find.line !== undefined && (
+            <span>{result.label}</span>
+            <span className={popup.hint}>{result.hint}</span>
+            {result.line !== undefined && (
               <span className={css.line}>
-                <Marked text={find.line} />
+                <Marked text={result.line} />
               </span>
             )}
           </div>

@@ -70,10 +70,12 @@ export function buildSearchResults(
     .filter((dc) => may("snapshot.take", dc))
     .slice(0, perKind)
     .map((dc) => createTakeSnapshotResult(dc, actions));
-  const keyFinds = keys.map((key) => toKeyResult(key, times));
+  const keyResults = keys.map((key) => toKeyResult(key, times));
   const contentResults = [
     // A folder and a key can have the same name, and so can keys in several namespaces. They share one history.
-    ...keyFinds.filter(({ href }, index) => keyFinds.findIndex((find) => find.href === href) === index),
+    ...keyResults.filter(
+      ({ href }, index) => keyResults.findIndex((result) => result.href === href) === index,
+    ),
     ...snapshots,
     ...(snapshots.length > 0 ? [createAllSnapshotsResult(words)] : []),
   ];
@@ -97,7 +99,7 @@ export function buildSearchResults(
   return [
     ...(/[/*]/.test(words) ? [...contentResults, ...nameResults] : [...nameResults, ...contentResults]),
     ...takes,
-    ...guesses.map((find): Find => ({ ...find, isFallback: true })),
+    ...guesses.map((result): Find => ({ ...result, isFallback: true })),
   ];
 }
 
@@ -210,8 +212,8 @@ function toKeyResult(key: FoundKey, times: Times): Find {
 /** `8 of 24 keys are gone, last seen 18:55` */
 function describeMissingKeys({ isFolder, missing, isMissingWhole }: FoundKey, times: Times): string | null {
   if (missing === null) return isMissingWhole ? null : "not fully checked for deletions";
-  const gone = `gone, last seen ${times.short(missing.last.takenAt)}`;
-  if (!isFolder) return gone;
+  const goneText = `gone, last seen ${times.short(missing.last.takenAt)}`;
+  if (!isFolder) return goneText;
   const { keys, of } = missing;
-  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${pluralize(of, "key")} ${keys === 1 ? "is" : "are"} ${gone}`;
+  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${pluralize(of, "key")} ${keys === 1 ? "is" : "are"} ${goneText}`;
 }

@@ -57,7 +57,7 @@ export function findPagesAndActions(
   usernames: readonly string[],
   { setScheme, signOut }: FindActions,
 ): { likely: Find[]; others: Find[] } {
-  const finds: Find[] = [
+  const results: Find[] = [
     ...pages
       .filter(({ permission, scope }) => permission === undefined || may(permission, scope))
       .map(({ name, href }) => ({ id: `page ${name}`, label: name, hint: "page", href })),
@@ -77,16 +77,19 @@ export function findPagesAndActions(
   const typedWords = lower.split(/\s+/);
   const toSearchText = ({ label, hint }: Find): string =>
     normalizeForSearch(`${label} ${hint === "page" ? (keywords[label] ?? "") : hint}`);
-  const isLikely = (find: Find): boolean =>
-    (find.hint === "page" && normalizeForSearch(find.label).includes(lower)) ||
-    typedWords.every((word) => toSearchText(find).split(" ").includes(word));
-  const matches = finds.filter((find) => typedWords.every((word) => toSearchText(find).includes(word)));
+  const isLikely = (result: Find): boolean =>
+    (result.hint === "page" && normalizeForSearch(result.label).includes(lower)) ||
+    typedWords.every((word) => toSearchText(result).split(" ").includes(word));
+  const matches = results.filter((result) => typedWords.every((word) => toSearchText(result).includes(word)));
   const likely = matches.filter(isLikely);
-  const others = matches.filter((find) => !isLikely(find));
+  const others = matches.filter((result) => !isLikely(result));
   const command = lower.replace(/[ -]/g, "");
   const leave: Find = { id: "sign out", label: "Sign out", hint: "action", act: signOut };
   if (signOutCommands.includes(command)) likely.push(leave);
-  else if (command.length >= 4 && signOutCommands.some((whole) => whole.startsWith(command)))
+  else if (
+    command.length >= 4 &&
+    signOutCommands.some((signOutCommand) => signOutCommand.startsWith(command))
+  )
     others.push(leave);
   return { likely, others };
 }

@@ -151,15 +151,15 @@ function AfterUpgrade(): null {
 function JobWatcher() {
   const { data } = useQuery(snapshotStatusQuery);
   const { name } = useViewer();
-  const seen = useRef<ReadonlySet<string>>(new Set());
+  const runningIds = useRef<ReadonlySet<string>>(new Set());
   const [spoken, setSpoken] = useState("");
   useEffect(() => {
     if (data === undefined) return;
-    const watched = data.recent.filter((row) => seen.current.has(row.id));
-    seen.current = new Set(filterRunningSnapshots(data).map((row) => row.id));
-    if (watched.length === 0) return;
+    const previouslyRunning = data.recent.filter((row) => runningIds.current.has(row.id));
+    runningIds.current = new Set(filterRunningSnapshots(data).map((row) => row.id));
+    if (previouslyRunning.length === 0) return;
     void import("./snapshot-end.ts").then(({ toFinishedSnapshotToast }) => {
-      for (const row of watched) {
+      for (const row of previouslyRunning) {
         const end = toFinishedSnapshotToast(row);
         // Users only see successes of their own snapshots, but all failures.
         if (end === null || (end.tone !== "bad" && row.byName !== name)) continue;
@@ -191,16 +191,16 @@ function useReturnToLink(): void {
     return () => window.removeEventListener("popstate", detectBackNavigation);
   }, []);
   useEffect(() => {
-    const left = previousPath.current;
+    const leftPath = previousPath.current;
     previousPath.current = path;
-    if (!isBack.current || left === path) return;
+    if (!isBack.current || leftPath === path) return;
     isBack.current = false;
     const endMs = performance.now() + waitMs;
     let frame = 0;
     const focusLinkWhenRendered = () => {
       // The user has already moved the focus elsewhere.
       if (document.activeElement !== document.body) return;
-      const link = findVisibleLink(left);
+      const link = findVisibleLink(leftPath);
       if (link === undefined) {
         if (performance.now() < endMs) frame = requestAnimationFrame(focusLinkWhenRendered);
         return;

@@ -7,23 +7,23 @@ type End = { tone: "good" | "warn" | "bad"; title: string; message: string };
 
 /** null while it is running, and if a user cancelled or deleted it. */
 export function toFinishedSnapshotToast(row: SnapshotRow): End | null {
-  const what = row.datacenter === null ? "the uploaded archive" : formatSnapshotDatacenter(row);
+  const subject = row.datacenter === null ? "the uploaded archive" : formatSnapshotDatacenter(row);
   const facts = `${formatBytes(row.archiveBytes)}, index ${formatNumber(row.raftIndex)}`;
   switch (row.state) {
     case "verified":
-      return { tone: "good", title: `Snapshot of ${what} verified and stored.`, message: facts };
+      return { tone: "good", title: `Snapshot of ${subject} verified and stored.`, message: facts };
     case "stale":
-      return { tone: "warn", title: `Snapshot of ${what} stored and marked Stale.`, message: facts };
+      return { tone: "warn", title: `Snapshot of ${subject} stored and marked Stale.`, message: facts };
     case "failed":
       return {
         tone: "bad",
-        title: `Snapshot of ${what} failed. Nothing was stored.`,
+        title: `Snapshot of ${subject} failed. Nothing was stored.`,
         message: row.failureText ?? "",
       };
     case "corrupt":
       return {
         tone: "bad",
-        title: isMissing(row) ? `Archive of ${what} is missing.` : `Snapshot of ${what} is corrupt.`,
+        title: isMissing(row) ? `Archive of ${subject} is missing.` : `Snapshot of ${subject} is corrupt.`,
         message: row.failureText ?? "",
       };
     case "taking":

@@ -16,10 +16,13 @@ const limit = 5;
 export function useFoundKeys(words: string, datacenters: readonly DatacenterHealth[]) {
   const { q, among, isNarrowed } = parseKeySearch(words, datacenters);
   const [first, second] = isNarrowed ? among : [];
-  const where = first && { datacenter: first.datacenter, ...(second ? {} : { clusterId: first.clusterId }) };
+  const scopeFilter = first && {
+    datacenter: first.datacenter,
+    ...(second ? {} : { clusterId: first.clusterId }),
+  };
   const { data, isError, isFetching, isPlaceholderData, hasNextPage, fetchNextPage } = useInfiniteQuery({
     // The server never reports this topic, because repeating a search can read hundreds of indexes.
-    ...apiPagesQuery<FoundKeys>("found-keys", "/keys", { q, limit, ...where }),
+    ...apiPagesQuery<FoundKeys>("found-keys", "/keys", { q, limit, ...scopeFilter }),
     placeholderData: keepPreviousData,
     refetchOnWindowFocus: false,
     gcTime: 0,

@@ -28,8 +28,8 @@ export function useCopy(): [copied: boolean, copy: (text: string) => void] {
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return;
-    const back = setTimeout(() => setCopied(false), 2_000);
-    return () => clearTimeout(back);
+    const resetTimer = setTimeout(() => setCopied(false), 2_000);
+    return () => clearTimeout(resetTimer);
   }, [copied]);
   return [copied, (text) => void copyText(text).then(setCopied)];
 }

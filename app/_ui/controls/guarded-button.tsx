@@ -30,16 +30,16 @@ export function GuardedButton({
   href,
   ...rest
 }: Props) {
-  const verdict = useCanAll(permission, scopes);
-  const why = verdict.allowed ? reason : verdict.reason;
-  if (why !== null) {
+  const decision = useCanAll(permission, scopes);
+  const disabledReason = decision.allowed ? reason : decision.reason;
+  if (disabledReason !== null) {
     return (
-      <Tip text={why}>
+      <Tip text={disabledReason}>
         <Button
           {...rest}
           data-disabled
           aria-disabled
-          aria-description={why}
+          aria-description={disabledReason}
           onClick={(event) => event.preventDefault()}
         >
           {children}

@@ -44,11 +44,11 @@ type Props = {
 /** The decision about a full or partial restore. Nothing in it takes the focus, because approving writes at once. */
 export function ApprovalRail(props: Props) {
   const { viewerRole, name, expiresAt, isExpired = false, facts = [], consequences, children } = props;
-  const left = formatTimeLeft(expiresAt, useNow(10_000));
+  const timeLeft = formatTimeLeft(expiresAt, useNow(10_000));
   const expiry = (
     <>
       <Time at={expiresAt} as="short" />
-      {left !== "" && <span className="t3"> · {left}</span>}
+      {timeLeft !== "" && <span className="t3"> · {timeLeft}</span>}
     </>
   );
   return (

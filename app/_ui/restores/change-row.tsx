@@ -37,7 +37,7 @@ export function ChangeRow({
   children,
 }: Props) {
   const [isOpen, setOpen] = useState(startsOpen);
-  const opens = children !== null;
+  const canOpen = children !== null;
   const summary = (
     <>
       {symbol}
@@ -50,14 +50,14 @@ export function ChangeRow({
           </Tag>
         )}
         {parts !== "" && <span className="t3 fs12">{parts}</span>}
-        {!opens && <span className={`t3 fs12 tn nowrap ${css.size}`}>{sizes}</span>}
+        {!canOpen && <span className={`t3 fs12 tn nowrap ${css.size}`}>{sizes}</span>}
       </span>
       {outcome}
     </>
   );
   return (
     <li className={css.row}>
-      {opens ? (
+      {canOpen ? (
         <button type="button" className={css.item} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           <IconChevronRight size={14} aria-hidden />
           {summary}
@@ -69,7 +69,7 @@ export function ChangeRow({
         </div>
       )}
       {notes}
-      {opens && isOpen && (
+      {canOpen && isOpen && (
         <div className={css.opened} data-opened>
           <LazyControl fallback={<SkeletonList rows={2} />}>{children}</LazyControl>
         </div>

@@ -27,14 +27,14 @@ export function EffectNote({ effect: { deleted, freedBytes, kept }, expiring = 0
       </Note>
     );
   }
-  const what = `${pluralize(deleted, ...words)}, ${formatBytes(freedBytes)}`;
+  const deletedText = `${pluralize(deleted, ...words)}, ${formatBytes(freedBytes)}`;
   return (
     <Note
       tone="warn"
       title={
         isChanged
-          ? `Retention will delete ${what} one hour after you save.`
-          : `Retention will soon delete ${what}.`
+          ? `Retention will delete ${deletedText} one hour after you save.`
+          : `Retention will soon delete ${deletedText}.`
       }
     >
       {formatNumber(kept)} will be kept{soon}.{isChanged && " You can change the rules until then."}

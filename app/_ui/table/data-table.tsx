@@ -88,12 +88,12 @@ function Head<Row>({ columns, hasActions }: { columns: readonly Column<Row>[]; h
   return (
     <thead>
       <tr>
-        {columns.map((column, at) => (
+        {columns.map((column, index) => (
           <th
             key={column.id ?? column.head}
             scope="col"
             aria-sort={column.sorted}
-            {...buildSharedCellProps(column, at)}
+            {...buildSharedCellProps(column, index)}
           >
             {column.heading ?? <span className={css.heading}>{column.head}</span>}
             {column.afterHead}
@@ -113,8 +113,8 @@ function Foot<Row>({ columns }: { columns: readonly Column<Row>[] }) {
   return (
     <tfoot>
       <tr>
-        {columns.map((column, at) => (
-          <td key={column.id ?? column.head} {...buildSharedCellProps(column, at)}>
+        {columns.map((column, index) => (
+          <td key={column.id ?? column.head} {...buildSharedCellProps(column, index)}>
             {column.foot}
           </td>
         ))}

@@ -26,13 +26,13 @@ type Props<Row> = RowLook & {
 
 function Cells<Row>({ row, columns }: Pick<Props<Row>, "row" | "columns">) {
   let next = 0;
-  return columns.map((column, at) => {
-    if (at < next) return null;
+  return columns.map((column, index) => {
+    if (index < next) return null;
     const span = column.span?.(row) ?? 1;
-    next = at + span;
+    next = index + span;
     const Cell = column.rowHead ? "th" : "td";
     const content = column.cell(row);
-    const phone = span > 1 && at > 0 ? "line" : getPhoneSlot(column, at);
+    const phone = span > 1 && index > 0 ? "line" : getPhoneSlot(column, index);
     return (
       <Cell
         key={column.id ?? column.head}
@@ -55,7 +55,7 @@ function Cells<Row>({ row, columns }: Pick<Props<Row>, "row" | "columns">) {
 }
 
 function PlainRow<Row>({ id, row, columns, actions, below, selected, tone, className }: Props<Row>) {
-  const more = below?.(row) ?? null;
+  const extraLine = below?.(row) ?? null;
   return (
     <>
       <tr
@@ -68,9 +68,9 @@ function PlainRow<Row>({ id, row, columns, actions, below, selected, tone, class
         <Cells row={row} columns={columns} />
         {actions && <td className={css.actions}>{actions(row)}</td>}
       </tr>
-      {more !== null && (
+      {extraLine !== null && (
         <tr className={css.below}>
-          <td colSpan={columns.length + (actions ? 1 : 0)}>{more}</td>
+          <td colSpan={columns.length + (actions ? 1 : 0)}>{extraLine}</td>
         </tr>
       )}
     </>

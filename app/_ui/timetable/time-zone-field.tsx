@@ -35,7 +35,7 @@ export function TimeZoneField({ value, onChange, description }: Props) {
   );
 }
 
-const none: readonly string[] = [];
+const noTimeZones: readonly string[] = [];
 let cachedTimeZones: readonly string[] | undefined;
 
 /** Suggests the time zones that this browser knows. The server may accept more, and reports invalid ones. */
@@ -43,5 +43,5 @@ const useTimeZones = (): readonly string[] =>
   useSyncExternalStore(
     () => () => undefined,
     () => (cachedTimeZones ??= ["UTC", ...Intl.supportedValuesOf("timeZone")]),
-    () => none,
+    () => noTimeZones,
   );

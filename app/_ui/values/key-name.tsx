@@ -30,11 +30,11 @@ export function KeyName({
   dimsFolder = false,
 }: Props) {
   const words = formatKeyName(text, charsMax);
-  const whole = formatKeyName(text, titleCharsMax);
+  const titleText = formatKeyName(text, titleCharsMax);
   const nameAt = dimsFolder ? words.lastIndexOf("/", words.length - 2) + 1 : 0;
   return (
     <>
-      <bdi className={`mono ${className}`} title={whole}>
+      <bdi className={`mono ${className}`} title={titleText}>
         {nameAt > 0 && (
           <span className="t3">
             <VisibleText text={words.slice(0, nameAt)} />

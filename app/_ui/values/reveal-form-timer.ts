@@ -24,9 +24,9 @@ export function useReveal<T>(reveal: (reason: string) => Promise<T>) {
     if (revealed === null) return;
     const hide = () => setShown(null);
     const timer = setInterval(() => {
-      const left = Math.ceil((revealed.untilMs - Date.now()) / 1_000);
-      if (left <= 0) hide();
-      else setSecondsLeft(left);
+      const remainingSeconds = Math.ceil((revealed.untilMs - Date.now()) / 1_000);
+      if (remainingSeconds <= 0) hide();
+      else setSecondsLeft(remainingSeconds);
     }, 250);
     window.addEventListener("pagehide", hide);
     return () => {

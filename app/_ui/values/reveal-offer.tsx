@@ -20,12 +20,12 @@ export function RevealOffer({ values, purpose, onOpen, ...form }: Props) {
   const title = describeRedaction(values);
   if (title === null) return null;
   if (purpose !== null) {
-    const what = values.before !== null && values.after !== null ? "both values" : "the value";
+    const subject = values.before !== null && values.after !== null ? "both values" : "the value";
     return (
       <div ref={focusForm} className={css.offer}>
         <RevealForm
           title={purpose === "save" ? "Reveal the value first, and then copy or download it" : title}
-          what={what}
+          what={subject}
           {...form}
         />
       </div>

@@ -52,11 +52,13 @@ export function countHiddenLinesBefore(hunk: TextDiffHunk, previous: TextDiffHun
 /** The first `linesMax` lines of all hunks, because the layout of many thousand rows takes seconds. */
 export function limitHunkLines(hunks: readonly TextDiffHunk[], linesMax: number): readonly TextDiffHunk[] {
   const limitedHunks: TextDiffHunk[] = [];
-  let left = linesMax;
+  let remainingLines = linesMax;
   for (const hunk of hunks) {
-    if (left <= 0) break;
-    limitedHunks.push(hunk.lines.length <= left ? hunk : { lines: hunk.lines.slice(0, left) });
-    left -= hunk.lines.length;
+    if (remainingLines <= 0) break;
+    limitedHunks.push(
+      hunk.lines.length <= remainingLines ? hunk : { lines: hunk.lines.slice(0, remainingLines) },
+    );
+    remainingLines -= hunk.lines.length;
   }
   return limitedHunks;
 }

@@ -71,9 +71,9 @@ function TextLines({ text }: { text: string }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <pre className={css.whole} tabIndex={0} onCopy={copySelectedLines}>
-      {text.split(/(?<=\n)/).map((line, at) => (
+      {text.split(/(?<=\n)/).map((line, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a text never move
-        <span key={at} data-number={at + 1} data-line="" data-continues="">
+        <span key={index} data-number={index + 1} data-line="" data-continues="">
           <ValueText text={line} />
         </span>
       ))}

@@ -18,7 +18,7 @@ describe("JSON", () => {
   });
 
   it("supports a megabyte and a thousand nested lists", () => {
-    const long = JSON.stringify(Array.from({ length: 50_000 }, (_, at) => ({ at, text: "x y" })));
+    const long = JSON.stringify(Array.from({ length: 50_000 }, (_, index) => ({ at: index, text: "x y" })));
     expect(indentJson(long)).toBe(JSON.stringify(JSON.parse(long), null, 2));
     expect(indentJson("[".repeat(5_000) + "]".repeat(5_000)).length).toBeLessThan(3_000_000);
   });

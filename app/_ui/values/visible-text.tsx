@@ -11,13 +11,13 @@ const picture = /([\u2400-\u2421])/;
 export function VisibleText({ text }: { text: string }) {
   const parts = text.split(picture);
   if (parts.length === 1) return text;
-  return parts.map((part, at) =>
-    at % 2 === 0 ? (
+  return parts.map((part, index) =>
+    index % 2 === 0 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text have no other identity
-      <Fragment key={at}>{part}</Fragment>
+      <Fragment key={index}>{part}</Fragment>
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text have no other identity
-      <span key={at} className={css.control} data-name={names[part.charCodeAt(0) - 0x2400]}>
+      <span key={index} className={css.control} data-name={names[part.charCodeAt(0) - 0x2400]}>
         {part === "␠" ? " " : part}
       </span>
     ),

@@ -16,7 +16,7 @@ type Props = { ways: ConfirmationView; hasPasskeys: boolean; next: string };
 /** Sets up two-factor authentication, or asks for it if the user has it already. */
 export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
   // If the session still lacks something, the next page leads back here.
-  const goOn = useCallback(() => window.location.assign(next), [next]);
+  const openNextPage = useCallback(() => window.location.assign(next), [next]);
   return (
     <fieldset disabled={!useHydrated()} style={{ display: "contents" }}>
       <h1 className="med" style={{ fontSize: 16 }}>
@@ -24,9 +24,9 @@ export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
       </h1>
       <p className="t2">{describeNextStep(ways)}</p>
       {ways.lacks === "enrollment" ? (
-        <Enroll name={ways.name} hasPasskeys={hasPasskeys} onClose={goOn} />
+        <Enroll name={ways.name} hasPasskeys={hasPasskeys} onClose={openNextPage} />
       ) : (
-        <ConfirmWays ways={ways} onConfirmed={goOn} />
+        <ConfirmWays ways={ways} onConfirmed={openNextPage} />
       )}
       <Button variant="subtle" size="xs" onClick={() => void leave()}>
         Sign out
@@ -58,8 +58,8 @@ function Enroll({ name, hasPasskeys, onClose }: { name: string; hasPasskeys: boo
         </Button>
       )}
       <DialogSlot dialog={dialog}>
-        {({ opened }, what) =>
-          what === "app" ? (
+        {({ opened }, dialogName) =>
+          dialogName === "app" ? (
             <SetUpAppDialog name={name} opened={opened} onClose={onClose} />
           ) : (
             <AddPasskeyDialog opened={opened} onClose={onClose} />

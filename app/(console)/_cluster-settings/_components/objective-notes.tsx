@@ -17,10 +17,13 @@ const notesMax = 3;
 /** The clusters whose schedules can't meet their RPO. @param dc limits it to this datacenter. */
 export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const wanted = datacenters.filter(
+  const shownDatacenters = datacenters.filter(
     (datacenter) => dc === undefined || toScopeKey(datacenter) === toScopeKey(dc),
   );
-  const groups = groupBy(wanted, (datacenter) => `${datacenter.clusterId} ${datacenter.objectiveMinutes}`);
+  const groups = groupBy(
+    shownDatacenters,
+    (datacenter) => `${datacenter.clusterId} ${datacenter.objectiveMinutes}`,
+  );
   const notes = [...groups].flatMap(([key, groupDatacenters]) => {
     const [first] = groupDatacenters;
     const unmet = first && describeUnmetRpo(groupDatacenters, first.objectiveMinutes);

@@ -37,9 +37,9 @@ function Entries({ entries, depth }: { entries: readonly (readonly [string, Fiel
   const [limit, setLimit] = useState(shownAtFirst);
   return (
     <ul className={css.entries}>
-      {entries.slice(0, limit).map(([name, value], at) => (
+      {entries.slice(0, limit).map(([name, value], index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the fields of a record keep their places
-        <Entry key={`${at}-${name}`} name={name} value={value} depth={depth} />
+        <Entry key={`${index}-${name}`} name={name} value={value} depth={depth} />
       ))}
       {entries.length > limit && (
         <li>
@@ -78,7 +78,7 @@ function Entry({ name, value, depth }: { name: string; value: Field; depth: numb
 
 /** The inner fields of a value, or null for a single value. */
 function listInnerFields(value: Field): (readonly [string, Field])[] | null {
-  if (Array.isArray(value)) return value.map((item, at) => [String(at), item] as const);
+  if (Array.isArray(value)) return value.map((item, index) => [String(index), item] as const);
   if (
     !isObject(value) ||
     isRedacted(value) ||

@@ -20,7 +20,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
   const [reason, setReason] = useState("");
   const summary = useQuery(contentsSummaryQuery(id));
   const vaultTitle = describeVaultOverlap(path, summary.data?.vaultPaths ?? null);
-  const act = useAction(exportFolder, (ticket) => {
+  const download = useAction(exportFolder, (ticket) => {
     startDownload(ticket);
     onClose();
   });
@@ -31,9 +31,9 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
       title="Download folder"
       verb="Download"
       failed="Could not download the folder."
-      act={act}
+      act={download}
       fields={["reason"]}
-      onAct={() => act.mutate({ id, path, reason })}
+      onAct={() => download.mutate({ id, path, reason })}
     >
       <p style={{ overflowWrap: "anywhere" }}>
         You get all keys in <KeyName text={path} className="" /> as the JSON of{" "}
@@ -53,7 +53,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
         maxLength={reasonCharsMax}
         autoComplete="off"
         value={reason}
-        error={pickFieldErrors(act.error, ["reason"]).reason}
+        error={pickFieldErrors(download.error, ["reason"]).reason}
         onChange={(event) => setReason(event.currentTarget.value)}
       />
     </ActionDialog>

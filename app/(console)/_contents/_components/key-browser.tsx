@@ -36,10 +36,10 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
   const tree = useTree(id, atFirst);
   const { keyId } = url;
   // Also opens the target of the Back button and of links within the page.
-  const seen = useRef(keyId);
+  const lastKeyId = useRef(keyId);
   useEffect(() => {
-    if (keyId === null || seen.current === keyId) return;
-    seen.current = keyId;
+    if (keyId === null || lastKeyId.current === keyId) return;
+    lastKeyId.current = keyId;
     tree.openAll(listAncestorIds(keyId));
   });
   const [searched, setSearched] = useState<KeyEntry | null>(null);
@@ -164,16 +164,16 @@ function useTree(id: string, openAtFirst: readonly string[]) {
   const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set(openAtFirst));
   const [cursors, setCursors] = useState<ReadonlyMap<string, readonly Cursor[]>>(new Map());
 
-  const wanted = ["", ...open].flatMap((prefix) =>
+  const pagesToLoad = ["", ...open].flatMap((prefix) =>
     (cursors.get(prefix) ?? firstPage).map((cursor) => ({ prefix, cursor })),
   );
   const answers = useQueries({
-    queries: wanted.map(({ prefix, cursor }) =>
+    queries: pagesToLoad.map(({ prefix, cursor }) =>
       keyChildrenQuery({ id, prefix, limit: keysPerPage, ...(cursor === null ? {} : { cursor }) }),
     ),
   });
   const pages = new Map<string, PageState[]>();
-  for (const [at, { prefix }] of wanted.entries()) {
+  for (const [at, { prefix }] of pagesToLoad.entries()) {
     const answer = answers[at];
     if (answer === undefined) continue;
     const { data, error, refetch } = answer;

@@ -36,13 +36,13 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
   const entries = pages.flatMap((page) => page.rows);
   const scanned = pages.reduce((sum, page) => sum + page.scanned, 0);
   const paused = pages.at(-1)?.ended === "budget" && hasNextPage;
-  const goOn = useCallback(() => {
+  const loadNextPage = useCallback(() => {
     if (hasNextPage && !isFetchingNextPage && !isFetchNextPageError) void fetchNextPage();
   }, [hasNextPage, isFetchingNextPage, isFetchNextPageError, fetchNextPage]);
   // The server paused so that others can work. This requests the rest.
   useEffect(() => {
-    if (paused) goOn();
-  }, [paused, goOn]);
+    if (paused) loadNextPage();
+  }, [paused, loadNextPage]);
 
   if (query.isPending) {
     return (
@@ -75,7 +75,7 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
           onSelect={({ child }) => child.entry !== null && onSelect(child.entry)}
           onOpen={doNothing}
           onMore={doNothing}
-          onEnd={goOn}
+          onEnd={loadNextPage}
         />
       ) : (
         <div className={css.message}>
@@ -101,6 +101,6 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
   );
 }
 
-function describeMatchCount(count: number, more: boolean): string {
-  return more ? `${formatNumber(count)} keys so far` : pluralize(count, "key");
+function describeMatchCount(count: number, hasMore: boolean): string {
+  return hasMore ? `${formatNumber(count)} keys so far` : pluralize(count, "key");
 }

@@ -36,7 +36,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
   const heights = useMemo(() => Array<number>(rows.length).fill(height), [rows.length, height]);
   const { first, last, seen: inView, tops, show, center } = useWindow(scroller, heights);
   // The current row is always rendered, because screen readers are on it.
-  const seen = [
+  const renderedIndexes = [
     ...(current < first ? [current] : []),
     ...inView,
     ...(current > last && current < rows.length ? [current] : []),
@@ -101,7 +101,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
       onKeyDown={onKeyDown}
     >
       <div role="none" style={{ height: tops[rows.length], position: "relative" }}>
-        {seen.map((at) => {
+        {renderedIndexes.map((at) => {
           const row = rows[at];
           if (row === undefined) return null;
           return (

@@ -20,13 +20,13 @@ const phoneColumns = 4;
 /** The records that are loaded so far, in the server's order. */
 export function RecordTable({ kind, rows, current, onOpen }: Props) {
   const columns = getRecordColumns(kind).map(
-    ({ head, num = false, cell }, at): Column<RecordRow> => ({
+    ({ head, num = false, cell }, index): Column<RecordRow> => ({
       head,
       numeric: num,
       className: css.cell,
-      ...(at >= phoneColumns && { phone: "hidden" }),
+      ...(index >= phoneColumns && { phone: "hidden" }),
       cell: (row) =>
-        at > 0 ? (
+        index > 0 ? (
           <span className={css.words}>{cell(row.fields, row)}</span>
         ) : (
           <button type="button" className={css.words} onClick={() => onOpen(row.identity)} data-opens>

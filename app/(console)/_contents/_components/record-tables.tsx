@@ -58,11 +58,11 @@ function Records({ id, kind, url }: Props) {
   useEffect(() => {
     if (paused && !isFetchingNextPage) void fetchNextPage();
   }, [paused, isFetchingNextPage, fetchNextPage]);
-  const listed = rows.find((row) => row.identity === url.record);
-  const record = useLinkedRecord(id, kind, url.record, listed, !query.isPending);
-  const more = useRef<HTMLDivElement>(null);
+  const listedRow = rows.find((row) => row.identity === url.record);
+  const record = useLinkedRecord(id, kind, url.record, listedRow, !query.isPending);
+  const loadMoreRef = useRef<HTMLDivElement>(null);
   useOnNearlyVisible(
-    more,
+    loadMoreRef,
     hasNextPage && !isFetchingNextPage && !query.isFetchNextPageError,
     () => void fetchNextPage(),
   );
@@ -103,7 +103,7 @@ function Records({ id, kind, url }: Props) {
             <RecordTable kind={kind} rows={rows} current={url.record} onOpen={url.showRecord} />
           )}
           {hasNextPage && (
-            <div ref={more} className={css.more}>
+            <div ref={loadMoreRef} className={css.more}>
               {query.isFetchNextPageError ? (
                 <ErrorNote title="Could not load more records." error={query.error}>
                   <button type="button" className="link" onClick={() => void fetchNextPage()}>
@@ -144,22 +144,23 @@ function useLinkedRecord(
   id: string,
   kind: TableKind,
   identity: string | null,
-  listed: RecordRow | undefined,
+  listedRow: RecordRow | undefined,
   ready: boolean,
 ) {
-  const wanted = identity !== null && listed === undefined && ready;
+  const isLookupNeeded = identity !== null && listedRow === undefined && ready;
   const query = useInfiniteQuery({
     ...recordsQuery({ id, kind, text: (identity ?? "").slice(0, 200), limit: 50 }),
-    enabled: wanted,
+    enabled: isLookupNeeded,
   });
   const pages = query.data?.pages ?? [];
-  const row = listed ?? pages.flatMap((page) => page.rows).find((record) => record.identity === identity);
-  const goOn = wanted && row === undefined && query.hasNextPage && !query.isFetching && !query.isError;
+  const row = listedRow ?? pages.flatMap((page) => page.rows).find((record) => record.identity === identity);
+  const shouldLoadNextPage =
+    isLookupNeeded && row === undefined && query.hasNextPage && !query.isFetching && !query.isError;
   const { fetchNextPage } = query;
   useEffect(() => {
-    if (goOn) void fetchNextPage();
-  }, [goOn, fetchNextPage]);
-  return { row, missing: wanted && row === undefined && !query.isFetching && !goOn };
+    if (shouldLoadNextPage) void fetchNextPage();
+  }, [shouldLoadNextPage, fetchNextPage]);
+  return { row, missing: isLookupNeeded && row === undefined && !query.isFetching && !shouldLoadNextPage };
 }
 
 /** Calls `act` when the end of the list is nearly visible. */
@@ -168,15 +169,15 @@ function useOnNearlyVisible(
   active: boolean,
   onVisible: () => void,
 ): void {
-  const latest = useRef(onVisible);
+  const latestCallback = useRef(onVisible);
   useEffect(() => {
-    latest.current = onVisible;
+    latestCallback.current = onVisible;
   });
   useEffect(() => {
     const { current } = target;
     if (!active || current === null) return;
     const watcher = new IntersectionObserver(
-      (entries) => entries.some((entry) => entry.isIntersecting) && latest.current(),
+      (entries) => entries.some((entry) => entry.isIntersecting) && latestCallback.current(),
       { rootMargin: "400px" },
     );
     watcher.observe(current);

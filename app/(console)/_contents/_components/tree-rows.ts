@@ -36,7 +36,9 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
   const { prefix, level, parent } = folder;
   const folderPages = pages(prefix);
   const isWhole = folderPages.at(-1)?.data?.nextCursor === null;
-  const of = isWhole ? folderPages.reduce((sum, page) => sum + (page.data?.rows.length ?? 0), 0) : null;
+  const siblingCount = isWhole
+    ? folderPages.reduce((sum, page) => sum + (page.data?.rows.length ?? 0), 0)
+    : null;
   let index = 0;
   for (const page of folderPages) {
     if (page.data === undefined) {
@@ -57,7 +59,7 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
         child,
         level,
         position: index,
-        of,
+        of: siblingCount,
         open: isOpen,
         parent,
       });
@@ -78,7 +80,7 @@ export const toKeyRowId = (keyId: string) => `k:${keyId}`;
 
 /** Search results as rows of the same type: one level with whole keys. */
 export function toFlatRows(entries: readonly KeyEntry[], isWhole: boolean): TreeRow[] {
-  return entries.map((entry, at) => ({
+  return entries.map((entry, index) => ({
     type: "child",
     id: toKeyRowId(entry.keyId),
     child: {
@@ -90,7 +92,7 @@ export function toFlatRows(entries: readonly KeyEntry[], isWhole: boolean): Tree
       entry,
     },
     level: 1,
-    position: at + 1,
+    position: index + 1,
     of: isWhole ? entries.length : null,
     open: false,
     parent: -1,

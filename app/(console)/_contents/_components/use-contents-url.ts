@@ -18,8 +18,8 @@ export function useContentsUrl() {
     kind,
     record: kind === null ? null : state.record,
     text: state.text,
-    showTab: (next: SnapshotTab, how: "push" | "replace" = "push") =>
-      setState({ ...toTabParams(next), record: null, text: null }, how),
+    showTab: (next: SnapshotTab, historyMode: "push" | "replace" = "push") =>
+      setState({ ...toTabParams(next), record: null, text: null }, historyMode),
     showKey: (key: string | null) => setState({ key, ...(key === null ? {} : { prefix: null }) }),
     showFolder: (prefix: string | null) => setState({ prefix, key: null }),
     search: (pattern: string) => setState({ pattern: pattern === "" ? null : pattern, key: null }),

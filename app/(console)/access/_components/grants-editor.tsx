@@ -53,11 +53,11 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
       <div id={id} className={css.label} style={{ marginBottom: 0 }}>
         Roles
       </div>
-      {value.map((draft, at) => (
+      {value.map((draft, index) => (
         <div key={draft.key} className={css.grant}>
           <RoleSelect
             draft={draft}
-            number={at + 1}
+            number={index + 1}
             grantable={grantable}
             onChange={(role) =>
               replaceDraft({ ...draft, role, scope: chooseAllowedScope(role, draft.scope, grantable) })
@@ -65,13 +65,13 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
           />
           <ScopeSelect
             draft={draft}
-            number={at + 1}
+            number={index + 1}
             clusters={clusters}
             grantable={grantable}
             onChange={(scope) => replaceDraft({ ...draft, scope })}
           />
           <ActionIcon
-            aria-label={`Remove role ${at + 1}`}
+            aria-label={`Remove role ${index + 1}`}
             disabled={value.length === 1}
             onClick={() => remove(draft.key)}
           >
@@ -115,7 +115,7 @@ function chooseAllowedScope(role: Role, scope: string, grantable: Grantable | un
 function mayGrant(role: Role, scope: string, grantable: Grantable | undefined): boolean {
   const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
-  return scopes.some((within) => covers(within, parseScopeOption(scope)));
+  return scopes.some((grantableScope) => covers(grantableScope, parseScopeOption(scope)));
 }
 
 type RoleProps = {

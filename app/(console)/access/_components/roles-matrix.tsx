@@ -11,7 +11,7 @@ import css from "./roles-matrix.module.css";
 
 type Line = ReturnType<typeof groupPermissions>[number]["permissions"][number];
 
-const what: Column<Line> = {
+const permissionColumn: Column<Line> = {
   head: "Permission",
   rowHead: true,
   wraps: true,
@@ -37,14 +37,14 @@ const createRoleColumn = (role: Role, isMine: boolean): Column<Line> => ({
 
 /** The permissions of each role, as the server checks them. Rendered on the server, so browsers load no code for it. */
 export function RolesMatrix({ grants }: { grants: readonly Grant[] }) {
-  const mine = new Set(grants.map((grant) => grant.role));
+  const viewerRoles = new Set(grants.map((grant) => grant.role));
   return (
     <AccessFrame tab="roles" sub="assigned for all clusters, one cluster or one datacenter">
       <Panel aria-label="Role permissions">
         <DataTable
           label="Permissions by role"
           narrow
-          columns={[what, ...roles.map((role) => createRoleColumn(role, mine.has(role)))]}
+          columns={[permissionColumn, ...roles.map((role) => createRoleColumn(role, viewerRoles.has(role)))]}
           groups={groupPermissions().map(({ title, permissions }) => ({
             key: title,
             head: title,

@@ -40,7 +40,7 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
   const dialog = useDialog<Open>();
   const [withOver, setWithOver] = useState(false);
   const allTokens = tokens.data?.tokens;
-  const over = allTokens?.filter(isOver).length ?? 0;
+  const inactiveCount = allTokens?.filter(isOver).length ?? 0;
   const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isOver(token));
   const make = (
     <CreateTokenButton
@@ -64,9 +64,9 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
           onRetry={() => void tokens.refetch()}
         />
       )}
-      {over > 0 && (
+      {inactiveCount > 0 && (
         <div className={`row ${css.chips}`}>
-          <ToggleChip label={`Revoked and expired (${over})`} on={withOver} onChange={setWithOver} />
+          <ToggleChip label={`Revoked and expired (${inactiveCount})`} on={withOver} onChange={setWithOver} />
         </div>
       )}
       {can.allowed && (allTokens !== undefined || tokens.error === null) && (

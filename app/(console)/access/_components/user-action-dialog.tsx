@@ -46,8 +46,8 @@ export function UserActionDialog({ act, user, opened, onClose }: Props) {
       onClose={onClose}
       result={made && <PasswordShown made={made} onClose={onClose} />}
     >
-      {words.lines.map((line, at) => (
-        <p key={line} className={at === 0 ? undefined : "t2"}>
+      {words.lines.map((line, index) => (
+        <p key={line} className={index === 0 ? undefined : "t2"}>
           {line}
         </p>
       ))}

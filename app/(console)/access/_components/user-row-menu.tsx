@@ -18,7 +18,7 @@ export type UserMenuAction = UserAction | "roles";
 type Props = { user: UserView; onAct: (act: UserMenuAction, user: UserView) => void };
 
 export function UserRowMenu({ user, onAct }: Props) {
-  const why = explainBlockedUserActions(user);
+  const disabledReasons = explainBlockedUserActions(user);
   const createActionHandler = (name: UserMenuAction) => () => onAct(name, user);
   const disabled = user.disabledAt !== null;
   return (
@@ -29,37 +29,37 @@ export function UserRowMenu({ user, onAct }: Props) {
           label: "Change roles…",
           icon: IconUserCog,
           onSelect: createActionHandler("roles"),
-          disabledReason: why.roles,
+          disabledReason: disabledReasons.roles,
         },
         {
           label: "Reset password…",
           icon: IconKey,
           onSelect: createActionHandler("password"),
-          disabledReason: why.password,
+          disabledReason: disabledReasons.password,
         },
         {
           label: "Reset two-factor…",
           icon: IconShieldX,
           onSelect: createActionHandler("secondFactor"),
-          disabledReason: why.secondFactor,
+          disabledReason: disabledReasons.secondFactor,
         },
         {
           label: "Sign out everywhere…",
           icon: IconDeviceDesktopOff,
           onSelect: createActionHandler("sessions"),
-          disabledReason: why.sessions,
+          disabledReason: disabledReasons.sessions,
         },
         {
           label: user.breakGlass ? "Remove break-glass access…" : "Make break-glass account…",
           icon: IconShieldCheck,
           onSelect: createActionHandler(user.breakGlass ? "breakGlassOff" : "breakGlassOn"),
-          disabledReason: why.breakGlass,
+          disabledReason: disabledReasons.breakGlass,
         },
         {
           label: disabled ? "Enable…" : "Disable…",
           icon: disabled ? IconUserCheck : IconUserOff,
           onSelect: createActionHandler(disabled ? "enable" : "disable"),
-          disabledReason: why.disable,
+          disabledReason: disabledReasons.disable,
           danger: !disabled,
           rule: true,
         },
@@ -67,7 +67,7 @@ export function UserRowMenu({ user, onAct }: Props) {
           label: "Remove…",
           icon: IconTrash,
           onSelect: createActionHandler("remove"),
-          disabledReason: why.remove,
+          disabledReason: disabledReasons.remove,
           danger: true,
         },
       ]}

@@ -60,7 +60,7 @@ export function UsersView() {
         <Panel aria-busy={users.isPending}>
           {list === undefined && <SkeletonList rows={4} />}
           {list !== undefined && (
-            <UserTable users={list.people} onAct={(act, user) => dialog.open({ act, user })} />
+            <UserTable users={list.people} onAct={(action, user) => dialog.open({ act: action, user })} />
           )}
         </Panel>
       )}

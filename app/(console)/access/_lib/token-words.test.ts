@@ -4,7 +4,7 @@ import { buildCurlExample, isExpiringSoon } from "./token-words.ts";
 
 const now = Date.parse("2026-07-23T00:00:00Z");
 
-function token(given: Partial<TokenView>): TokenView {
+function token(overrides: Partial<TokenView>): TokenView {
   return {
     id: "t-1",
     name: "ci",
@@ -19,7 +19,7 @@ function token(given: Partial<TokenView>): TokenView {
     revokedAt: null,
     unserved: null,
     state: "active",
-    ...given,
+    ...overrides,
   };
 }
 

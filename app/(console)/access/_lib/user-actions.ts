@@ -41,9 +41,9 @@ function describeTokenEffect({ tokens }: UserView, singular: string, plural: str
 }
 
 /** The texts of the confirmation dialog: what happens, and what doesn't. */
-export function describeUserAction(act: UserAction, user: UserView): ActWords {
+export function describeUserAction(action: UserAction, user: UserView): ActWords {
   const { name } = user;
-  switch (act) {
+  switch (action) {
     case "password":
       return {
         title: `Reset password for ${name}`,
@@ -131,6 +131,6 @@ export function describeUserAction(act: UserAction, user: UserView): ActWords {
         failed: "Could not remove the user.",
       };
     default:
-      return act satisfies never;
+      return action satisfies never;
   }
 }

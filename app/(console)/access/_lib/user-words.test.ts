@@ -9,7 +9,7 @@ import {
 
 const local = { password: true, code: false, passkeys: 0, provider: null };
 
-function user(given: Partial<UserView>): UserView {
+function user(overrides: Partial<UserView>): UserView {
   return {
     id: "u-1",
     name: "sam",
@@ -26,7 +26,7 @@ function user(given: Partial<UserView>): UserView {
     tokens: 0,
     you: false,
     keptBecause: null,
-    ...given,
+    ...overrides,
   };
 }
 
@@ -55,10 +55,12 @@ describe("the warning about a weak sign-in", () => {
 
 describe("explainBlockedUserActions", () => {
   it("keeps the last administrator, with the server's reason", () => {
-    const kept = explainBlockedUserActions(user({ keptBecause: "This is the last administrator." }));
-    expect(kept.disable).toBe("This is the last administrator.");
-    expect(kept.remove).toBe("This is the last administrator.");
-    expect(kept.roles).toBeNull();
+    const disabledReasons = explainBlockedUserActions(
+      user({ keptBecause: "This is the last administrator." }),
+    );
+    expect(disabledReasons.disable).toBe("This is the last administrator.");
+    expect(disabledReasons.remove).toBe("This is the last administrator.");
+    expect(disabledReasons.roles).toBeNull();
   });
 
   it("offers no password to users of the identity provider", () => {

@@ -2,12 +2,12 @@ import type { UserView } from "#core/platform/access/contract.ts";
 
 /** A user's sign-in methods: `password`, `Okta`, `password, 2 passkeys`. */
 export function describeSignInMethods({ password, passkeys, provider }: UserView["ways"]): string {
-  const ways = [
+  const methods = [
     ...(provider === null ? [] : [provider]),
     ...(password ? ["password"] : []),
     ...(passkeys === 0 ? [] : [passkeys === 1 ? "passkey" : `${passkeys} passkeys`]),
   ];
-  return ways.length === 0 ? "nothing" : ways.join(", ");
+  return methods.length === 0 ? "nothing" : methods.join(", ");
 }
 
 /** What is required besides the password, or null. */

@@ -58,16 +58,16 @@ export function AppPanel({ account }: { account: AccountView }) {
         )}
       </PanelBody>
       <DialogSlot dialog={dialog}>
-        {(common, what) => <AppDialog what={what} name={account.name} {...common} />}
+        {(common, dialogName) => <AppDialog dialogName={dialogName} name={account.name} {...common} />}
       </DialogSlot>
     </Panel>
   );
 }
 
-type DialogProps = { what: Open; name: string; opened: boolean; onClose: () => void };
+type DialogProps = { dialogName: Open; name: string; opened: boolean; onClose: () => void };
 
-function AppDialog({ what, ...props }: DialogProps) {
-  switch (what) {
+function AppDialog({ dialogName, ...props }: DialogProps) {
+  switch (dialogName) {
     case "set-up":
       return <SetUpAppDialog {...props} />;
     case "codes":
@@ -75,7 +75,7 @@ function AppDialog({ what, ...props }: DialogProps) {
     case "remove":
       return <RemoveAppDialog {...props} />;
     default:
-      return what satisfies never;
+      return dialogName satisfies never;
   }
 }
 

@@ -37,7 +37,11 @@ export function PasskeysPanel({ account }: { account: AccountView }) {
       {passkeys.length > 0 && (
         <ul aria-label="Passkeys">
           {passkeys.map((passkey) => (
-            <PasskeyLine key={passkey.id} passkey={passkey} onAct={(act) => dialog.open({ act, passkey })} />
+            <PasskeyLine
+              key={passkey.id}
+              passkey={passkey}
+              onAct={(action) => dialog.open({ act: action, passkey })}
+            />
           ))}
         </ul>
       )}
@@ -88,7 +92,7 @@ function explainPasskeyUnavailable({ passkeySupport, ways }: AccountView): strin
   return passkeySupport.available ? null : (passkeySupport.reason ?? "Passkeys are not available here.");
 }
 
-type LineProps = { passkey: PasskeyView; onAct: (act: "rename" | "remove") => void };
+type LineProps = { passkey: PasskeyView; onAct: (action: "rename" | "remove") => void };
 
 function PasskeyLine({ passkey, onAct }: LineProps) {
   return (

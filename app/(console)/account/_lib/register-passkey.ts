@@ -11,10 +11,10 @@ export async function registerPasskey(options: {
   const { startRegistration } = await import("@simplewebauthn/browser");
   // The server's library created these options with an equivalent type from another package.
   const optionsJSON = options as PublicKeyCredentialCreationOptionsJSON;
-  const made = await startRegistration({ optionsJSON }).catch((cause: unknown) => {
+  const credential = await startRegistration({ optionsJSON }).catch((cause: unknown) => {
     throw new Error(describePasskeyError(cause), { cause });
   });
-  return { ...made };
+  return { ...credential };
 }
 
 /** Browsers reveal little here, so that pages can't find out which passkeys a user has. */

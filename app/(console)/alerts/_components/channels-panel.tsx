@@ -83,7 +83,7 @@ export function ChannelsPanel({ dialog }: { dialog: Dialog<OpenChannelDialog> })
             channel={channel}
             isTesting={test.isPending && test.variables === channel.id}
             onTest={() => test.mutate(channel.id)}
-            onAsk={(act) => dialog.open({ act, channel })}
+            onAsk={(action) => dialog.open({ act: action, channel })}
           />
         ))}
       </ul>
@@ -104,7 +104,7 @@ type LineProps = {
   channel: ChannelView;
   isTesting: boolean;
   onTest: () => void;
-  onAsk: (act: "edit" | "remove") => void;
+  onAsk: (action: "edit" | "remove") => void;
 };
 
 function Line({ channel, isTesting, onTest, onAsk }: LineProps) {

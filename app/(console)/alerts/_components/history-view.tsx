@@ -42,15 +42,15 @@ export function HistoryView() {
 
 /** The recently resolved alerts. */
 function ResolvedPanel({ alerts }: { alerts: readonly AlertView[] }) {
-  const over = alerts.filter(({ endedAt }) => endedAt !== null);
+  const resolvedAlerts = alerts.filter(({ endedAt }) => endedAt !== null);
   return (
     <Panel>
       <PanelHeader title="Recently resolved" />
-      {over.length === 0 && (
+      {resolvedAlerts.length === 0 && (
         <PanelBody className="t2">No warnings or critical alerts have been resolved yet.</PanelBody>
       )}
       <ul className={`lines ${css.list} ${css.resolved}`} aria-label="Recently resolved alerts">
-        {over.map((alert) => (
+        {resolvedAlerts.map((alert) => (
           <li key={alert.id}>
             <StateText state="done" word="Resolved" />
             <div>

@@ -74,21 +74,22 @@ function NotifiedChannels({ alert: { told } }: { alert: AlertView }) {
   if (!isManager) return null;
   const sent = told.filter(({ state }) => state === "sent");
   const missed = told.filter(({ state }) => state !== "sent");
-  const latest = sent
+  const latestSentAt = sent
     .map(({ at }) => at)
     .sort()
     .at(-1);
   if (told.length === 0) return "no notification sent";
   return (
     <>
-      {latest !== undefined && (
+      {latestSentAt !== undefined && (
         <>
-          sent to {sent.map(({ channelName }) => channelName).join(", ")} at <Time at={latest} as="short" />
+          sent to {sent.map(({ channelName }) => channelName).join(", ")} at{" "}
+          <Time at={latestSentAt} as="short" />
         </>
       )}
       {missed.length > 0 && (
         <span className="c-warn">
-          {latest !== undefined && ", "}
+          {latestSentAt !== undefined && ", "}
           not delivered to {missed.map(({ channelName }) => channelName).join(", ")}
         </span>
       )}

@@ -12,13 +12,15 @@ export function SilenceButton(subject: Pick<SilenceSubject, "alerts">) {
   const { alerts } = subject;
   const dialog = useDialog<SilenceSubject>();
   if (!useCanAll("alert.silence", alerts).allowed) return null;
-  const look = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
+  const buttonProps = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
   return (
     <>
-      <Button variant="ghost" {...look} onClick={() => dialog.open(subject)}>
+      <Button variant="ghost" {...buttonProps} onClick={() => dialog.open(subject)}>
         Silence…
       </Button>
-      <DialogSlot dialog={dialog}>{(common, what) => <SilenceDialog {...common} {...what} />}</DialogSlot>
+      <DialogSlot dialog={dialog}>
+        {(common, openedSubject) => <SilenceDialog {...common} {...openedSubject} />}
+      </DialogSlot>
     </>
   );
 }

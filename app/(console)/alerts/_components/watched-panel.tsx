@@ -85,8 +85,8 @@ function Notified({ isOn }: { isOn: boolean }) {
 function Last({ last }: Pick<Watched, "last">) {
   if (last === null) return <span className="t3">never</span>;
   const { clusterName, datacenter } = last;
-  const where = datacenter === null ? clusterName : formatDatacenterLabel({ clusterName, datacenter });
-  const suffix = where === "" ? "" : `, ${where}`;
+  const scopeLabel = datacenter === null ? clusterName : formatDatacenterLabel({ clusterName, datacenter });
+  const suffix = scopeLabel === "" ? "" : `, ${scopeLabel}`;
   if (last.endedAt === null) return <b className="med">now{suffix}</b>;
   return (
     <span className="t3">

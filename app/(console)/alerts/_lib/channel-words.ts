@@ -86,11 +86,13 @@ export function describeChannelAlerts({
   clusterId,
   datacenter,
 }: ChannelView): string {
-  const where = datacenter === null ? "" : ` for ${formatDatacenterLabel({ clusterId, datacenter })}`;
-  if (kind === "heartbeat") return `pinged every minute while the RPO is met${where}`;
-  if (kind === "consul") return `updated every minute${where}`;
-  const what = { critical: "critical alerts", warning: "critical alerts and warnings", notice: "all alerts" }[
-    leastSeverity
-  ];
-  return `${what}${where}${only.length === 0 ? "" : `, limited to ${pluralize(only.length, "alert type")}`}`;
+  const scopeText = datacenter === null ? "" : ` for ${formatDatacenterLabel({ clusterId, datacenter })}`;
+  if (kind === "heartbeat") return `pinged every minute while the RPO is met${scopeText}`;
+  if (kind === "consul") return `updated every minute${scopeText}`;
+  const severityText = {
+    critical: "critical alerts",
+    warning: "critical alerts and warnings",
+    notice: "all alerts",
+  }[leastSeverity];
+  return `${severityText}${scopeText}${only.length === 0 ? "" : `, limited to ${pluralize(only.length, "alert type")}`}`;
 }

@@ -13,11 +13,11 @@ type Props = { sections: readonly { tag: string; endpoints: readonly SearchableE
 /** Each typed word must occur in an endpoint's method, path, summary or permission. */
 export function FindEndpoints({ sections }: Props) {
   const [text, setText] = useState("");
-  const wanted = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const searchWords = text.toLowerCase().split(/\s+/).filter(Boolean);
   const matchingSections = sections
     .map(({ tag, endpoints }) => ({
       tag,
-      endpoints: endpoints.filter(({ words }) => wanted.every((word) => words.includes(word))),
+      endpoints: endpoints.filter(({ words }) => searchWords.every((word) => words.includes(word))),
     }))
     .filter(({ endpoints }) => endpoints.length > 0);
   const count = matchingSections.reduce((sum, { endpoints }) => sum + endpoints.length, 0);

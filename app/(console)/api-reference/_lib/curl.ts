@@ -11,8 +11,8 @@ type Given = {
 
 /** The request as a shell command. Placeholders are in capitals or an ellipsis. */
 export function buildEndpointCurl({ method, url, parameters, body, answer }: Given): string {
-  const needed = parameters.filter(({ location, required }) => location === "query" && required);
-  const query = needed.map(({ name }) => `${name}=${toUpperSnakeCase(name)}`).join("&");
+  const requiredFields = parameters.filter(({ location, required }) => location === "query" && required);
+  const query = requiredFields.map(({ name }) => `${name}=${toUpperSnakeCase(name)}`).join("&");
   const address = url.replace(/\{(\w+)\}/g, (_, name: string) => toUpperSnakeCase(name));
   return [
     "curl",
@@ -38,9 +38,9 @@ function buildBodyFlags(body: Content | null): string[] {
   if (!body.types.includes("application/json")) {
     return [`-H "Content-Type: ${body.types[0] ?? ""}"`, "--data-binary @backup.snap"];
   }
-  const needed = body.fields.filter((field) => field.required);
+  const requiredFields = body.fields.filter((field) => field.required);
   const example = JSON.stringify(
-    Object.fromEntries(needed.map((field) => [field.name, buildExampleValue(field)])),
+    Object.fromEntries(requiredFields.map((field) => [field.name, buildExampleValue(field)])),
   );
   return ['-H "Content-Type: application/json"', `-d ${quoteForShell(example)}`];
 }

@@ -46,8 +46,8 @@ export function toField(
   const children =
     inner.length <= 1 || depth >= depthMax
       ? toFields(only ?? {}, root, depth + 1)
-      : inner.map((alternative, at) => ({
-          name: at === 0 ? "either" : "or",
+      : inner.map((alternative, index) => ({
+          name: index === 0 ? "either" : "or",
           type: "object",
           required: false,
           notes: [],
@@ -57,9 +57,9 @@ export function toField(
 }
 
 /** The objects in a field: itself, the items of a list, or all alternatives. */
-function listInnerObjects(schema: Json, root: Json, within: readonly unknown[] = []): Json[] {
-  if (within.includes(schema.$ref ?? schema)) return [];
-  const inside = [...within, schema.$ref ?? schema];
+function listInnerObjects(schema: Json, root: Json, ancestors: readonly unknown[] = []): Json[] {
+  if (ancestors.includes(schema.$ref ?? schema)) return [];
+  const inside = [...ancestors, schema.$ref ?? schema];
   const target = resolveSchemaRef(schema, root);
   const options = listAlternatives(target);
   if (options.length > 0) return options.flatMap((option) => listInnerObjects(option, root, inside));
@@ -86,9 +86,9 @@ function resolveSchemaRef(schema: Json, root: Json): Json {
 /** A recursive type is only described once. */
 const recursiveTypeText = "the same";
 
-function describeType(schema: Json, root: Json, within: readonly unknown[] = []): string {
-  if (within.includes(schema.$ref ?? schema)) return recursiveTypeText;
-  const inside = [...within, schema.$ref ?? schema];
+function describeType(schema: Json, root: Json, ancestors: readonly unknown[] = []): string {
+  if (ancestors.includes(schema.$ref ?? schema)) return recursiveTypeText;
+  const inside = [...ancestors, schema.$ref ?? schema];
   const target = resolveSchemaRef(schema, root);
   if ("const" in target) return JSON.stringify(target.const);
   const values = toArrayOrEmpty(target.enum);
@@ -106,10 +106,10 @@ function describeType(schema: Json, root: Json, within: readonly unknown[] = [])
   return toStringOrEmpty(target.type) || "anything";
 }
 
-function describeArrayType(target: Json, root: Json, within: readonly unknown[]): string {
+function describeArrayType(target: Json, root: Json, ancestors: readonly unknown[]): string {
   const parts = toArrayOrEmpty(target.prefixItems).filter(isRecord);
-  if (parts.length > 0) return `[${parts.map((part) => describeType(part, root, within)).join(", ")}]`;
-  return `list of ${pluralizeType(describeType(toObjectOrEmpty(target.items), root, within))}`;
+  if (parts.length > 0) return `[${parts.map((part) => describeType(part, root, ancestors)).join(", ")}]`;
+  return `list of ${pluralizeType(describeType(toObjectOrEmpty(target.items), root, ancestors))}`;
 }
 
 const pluralizeType = (type: string): string =>

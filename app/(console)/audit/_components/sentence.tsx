@@ -14,9 +14,9 @@ type Props = { entry: Pick<AuditRow, "sentence" | "token" | "deletedSnapshot" | 
 export function Sentence({ entry: { sentence, token, deletedSnapshot, mentions } }: Props) {
   return (
     <>
-      {sentence.map(({ text, kind }, at) => (
+      {sentence.map(({ text, kind }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
-        <Fragment key={at}>
+        <Fragment key={index}>
           {kind === "words" ? (
             text
           ) : (
@@ -24,10 +24,10 @@ export function Sentence({ entry: { sentence, token, deletedSnapshot, mentions }
               text={text}
               className={classes[kind]}
               snapshots={mentions.snapshots}
-              hasNoun={sentence[at - 1]?.text.endsWith("snapshot ") === true}
+              hasNoun={sentence[index - 1]?.text.endsWith("snapshot ") === true}
             />
           )}
-          {at === 0 && token !== null && <Creator token={token} />}
+          {index === 0 && token !== null && <Creator token={token} />}
         </Fragment>
       ))}
       {deletedSnapshot !== null && (
@@ -44,12 +44,12 @@ type NamedProps = { text: string; className: string; snapshots: Mentions["snapsh
 /** Replaces the IDs of snapshots by their times, with links. A deleted snapshot keeps its ID. */
 function TextWithSnapshotLinks({ text, className, snapshots, hasNoun }: NamedProps) {
   const times = useTimes();
-  const pieces = text.split(/(s-\w+)/).map((piece, at) => {
+  const pieces = text.split(/(s-\w+)/).map((piece, index) => {
     const snapshot = snapshots.find(({ id }) => id === piece);
     if (snapshot === undefined) return piece;
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
-      <Link key={at} className="link" href={`/snapshots/${piece}`} title={piece}>
+      <Link key={index} className="link" href={`/snapshots/${piece}`} title={piece}>
         {hasNoun ? "" : "snapshot "}
         {times.exact(snapshot.takenAt)}
       </Link>

@@ -19,12 +19,15 @@ export function useAuditUrl() {
   const nowMs = useNow(timeStepMs);
   // The field updates immediately, but the request waits until the user pauses.
   const [q] = useDebouncedValue(state.q, typingPauseMs);
-  const none = state.entry === null;
+  const hasNoOpenEntry = state.entry === null;
   /** Opening an entry adds a history entry. Moving to the next one doesn't. */
   const open = useCallback(
     (entry: number | null, cursor?: PageCursor) =>
-      setState({ entry, ...(cursor === undefined ? {} : toPage(cursor)) }, none ? "push" : "replace"),
-    [setState, none],
+      setState(
+        { entry, ...(cursor === undefined ? {} : toPage(cursor)) },
+        hasNoOpenEntry ? "push" : "replace",
+      ),
+    [setState, hasNoOpenEntry],
   );
 
   return {

@@ -10,8 +10,8 @@ const before = {
 };
 const after = { ...before, retention: { ...before.retention, hourly: 48, weekly: 12 } };
 
-const shown = (one: object | null, other: object | null) =>
-  diffFields(one as Record<string, unknown> | null, other as Record<string, unknown> | null)
+const shown = (record: object | null, other: object | null) =>
+  diffFields(record as Record<string, unknown> | null, other as Record<string, unknown> | null)
     .hunks.flatMap((hunk) => hunk.lines)
     .map(
       ({ kind, beforeLine, afterLine, parts }) =>

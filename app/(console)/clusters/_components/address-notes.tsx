@@ -49,15 +49,15 @@ export function AddressNotes() {
 }
 
 function DismissButton({ dc }: { dc: Datacenter }) {
-  const act = useAction(dismissMove);
+  const dismiss = useAction(dismissMove);
   const { clusterId, datacenter } = dc;
   return (
     <GuardedButton
       permission="cluster.manage"
       scopes={[dc]}
-      loading={act.isPending}
+      loading={dismiss.isPending}
       onClick={() =>
-        act.mutate({ clusterId, datacenter }, { onError: sayFailed("Could not dismiss the alert") })
+        dismiss.mutate({ clusterId, datacenter }, { onError: sayFailed("Could not dismiss the alert") })
       }
     >
       Dismiss

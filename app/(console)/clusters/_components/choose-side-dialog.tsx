@@ -17,7 +17,7 @@ type Props = { cluster: ClusterView; side: AddressSide; opened: boolean; onClose
 /** Saves a cluster with only the addresses of one side, and keeps its other settings. */
 export function ChooseSideDialog({ cluster, side, ...common }: Props) {
   const { addresses } = side;
-  const act = useAction(
+  const save = useAction(
     async () =>
       updateCluster({ ...toInput(toClusterDraft(await fetchCluster(cluster))), addresses, id: cluster.id }),
     (output) => {
@@ -31,10 +31,10 @@ export function ChooseSideDialog({ cluster, side, ...common }: Props) {
       {...common}
       danger
       title={`Choose the addresses of ${cluster.name}`}
-      act={act}
+      act={save}
       verb="Save addresses"
       failed="Could not save the addresses."
-      onAct={act.mutate}
+      onAct={save.mutate}
     >
       <p>
         Snapshots and restores will use {formatAndList(addresses)}, with {describeAddressServers(side)}.

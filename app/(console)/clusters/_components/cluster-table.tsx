@@ -109,17 +109,17 @@ const isHealthy = ({ state, movedAddress }: DatacenterHealth): boolean =>
 /** Of many datacenters, those in trouble come first, and the overview has the rest. */
 function Datacenters({ health, isInDoubt }: { health: readonly DatacenterHealth[]; isInDoubt: boolean }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
-  const more = health.length - datacentersShown;
+  const hiddenCount = health.length - datacentersShown;
   const orderedHealth =
-    more > 0 ? [...health].sort((a, b) => Number(isHealthy(a)) - Number(isHealthy(b))) : health;
+    hiddenCount > 0 ? [...health].sort((a, b) => Number(isHealthy(a)) - Number(isHealthy(b))) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
       {orderedHealth.slice(0, datacentersShown).map((dcHealth) => (
         <DatacenterState key={dcHealth.datacenter} health={dcHealth} isInDoubt={isInDoubt} />
       ))}
-      {more > 0 && (
+      {hiddenCount > 0 && (
         <Link className="link" href={withQuery("/", { cluster: health[0]?.clusterId })}>
-          and {formatNumber(more)} more
+          and {formatNumber(hiddenCount)} more
         </Link>
       )}
     </span>

@@ -17,13 +17,13 @@ type Props = {
 export function WatchedFolderNotes({ clusterId, clusterName, folders }: Props) {
   const { data } = useQuery({ ...folderCheckQuery(clusterId, folders), enabled: folders !== "" });
   if (data === undefined) return null;
-  const where = clusterName === undefined ? "" : ` of ${clusterName}`;
+  const clusterSuffix = clusterName === undefined ? "" : ` of ${clusterName}`;
   return (
     <>
-      <FolderNote folders={data.folders} where={where} contents="no keys in the latest snapshots">
+      <FolderNote folders={data.folders} where={clusterSuffix} contents="no keys in the latest snapshots">
         Check the spelling: capitals count, and * isn't a wildcard.
       </FolderNote>
-      <FolderNote folders={data.vaultFolders} where={where} contents="keys of Vault's storage">
+      <FolderNote folders={data.vaultFolders} where={clusterSuffix} contents="keys of Vault's storage">
         Vault deletes keys in normal operation, such as old versions of secrets. In a watched folder, each of
         these deletions raises a critical alert. To avoid that, only watch folders outside Vault's storage.
       </FolderNote>
@@ -33,13 +33,13 @@ export function WatchedFolderNotes({ clusterId, clusterName, folders }: Props) {
 
 type NoteProps = { folders: readonly string[]; where: string; contents: string; children: ReactNode };
 
-function FolderNote({ folders, where, contents, children }: NoteProps) {
+function FolderNote({ folders, where: clusterSuffix, contents, children }: NoteProps) {
   if (folders.length === 0) return null;
   const names = formatAndList(folders.map((folder) => `"${folder}"`));
   const title =
     folders.length === 1
-      ? `The watched folder ${names}${where} has ${contents}.`
-      : `The watched folders ${names}${where} have ${contents}.`;
+      ? `The watched folder ${names}${clusterSuffix} has ${contents}.`
+      : `The watched folders ${names}${clusterSuffix} have ${contents}.`;
   return (
     <div style={{ overflowWrap: "anywhere" }}>
       <Note tone="warn" role="status" title={title}>

@@ -47,7 +47,10 @@ const LostWritesNotes = lazy(() =>
 /** Compares two snapshots, or one with the live cluster. The URL has everything but the checkboxes. */
 export function Compare() {
   const [params, setParams] = useUrlState(compareParams);
-  const change = useCallback<ChangeParams>((next, how = "replace") => setParams(next, how), [setParams]);
+  const change = useCallback<ChangeParams>(
+    (next, historyMode = "replace") => setParams(next, historyMode),
+    [setParams],
+  );
   const setId = useCallback((id: string) => change({ id }), [change]);
   const state = useComparison(params, setId);
   const differences = useDifferences(state.comparison, params);

@@ -30,10 +30,10 @@ export function NotReady({ params, state, onAgain, children }: NotReadyProps) {
   if (comparison?.state === "running") return <RunningPanel comparison={comparison} />;
   if (comparison?.state === "failed")
     return <FailedPanel comparison={comparison} isLive={params.b === live} onAgain={onAgain} />;
-  const gone = state.a.error ?? state.b.error;
-  if (gone !== null) {
+  const sideError = state.a.error ?? state.b.error;
+  if (sideError !== null) {
     return (
-      <ErrorPanel title="Could not load the snapshot" error={gone}>
+      <ErrorPanel title="Could not load the snapshot" error={sideError}>
         Choose another snapshot above.
       </ErrorPanel>
     );

@@ -16,7 +16,7 @@ type Props = { comparison: Comparison /** The amount of churn. */; hidden: numbe
 
 /** Both sides are equal except for automatic changes. Shows since when, and suggests other comparisons. */
 export function NothingDiffers({ comparison, hidden, onChange }: Props) {
-  const same = comparison.summary?.total.identical ?? 0;
+  const identicalCount = comparison.summary?.total.identical ?? 0;
   const { takenAt } = comparison.a.snapshotId === null ? comparison.b : comparison.a;
   return (
     <Panel>
@@ -38,7 +38,7 @@ export function NothingDiffers({ comparison, hidden, onChange }: Props) {
             Nothing has changed since <Time at={takenAt} as="short" />.{" "}
           </>
         )}
-        {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical.{" "}
+        {formatNumber(identicalCount)} {identicalCount === 1 ? "record is" : "records are"} identical.{" "}
         {hidden > 0 &&
           `${pluralize(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
       </Empty>
@@ -51,13 +51,13 @@ function Earlier({ comparison, onPick }: { comparison: Comparison; onPick: (id: 
   const lists = useQueries({
     queries: earlier.map(({ query }) => ({ ...query, refetchInterval: false as const })),
   });
-  const suggestions = earlier.flatMap(({ label }, at) => {
-    const row = lists[at]?.data?.rows[0];
+  const suggestions = earlier.flatMap(({ label }, index) => {
+    const row = lists[index]?.data?.rows[0];
     return row === undefined ? [] : [{ label, id: row.id }];
   });
   // Both times can lead to the same snapshot.
   const different = suggestions.filter(
-    ({ id }, at) => suggestions.findIndex((other) => other.id === id) === at,
+    ({ id }, index) => suggestions.findIndex((other) => other.id === id) === index,
   );
   return different.map(({ label, id }) => (
     <Button key={id} onClick={() => onPick(id)}>

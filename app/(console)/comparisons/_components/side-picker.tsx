@@ -37,13 +37,13 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   const [text, setText] = useState("");
   const [showsEveryDatacenter, setShowsEveryDatacenter] = useState(false);
   const [q] = useDebouncedValue(text.trim(), pauseMs);
-  const within = toSameDatacenterFilter(showsEveryDatacenter ? null : other);
+  const datacenterFilter = toSameDatacenterFilter(showsEveryDatacenter ? null : other);
   // Times are searched among the latest snapshots, because the server only searches notes, IDs and indexes.
   const isTime = /^\d{1,2}:\d{0,2}|^\d{1,2} [A-Za-z]{3}/.test(q);
   const list = useQuery({
     ...snapshotListQuery({
       ...(q === "" || isTime ? {} : { q }),
-      ...within,
+      ...datacenterFilter,
       limit: isTime ? 200 : 50,
     }),
     placeholderData: keepPreviousData,
@@ -84,7 +84,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
             onPick={onPick}
           />
         ))}
-        {within.datacenter !== undefined && (
+        {datacenterFilter.datacenter !== undefined && (
           <button
             type="button"
             role="menuitem"
@@ -105,7 +105,7 @@ type ChoiceProps = { row: SnapshotRow; checked: boolean; taken: boolean; onPick:
 function Choice({ row, checked, taken, onPick }: ChoiceProps) {
   const times = useTimes();
   const side = toSide(row);
-  const why = taken
+  const disabledReason = taken
     ? "already selected"
     : isRestorable(row)
       ? null
@@ -115,17 +115,17 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
       type="button"
       role="menuitemradio"
       aria-checked={checked}
-      aria-disabled={why !== null}
+      aria-disabled={disabledReason !== null}
       className={`${popup.item} ${classes.choice}`}
       data-popup-item
-      onClick={() => why === null && onPick(row.id)}
+      onClick={() => disabledReason === null && onPick(row.id)}
     >
       <StateIcon state={toSnapshotStateName(row)} label={getStateSpec(toSnapshotStateName(row)).word} />
       <span className="stack grow">
         <span className={classes.first}>
           <span className="med trunc">{formatSideName(side, times)}</span>
           <span className="t3 fs12 tn nowrap">
-            {why ?? (row.raftIndex === null ? "" : `index ${formatNumber(row.raftIndex)}`)}
+            {disabledReason ?? (row.raftIndex === null ? "" : `index ${formatNumber(row.raftIndex)}`)}
           </span>
         </span>
         <span className="fs12 t3 trunc">{describeSideDetails(side)}</span>

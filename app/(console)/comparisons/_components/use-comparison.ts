@@ -147,11 +147,11 @@ function useStartComparison(pair: string, input: StartInput | null) {
     mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),
     onSuccess: (started) => void follow(started),
   });
-  const begun = useRef<string | null>(null);
+  const startedPair = useRef<string | null>(null);
 
   useEffect(() => {
-    if (begun.current === (input === null ? null : pair)) return;
-    begun.current = input === null ? null : pair;
+    if (startedPair.current === (input === null ? null : pair)) return;
+    startedPair.current = input === null ? null : pair;
     if (input === null) reset();
     else mutate({ pair, input });
   });
@@ -162,7 +162,7 @@ function useStartComparison(pair: string, input: StartInput | null) {
     followedId,
     error: isCurrent ? error : null,
     again: () => {
-      begun.current = null;
+      startedPair.current = null;
       reset();
     },
   };

@@ -16,7 +16,7 @@ import { describeSelection } from "./difference-words.ts";
 
 /** Each group has three differences. Its list may name fewer. */
 const listItemIds = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);
-const group = (id: number, named: number, more: Partial<DifferenceGroup> = {}): DifferenceGroup => ({
+const group = (id: number, named: number, overrides: Partial<DifferenceGroup> = {}): DifferenceGroup => ({
   id,
   action: "restore",
   kind: "kv",
@@ -28,7 +28,7 @@ const group = (id: number, named: number, more: Partial<DifferenceGroup> = {}): 
   items: listItemIds({ id })
     .slice(0, named)
     .map((item) => ({ id: item, label: "" })),
-  ...more,
+  ...overrides,
 });
 const groups = [
   group(0, 2, { isPreselected: true }),
@@ -68,8 +68,8 @@ it("plans nothing for an empty choice, although the API's default is everything"
 });
 
 it("doesn't name a group whose items are all cleared, because its type could need an approval", () => {
-  const all = toggleGroups(createPreselectedChoice([]), groups.slice(3));
-  expect(toSelection([31, 32, 33].reduce(toggleItem, all), groups)).toEqual({
+  const toggledChoice = toggleGroups(createPreselectedChoice([]), groups.slice(3));
+  expect(toSelection([31, 32, 33].reduce(toggleItem, toggledChoice), groups)).toEqual({
     groups: [],
     items: [],
     except: [],
@@ -85,8 +85,8 @@ it("plans and counts exactly what is ticked, after any clicks", () => {
       for (const click of clicks) {
         choice = typeof click === "number" ? toggleItem(choice, click) : toggleGroups(choice, click);
         const ids = typeof click === "number" ? [click] : click.flatMap(listItemIds);
-        const rest = ticked.filter((id) => !ids.includes(id));
-        ticked = rest.length + ids.length === ticked.length ? rest : [...rest, ...ids];
+        const otherIds = ticked.filter((id) => !ids.includes(id));
+        ticked = otherIds.length + ids.length === ticked.length ? otherIds : [...otherIds, ...ids];
       }
       expect(listPlannedIds(choice)).toEqual(ticked.toSorted((a, b) => a - b));
       expect(countChosen(choice, groups)).toBe(ticked.length);
@@ -155,6 +155,6 @@ it.each([
 ])("after comparing again, %s", (_, chosenGroups, exceptions, labels, expected) => {
   const choice = { groups: new Set(chosenGroups), exceptions: new Set(exceptions) };
   const newGroups = [group(0, 3), createFolder(1, labels)];
-  const kept = keepDeselections(newGroups, { groups: [createFolder(0, "abc")], choice });
-  expect(toSelection(kept, newGroups)).toEqual(expected);
+  const keptChoice = keepDeselections(newGroups, { groups: [createFolder(0, "abc")], choice });
+  expect(toSelection(keptChoice, newGroups)).toEqual(expected);
 });

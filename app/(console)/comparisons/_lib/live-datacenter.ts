@@ -14,8 +14,8 @@ export function chooseLiveDatacenter(
   snapshot: Scope,
   [first, ...others]: readonly Datacenter[],
 ): Datacenter | null {
-  const only = first !== undefined && others.length === 0 ? toDatacenter(first) : null;
-  return toDatacenter({ clusterId: cluster, datacenter }) ?? toDatacenter(snapshot) ?? only;
+  const soleDatacenter = first !== undefined && others.length === 0 ? toDatacenter(first) : null;
+  return toDatacenter({ clusterId: cluster, datacenter }) ?? toDatacenter(snapshot) ?? soleDatacenter;
 }
 
 /** Where a restore from this page goes by default: to the live side that it shows, otherwise to the datacenter of A. */

@@ -31,13 +31,17 @@ export function Overview({ demo }: { demo: string | null }) {
         <NoCluster />
       </>
     );
-  const only = findSoleDatacenter(list);
+  const soleDatacenter = findSoleDatacenter(list);
   const Several = hasCards(list) ? DatacenterCardsOverview : FleetOverview;
-  const waiting = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
+  const placeholder = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
   return (
     <WrittenAt value={dataUpdatedAt}>
-      <LazyContent fallback={waiting}>
-        {only === null ? <Several list={list} demo={demo} /> : <DatacenterView dc={only} demo={demo} />}
+      <LazyContent fallback={placeholder}>
+        {soleDatacenter === null ? (
+          <Several list={list} demo={demo} />
+        ) : (
+          <DatacenterView dc={soleDatacenter} demo={demo} />
+        )}
       </LazyContent>
     </WrittenAt>
   );

@@ -5,9 +5,9 @@ import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 
 /** A text from the server, with the names of keys and records as code. */
 export function PhraseText({ phrase }: { phrase: Phrase }) {
-  return phrase.map(({ text, isName }, at) => (
+  return phrase.map(({ text, isName }, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity
-    <Fragment key={at}>
+    <Fragment key={index}>
       {isName ? <KeyName text={text} charsMax={80} className="" /> : <LocalTimes text={text} />}
     </Fragment>
   ));

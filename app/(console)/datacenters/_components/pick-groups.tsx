@@ -33,11 +33,11 @@ export function Groups({
     <div className={css.groups}>
       <h3>{title}</h3>
       <ul aria-label={label}>
-        {groups.map((group, at) => (
+        {groups.map((group, index) => (
           <Group
             key={group.id}
             group={group}
-            startsOpen={group.isPreselected && (at === 0 || hasOnlyTokens(group))}
+            startsOpen={group.isPreselected && (index === 0 || hasOnlyTokens(group))}
             {...choice}
           />
         ))}
@@ -93,8 +93,8 @@ function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }
   const visibleNames = isAll ? names : names.slice(0, firstNames);
   return (
     <ul className={`${css.more} ${css.names}`}>
-      {visibleNames.map((name, at) => {
-        const label = <KeyName text={labels[at] ?? name} className="" />;
+      {visibleNames.map((name, index) => {
+        const label = <KeyName text={labels[index] ?? name} className="" />;
         return (
           <li key={name}>
             {hasBoxes ? (

@@ -39,12 +39,17 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const side = useRef<HTMLDivElement>(null);
   const [hasSearched, setSearched] = useState(false);
   const keyMatch = url.key === "" ? null : list.data?.pages[0]?.key;
-  const find = (key: string) => {
+  const searchKey = (key: string) => {
     setSearched(true);
     setUrl({ key, only: null, snapshot: null, row: null }, "push");
   };
   const search = (
-    <FindKey name={url.key} size={keyMatch?.versions ? "sm" : "xs"} takesFocus={hasSearched} onFind={find} />
+    <FindKey
+      name={url.key}
+      size={keyMatch?.versions ? "sm" : "xs"}
+      takesFocus={hasSearched}
+      onFind={searchKey}
+    />
   );
   if (keyMatch?.versions !== undefined) {
     return (
@@ -57,7 +62,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
             existsNow={keyMatch.existsNow}
             isOutdated={list.isPlaceholderData}
             search={search}
-            onClear={() => find("")}
+            onClear={() => searchKey("")}
             selectedId={url.row}
             onSelect={(row) => setUrl({ row, snapshot: null })}
           />
@@ -82,7 +87,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
         list={list}
         view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: pick }}
         search={search}
-        onFind={find}
+        onFind={searchKey}
         onUrl={setUrl}
       />
       <div className={css.side} data-first={(isIncident(page) && url.key === "") || undefined}>

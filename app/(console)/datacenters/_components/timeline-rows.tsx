@@ -21,9 +21,9 @@ type Props = {
 /** Rows with a heading before each earlier day. */
 export function TimelineRows({ rows, view, after }: Props) {
   const times = useTimes();
-  return rows.map((row, at) => (
+  return rows.map((row, index) => (
     <Fragment key={row.id}>
-      {times.dayKey(row.at) !== times.dayKey(rows[at - 1]?.at ?? after ?? times.now) && (
+      {times.dayKey(row.at) !== times.dayKey(rows[index - 1]?.at ?? after ?? times.now) && (
         <li className={css.day}>{times.dayHeading(row.at)}</li>
       )}
       {row.cursor === null ? (

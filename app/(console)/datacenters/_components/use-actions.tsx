@@ -68,11 +68,16 @@ export function useActions(dc: Datacenter) {
 
   const dialogs = (
     <DialogSlot dialog={dialog}>
-      {(common, seen) =>
-        seen.kind === "dismiss" ? (
-          <DismissOfferDialog {...common} snapshotId={seen.snapshotId} isKept={seen.isKept} dc={dc} />
+      {(common, openedAction) =>
+        openedAction.kind === "dismiss" ? (
+          <DismissOfferDialog
+            {...common}
+            snapshotId={openedAction.snapshotId}
+            isKept={openedAction.isKept}
+            dc={dc}
+          />
         ) : (
-          <IntendedDeletionDialog {...common} action={seen} dc={dc} />
+          <IntendedDeletionDialog {...common} action={openedAction} dc={dc} />
         )
       }
     </DialogSlot>

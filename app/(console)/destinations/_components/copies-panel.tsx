@@ -21,7 +21,7 @@ type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string 
 /** Every copy, also of snapshots that were deleted in Snapkeep. */
 export function CopiesPanel(props: Props) {
   const router = useRouter();
-  const back = useMutation({
+  const bringBackMutation = useMutation({
     mutationFn: (id: string) => unwrapAsync(bringBack({ id })),
     onSuccess: ({ snapshotId }) => router.push(`/snapshots/${snapshotId}`),
   });
@@ -34,15 +34,19 @@ export function CopiesPanel(props: Props) {
       <>
         {copy.text} <LockWords copy={copy} />
         {canBringBack(copy) && (
-          <BringBack copy={copy} busy={back.isPending && back.variables === copy.id} onBack={back.mutate} />
+          <BringBack
+            copy={copy}
+            busy={bringBackMutation.isPending && bringBackMutation.variables === copy.id}
+            onBack={bringBackMutation.mutate}
+          />
         )}
       </>
     ),
   };
   return (
     <>
-      {back.isError && (
-        <ErrorNote title="Could not restore the snapshot to the history." error={back.error} />
+      {bringBackMutation.isError && (
+        <ErrorNote title="Could not restore the snapshot to the history." error={bringBackMutation.error} />
       )}
       <PagedTable label="Copies" {...props} columns={[...columns, details]} />
     </>

@@ -33,7 +33,8 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
     bytes: status?.storedBytes,
     freeBytes: status?.freeBytes ?? null,
   });
-  const createDialogOpener = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
+  const createDialogOpener = (destination: Destination) => (dialogName: Act) =>
+    dialog.open({ act: dialogName, destination });
   const error = test.error ?? pickPanelError(query);
   return (
     <Panel aria-busy={query.isPending}>
@@ -71,7 +72,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
 }
 
 /** Why copies are missing, and what waits for a decision. */
-function listProblems(destination: Destination, onAsk: (act: Act) => void) {
+function listProblems(destination: Destination, onAsk: (dialogName: Act) => void) {
   const { hold, fault, searchText, skippedFolders, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
   const lines: { text: string; act?: Act; href?: string; label?: string }[] = [];
@@ -91,7 +92,7 @@ function listProblems(destination: Destination, onAsk: (act: Act) => void) {
   if (skippedFolders.length > 0) lines.push({ text: describeSkippedFolders(skippedFolders) });
   if (destination.fileSystem === "fuse.rclone") lines.push({ text: rcloneText });
   if (lines.length === 0) return null;
-  return lines.map(({ text, act, href, label }) => (
+  return lines.map(({ text, act: dialogName, href, label }) => (
     <div key={text} className={css.more}>
       <span className="t2">{text}</span>
       {href !== undefined && (
@@ -99,8 +100,8 @@ function listProblems(destination: Destination, onAsk: (act: Act) => void) {
           {label}
         </Button>
       )}
-      {act !== undefined && (
-        <Button size="xs" onClick={() => onAsk(act)}>
+      {dialogName !== undefined && (
+        <Button size="xs" onClick={() => onAsk(dialogName)}>
           {label}
         </Button>
       )}
@@ -114,12 +115,12 @@ const rcloneText =
 const namedMost = 5;
 
 function describeSkippedFolders(folders: readonly string[]): string {
-  const more = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
-  const names = `${folders.slice(0, namedMost).join(", ")}${more}`;
+  const moreText = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
+  const names = `${folders.slice(0, namedMost).join(", ")}${moreText}`;
   return `Snapkeep skips ${pluralize(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
 }
 
-type MenuProps = { destination: Destination; onTest: () => void; onAsk: (act: Act) => void };
+type MenuProps = { destination: Destination; onTest: () => void; onAsk: (dialogName: Act) => void };
 
 function Menu({ destination: { name, isSealed, fixed, older }, onTest, onAsk }: MenuProps) {
   return (

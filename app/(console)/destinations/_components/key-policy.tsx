@@ -29,7 +29,7 @@ export function NeededRights({ text, copy, children }: RightsProps) {
 function buildIamPolicy(typed: Typed): object {
   const { bucket = "", prefix = "", kmsKeyId = "" } = typed;
   const listLockActions = (...names: string[]) => (isLocked(typed) ? names.map((name) => `s3:${name}`) : []);
-  const whole = `arn:aws:s3:::${bucket}`;
+  const bucketArn = `arn:aws:s3:::${bucket}`;
   const createAllowStatement = (actions: string[], resource: string) => ({
     Effect: "Allow",
     Action: actions,
@@ -44,7 +44,7 @@ function buildIamPolicy(typed: Typed): object {
           ...[...objects, "AbortMultipartUpload"].map((name) => `s3:${name}`),
           ...listLockActions("PutObjectRetention", "GetObjectRetention"),
         ],
-        `${whole}/${prefix}*`,
+        `${bucketArn}/${prefix}*`,
       ),
       // Without ListBucket, S3 answers "access denied" for a missing copy.
       createAllowStatement(
@@ -52,7 +52,7 @@ function buildIamPolicy(typed: Typed): object {
           ...["ListBucket", "ListBucketVersions", "ListBucketMultipartUploads"].map((name) => `s3:${name}`),
           ...listLockActions("GetBucketObjectLockConfiguration"),
         ],
-        whole,
+        bucketArn,
       ),
       ...(kmsKeyId.startsWith("arn:")
         ? [createAllowStatement(["kms:GenerateDataKey", "kms:Decrypt"], kmsKeyId)]

@@ -134,11 +134,11 @@ const buildColumns = (dialog: Dialog<OpenDestinationDialog>): Column<Destination
 ];
 
 function renderDecisionPrompt(destination: Destination, dialog: Dialog<OpenDestinationDialog>) {
-  const why = reasons[destination.databaseUse];
-  if (why === null) return null;
+  const reason = reasons[destination.databaseUse];
+  if (reason === null) return null;
   return (
     <div className={css.more}>
-      <span className={isUndecided(destination) ? "c-warn" : "t2"}>{why}</span>
+      <span className={isUndecided(destination) ? "c-warn" : "t2"}>{reason}</span>
       <Button
         size="xs"
         aria-label={`Decide whether ${destination.name} gets the database`}

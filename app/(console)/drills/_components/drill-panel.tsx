@@ -44,8 +44,8 @@ type Props = {
 export function DrillPanel({ row, isAsked, onAnswered }: Props) {
   const query = useQuery(drillListQuery(toSnapshotDrillsInput(row.id)));
   const dialog = useDialog<string>();
-  const latest = query.data?.rows[0];
-  const running = latest?.state === "running" ? latest : undefined;
+  const latestDrill = query.data?.rows[0];
+  const running = latestDrill?.state === "running" ? latestDrill : undefined;
   const reason = running ? "A drill is running" : explainNotRestorable(row);
   const canRun = useCan("drill.run", row).allowed && reason === null;
   const answer = useEffectEvent(() => {
@@ -55,7 +55,7 @@ export function DrillPanel({ row, isAsked, onAnswered }: Props) {
   useEffect(() => {
     if (isAsked) answer();
   }, [isAsked]);
-  const isTried = row.drill !== null || latest !== undefined;
+  const isTried = row.drill !== null || latestDrill !== undefined;
   useReloadSnapshotAfterDrill(running?.id);
   return (
     <Panel aria-label="Restore drill" aria-busy={query.isPending}>
@@ -95,7 +95,7 @@ export function DrillPanel({ row, isAsked, onAnswered }: Props) {
           </>
         )}
       </div>
-      {latest !== undefined && (
+      {latestDrill !== undefined && (
         <PanelFooter>
           <Link className="link" href={`/drills?snapshot=${row.id}`}>
             All drills for this snapshot

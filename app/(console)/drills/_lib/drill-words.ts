@@ -103,7 +103,9 @@ type Proof = {
 
 /** One line for a snapshot: `Restored on Consul 1.21.3 in 4 min 6 s`. */
 export function summarizeDrillResult({ state, consulVersion, ms }: Proof): string {
-  const where = consulVersion === null ? "" : ` on Consul ${consulVersion}`;
-  const took = formatDuration(ms);
-  return state === "passed" ? `Restored${where} in ${took}` : `${verdicts[state]}${where} after ${took}`;
+  const versionText = consulVersion === null ? "" : ` on Consul ${consulVersion}`;
+  const durationText = formatDuration(ms);
+  return state === "passed"
+    ? `Restored${versionText} in ${durationText}`
+    : `${verdicts[state]}${versionText} after ${durationText}`;
 }

@@ -18,7 +18,7 @@ type Props = { plan: PartialRestoreDetail; item: PartialRestoreItem; startsOpen:
 
 /** A key or record of a plan. It opens in place if the user can see its values. */
 export function ItemRow({ plan, item, startsOpen }: Props) {
-  const opens = plan.withoutValuesText === null && canShowItemValues(item);
+  const canOpen = plan.withoutValuesText === null && canShowItemValues(item);
   const { word, ...symbol } = actionWords[item.action];
   const result = item.result === null ? null : resultStates[item.result];
   const isDeleted = item.action === "delete" && item.result === "applied";
@@ -34,7 +34,7 @@ export function ItemRow({ plan, item, startsOpen }: Props) {
         />
       }
       isRedacted={item.closed !== null}
-      parts={opens && item.kind === "kv" ? "" : describeChangedParts(item)}
+      parts={canOpen && item.kind === "kv" ? "" : describeChangedParts(item)}
       sizes={describeItemSize(item)}
       outcome={
         result === null ? (
@@ -51,7 +51,7 @@ export function ItemRow({ plan, item, startsOpen }: Props) {
       }
       startsOpen={startsOpen}
     >
-      {opens ? <PlanItemValueView plan={plan} item={item} /> : null}
+      {canOpen ? <PlanItemValueView plan={plan} item={item} /> : null}
     </ChangeRow>
   );
 }

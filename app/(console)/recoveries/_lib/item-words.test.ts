@@ -34,8 +34,8 @@ describe("an item of a plan", () => {
 });
 
 describe("the filters", () => {
-  const none = { create: 0, update: 0, unchanged: 0, applied: 0, conflict: 0, refused: 0 };
-  const counts = { ...none, delete: 0, unknown: 0, undone: 0, undoConflict: 0, matched: 0 };
+  const zeroCounts = { create: 0, update: 0, unchanged: 0, applied: 0, conflict: 0, refused: 0 };
+  const counts = { ...zeroCounts, delete: 0, unknown: 0, undone: 0, undoConflict: 0, matched: 0 };
   it("include only existing results, problems first", () => {
     const filters = listItemFilters({ ...counts, create: 12, applied: 11, conflict: 1 });
     expect(filters.map(({ show, count }) => `${show} ${count}`)).toEqual([

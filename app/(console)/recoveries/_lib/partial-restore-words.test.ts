@@ -17,7 +17,7 @@ import {
   undoSentence,
 } from "./partial-restore-words.ts";
 
-const none: PartialRestoreCounts = {
+const zeroCounts: PartialRestoreCounts = {
   create: 0,
   update: 0,
   unchanged: 0,
@@ -33,7 +33,7 @@ const none: PartialRestoreCounts = {
 const prefix: Selection = { prefix: "checkout/" };
 const policy: Selection = { kind: "acl-policy", identity: "operators" };
 const plan = (counts: Partial<PartialRestoreCounts>, selections: Selection[] = [prefix]) => ({
-  counts: { ...none, ...counts },
+  counts: { ...zeroCounts, ...counts },
   selections,
   clusterName: "prod",
   datacenter: "dc1",
@@ -71,7 +71,11 @@ describe("the result of a partial restore", () => {
     const row = { ...plan({ create: 3, applied: 2, conflict: 1 }), state: "partial" } as const;
     expect(formatPartialRestoreTitle(row)).toBe("Only 2 keys restored");
     expect(
-      formatPartialRestoreTitle({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } }),
+      formatPartialRestoreTitle({
+        ...row,
+        state: "applied",
+        counts: { ...zeroCounts, create: 3, applied: 3 },
+      }),
     ).toBe("3 keys restored in dc1");
   });
 

@@ -81,8 +81,8 @@ export function describePlanCounts({ counts, selections }: Chosen): string {
   ].filter(({ count }) => count > 0);
   if (parts.length === 0) return "Nothing to restore";
   return parts
-    .map(({ count, words }, at) =>
-      at === 0 ? `${countOfSelected({ selections }, count)} ${words}` : `${formatNumber(count)} ${words}`,
+    .map(({ count, words }, index) =>
+      index === 0 ? `${countOfSelected({ selections }, count)} ${words}` : `${formatNumber(count)} ${words}`,
     )
     .join(", ");
 }
@@ -92,11 +92,11 @@ export function formatPartialRestoreButton(row: Plan): string {
   const { create, update, delete: deleted } = row.counts;
   if (deleted > 0 && create + update === 0)
     return `Delete ${countOfSelected(row, deleted)} in ${formatDatacenterLabel(row)}`;
-  const what =
+  const itemsText =
     deleted > 0
       ? `${formatNumber(create + update)} and delete ${formatNumber(deleted)}`
       : countOfSelected(row, create + update);
-  return `Restore ${what} in ${formatDatacenterLabel(row)}`;
+  return `Restore ${itemsText} in ${formatDatacenterLabel(row)}`;
 }
 
 /** The text of the approver's button: everything that it does. */
@@ -141,10 +141,12 @@ export function formatPartialRestoreTitle(row: Row): string {
   const missing = findMissingSelection(row);
   if (missing === null) return formatStateTitle(row);
   const firstNames = missing.names.slice(0, 2);
-  const more = missing.count - firstNames.length;
-  const what = formatAndList(more === 0 ? firstNames : [...firstNames, `${formatNumber(more)} more`]);
-  if (row.state === "planned") return `The plan doesn't include ${what}`;
-  return `${what} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
+  const unnamedCount = missing.count - firstNames.length;
+  const itemsText = formatAndList(
+    unnamedCount === 0 ? firstNames : [...firstNames, `${formatNumber(unnamedCount)} more`],
+  );
+  if (row.state === "planned") return `The plan doesn't include ${itemsText}`;
+  return `${itemsText} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
 }
 
 function formatStateTitle(row: Row): string {

@@ -64,10 +64,10 @@ export function CheckWarning({
 }
 
 function Explanation({ line }: { line: PreflightLine }) {
-  const why = [line.detail, line.isExpected ? "" : line.todo].filter((part) => part !== "").join(" ");
+  const explanation = [line.detail, line.isExpected ? "" : line.todo].filter((part) => part !== "").join(" ");
   return (
     <>
-      <CheckText text={why} />{" "}
+      <CheckText text={explanation} />{" "}
       {isStanding(line) && <ManualLink href={checkHref("preflight", line.name)} about={line.title} />}
     </>
   );
@@ -82,8 +82,8 @@ function CheckText({ text }: { text: string }) {
 }
 
 function Act({ line, snapshotId, again, onToken }: LineProps) {
-  const act = suggestCheckAction(line);
-  switch (act) {
+  const suggestedAction = suggestCheckAction(line);
+  switch (suggestedAction) {
     case null:
       return null;
     case "check-token":
@@ -105,6 +105,6 @@ function Act({ line, snapshotId, again, onToken }: LineProps) {
         </Button>
       );
     default:
-      return act satisfies never;
+      return suggestedAction satisfies never;
   }
 }

@@ -49,8 +49,8 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
   const [confirmedId, setConfirmedId] = useState<string | null>(null);
   const { preflight } = review;
   const name = review.target === null ? "" : formatDatacenterLabel(review.target);
-  const asks = preflight?.target.needsApproval ?? false;
-  const start = useStartRestore(asks);
+  const needsApproval = preflight?.target.needsApproval ?? false;
+  const start = useStartRestore(needsApproval);
   const missing = useMissingInputText(review, draft, confirmedId, name);
   const isBlocked = hasBlocker(preflight);
   const { whyNot: whyNoToken } = useTokenCluster(review.target?.clusterId ?? null);
@@ -69,7 +69,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           without={preflight?.target.withoutSafety}
         />
         <hr />
-        {asks && <ApprovalNeeded />}
+        {needsApproval && <ApprovalNeeded />}
         {draft.tokenAfter.trim() !== "" && (
           <div className="stack" style={{ gap: 6 }} role="status">
             <b className="med">Snapkeep verifies the result with the token that you entered</b>
@@ -110,7 +110,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         )}
         {start.isError && (
           <ErrorNote
-            title={asks ? "Could not request approval." : "Could not start the restore."}
+            title={needsApproval ? "Could not request approval." : "Could not start the restore."}
             error={start.error}
           />
         )}
@@ -118,7 +118,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           facts={facts}
           name={name}
           copied={preflight?.isCopy ? describeForeignSource(preflight.origin) : null}
-          asks={asks}
+          asks={needsApproval}
           isBlocked={isBlocked}
           missing={missing}
           pending={start.isPending}
@@ -173,10 +173,12 @@ function useMissingInputText(
 }
 
 /** Sends a request if the policy needs an approval. The restore starts when it is approved. */
-function useStartRestore(asks: boolean) {
+function useStartRestore(needsApproval: boolean) {
   const router = useRouter();
   // The address of the form now leads to the restore, so the back button would be stuck there.
-  return useAction(asks ? requestRestore : startRestore, ({ id }) => router.replace(`/restores/${id}`));
+  return useAction(needsApproval ? requestRestore : startRestore, ({ id }) =>
+    router.replace(`/restores/${id}`),
+  );
 }
 
 type DecisionsProps = {

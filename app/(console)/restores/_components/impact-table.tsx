@@ -37,11 +37,15 @@ function toImpactRows(impact: Impact, byType: boolean): Row[] {
   return rows.filter((row) => countChanges(row) > 0);
 }
 
-const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: string): Column<Row> => ({
+const count = (
+  head: string,
+  countName: "comesBack" | "reverts" | "disappears",
+  tone: string,
+): Column<Row> => ({
   head,
   numeric: true,
   columnClass: classes.count,
-  cell: (row) => <span className={row[of] === 0 ? "t3" : tone}>{formatNumber(row[of])}</span>,
+  cell: (row) => <span className={row[countName] === 0 ? "t3" : tone}>{formatNumber(row[countName])}</span>,
 });
 
 const buildColumns = (isCopy: boolean): Column<Row>[] => [

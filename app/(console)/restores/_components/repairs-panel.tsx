@@ -45,13 +45,13 @@ export function RepairsPanel({ row }: { row: RestoreDetail }) {
 }
 
 function OtherServers({ row }: { row: RestoreDetail }) {
-  const act = useAction(dismissRepairs);
+  const mutation = useAction(dismissRepairs);
   const button = (
     <GuardedButton
       permission="restore.run"
       scopes={[row]}
-      loading={act.isPending}
-      onClick={() => act.mutate({ id: row.id })}
+      loading={mutation.isPending}
+      onClick={() => mutation.mutate({ id: row.id })}
     >
       Dismiss
     </GuardedButton>
@@ -61,13 +61,13 @@ function OtherServers({ row }: { row: RestoreDetail }) {
       <Note title="Snapkeep can't check the remaining repairs." action={button}>
         {uncheckedRepairsText}
       </Note>
-      {act.isError && <ErrorNote title="Could not dismiss the repairs." error={act.error} />}
+      {mutation.isError && <ErrorNote title="Could not dismiss the repairs." error={mutation.error} />}
     </>
   );
 }
 
 function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | null }) {
-  const act = useAction(restorePreviousToken);
+  const mutation = useAction(restorePreviousToken);
   const button = (
     <GuardedButton
       permission="cluster.manage"
@@ -75,7 +75,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
       variant="primary"
       leftSection={<IconKey aria-hidden />}
       {...(whyNot === null
-        ? { loading: act.isPending, onClick: () => act.mutate({ id: row.id }) }
+        ? { loading: mutation.isPending, onClick: () => mutation.mutate({ id: row.id }) }
         : { href: `/clusters?edit=${row.clusterId}` })}
     >
       {whyNot === null ? formatPreviousTokenLabel(row) : "Replace token…"}
@@ -87,7 +87,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
         Consul rejects the cluster's saved ACL token.{" "}
         {whyNot ?? "The token that took the snapshot works again."}
       </Note>
-      {act.isError && <ErrorNote title="Could not change the token." error={act.error} />}
+      {mutation.isError && <ErrorNote title="Could not change the token." error={mutation.error} />}
     </>
   );
 }

@@ -35,9 +35,9 @@ export function RestoreButtons({
 }: Props) {
   const times = useTimes();
   const router = useRouter();
-  const back = useRef<HTMLButtonElement>(null);
+  const backButtonRef = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (takesFocus) back.current?.focus({ preventScroll: true });
+    if (takesFocus) backButtonRef.current?.focus({ preventScroll: true });
   }, [takesFocus]);
   // A page opened from a link has no history.
   const goBack = () => (window.history.length > 1 ? router.back() : router.push(`/snapshots/${facts.id}`));
@@ -64,7 +64,7 @@ export function RestoreButtons({
         <span id="restore-missing" className="fs12 t3 grow" role="status">
           {missing ?? ""}
         </span>
-        <Button ref={back} size="xs" variant="ghost" onClick={goBack}>
+        <Button ref={backButtonRef} size="xs" variant="ghost" onClick={goBack}>
           Back
         </Button>
       </div>

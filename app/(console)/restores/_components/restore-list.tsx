@@ -59,11 +59,14 @@ const isWaiting = (row: ListedRestore): boolean =>
 
 function Page({ lists, cursor, onCursor }: PageProps) {
   const page = mergePages(lists, getRestoreCreationTime);
-  const waiting = page.rows.filter(isWaiting).length;
+  const waitingCount = page.rows.filter(isWaiting).length;
   return (
     <>
-      {waiting > 0 && (
-        <Note tone="warn" title={`${pluralize(waiting, "restore is", "restores are")} waiting for approval.`}>
+      {waitingCount > 0 && (
+        <Note
+          tone="warn"
+          title={`${pluralize(waitingCount, "restore is", "restores are")} waiting for approval.`}
+        >
           Nothing is sent to Consul until someone else approves.
         </Note>
       )}

@@ -19,12 +19,12 @@ export function RowState({ row }: { row: RestoreRow }) {
   const badge = row.isRolledBack ? rolledBack : toRestoreBadge(row.state);
   if (row.state === "waiting") return <StateBadge state={badge.name} word={badge.word} />;
   if (!isWatched(row)) return <StateText state={badge.name} word={badge.word} />;
-  const left = formatTimeLeft(row.watchUntil, now);
+  const timeLeft = formatTimeLeft(row.watchUntil, now);
   return (
     <StateText
       state={badge.name}
       word={badge.word}
-      detail={left === "" ? "monitoring" : `monitoring, ${left}`}
+      detail={timeLeft === "" ? "monitoring" : `monitoring, ${timeLeft}`}
     />
   );
 }

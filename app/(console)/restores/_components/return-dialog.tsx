@@ -43,7 +43,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
   const times = useTimes();
   const router = useRouter();
   const [draft, setDraft] = useState({ ...emptyDraft, reason });
-  const act = useAction(returnToSafety, ({ id }) => {
+  const rollBack = useAction(returnToSafety, ({ id }) => {
     common.onClose();
     router.push(`/restores/${id}`);
   });
@@ -59,13 +59,13 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
       danger
       title={`Roll back ${name} to the safety snapshot`}
       size={720}
-      act={act}
+      act={rollBack}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
       blocked={
         blockers[0]?.title ?? describeMissingRestoreInput(draft, name) ?? explainPreflightWait(check, draft)
       }
-      onAct={() => act.mutate(toReturnInput(row.id, draft))}
+      onAct={() => rollBack.mutate(toReturnInput(row.id, draft))}
     >
       <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
@@ -110,7 +110,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         <TokenAfterRollback row={row} isSavedToken={draft.token.trim() === ""} />
       )}
       {blockers.length === 0 && <Impact {...check} name={name} />}
-      {act.isError && check.preflight?.target.needsApproval && (
+      {rollBack.isError && check.preflight?.target.needsApproval && (
         <Link className="link" href={newRestoreHref({ ...row, snapshotId })}>
           Request a restore of the safety snapshot…
         </Link>

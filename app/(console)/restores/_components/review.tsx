@@ -99,10 +99,13 @@ function Body({ review, facts, name }: BodyProps) {
     setDraft({ ...draft, typed: "", token: "", tokenAfter: "", savesToken: false });
     review.run(to);
   }
-  const again = review.can.allowed ? () => review.run(undefined, draft.token.trim()) : null;
+  const rerunPreflight = review.can.allowed ? () => review.run(undefined, draft.token.trim()) : null;
   const tokenDialog = useDialog<string>();
-  const onToken = again === null || preflight === undefined ? null : () => tokenDialog.open(preflight.id);
-  const proof = useProof(review.snapshot, again === null ? undefined : preflight?.startedAt, () => again?.());
+  const onToken =
+    rerunPreflight === null || preflight === undefined ? null : () => tokenDialog.open(preflight.id);
+  const proof = useProof(review.snapshot, rerunPreflight === null ? undefined : preflight?.startedAt, () =>
+    rerunPreflight?.(),
+  );
   // A drill protects the data of the target, and new servers have none.
   const isDrillUseful = !review.hasNewServers && !isTargetEmpty(preflight) && !hasBlocker(preflight);
   // Its panel stays while the next preflight loads, so that the passed checks stay open.
@@ -146,7 +149,7 @@ function Body({ review, facts, name }: BodyProps) {
           <ErrorPanel
             title="Could not start the preflight"
             error={review.startError}
-            {...(again === null ? {} : { onRetry: again })}
+            {...(rerunPreflight === null ? {} : { onRetry: rerunPreflight })}
           >
             No data was changed.
           </ErrorPanel>
@@ -161,12 +164,19 @@ function Body({ review, facts, name }: BodyProps) {
             <RemoteArchiveNote snapshotId={facts.id} />
           </LazyContent>
         )}
-        {preflight !== undefined && <Obstacles preflight={preflight} again={again} onToken={onToken} />}
+        {preflight !== undefined && (
+          <Obstacles preflight={preflight} again={rerunPreflight} onToken={onToken} />
+        )}
         {review.target !== null && (
           <ImpactPanel preflight={preflight} name={name} takenAt={facts.takenAt} isStarting={isStarting} />
         )}
         {hasPreflight && (
-          <PreflightPanel preflight={preflight} again={again} onToken={onToken} starting={review.starting}>
+          <PreflightPanel
+            preflight={preflight}
+            again={rerunPreflight}
+            onToken={onToken}
+            starting={review.starting}
+          >
             {isDrillUseful && <DrillOffer proof={proof} />}
           </PreflightPanel>
         )}

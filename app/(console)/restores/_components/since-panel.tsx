@@ -45,11 +45,11 @@ function MonitoringBadge({ watch, isLive }: { watch: "steady" | "unsettled"; isL
 function toMonitoringFacts(row: RestoreDetail, first: RestoreSample, last: RestoreSample) {
   const servers =
     last.serversTotal === null ? unknownText : `${last.serversHealthy ?? "?"}/${last.serversTotal} healthy`;
-  const latest = row.samples.findLast(({ raftIndex }) => raftIndex !== null)?.raftIndex ?? null;
+  const latestRaftIndex = row.samples.findLast(({ raftIndex }) => raftIndex !== null)?.raftIndex ?? null;
   const index =
-    first.raftIndex === null || first.raftIndex === latest
-      ? formatNumber(latest)
-      : `${formatNumber(first.raftIndex)}, then ${formatNumber(latest)}`;
+    first.raftIndex === null || first.raftIndex === latestRaftIndex
+      ? formatNumber(latestRaftIndex)
+      : `${formatNumber(first.raftIndex)}, then ${formatNumber(latestRaftIndex)}`;
   const leader =
     last.leader === null ? (
       <span className="c-bad">{last.problem ?? "No cluster leader"}</span>

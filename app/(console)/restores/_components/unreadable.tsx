@@ -11,10 +11,10 @@ import type { ReviewParams } from "./use-review.ts";
 export function Unreadable({ error, params }: { error: Error; params: ReviewParams }) {
   const { snapshotId, preflightId, onPreflight } = params;
   const isGone = error instanceof ApiError && error.code === "not_found";
-  const what = preflightId === null ? "snapshot" : "preflight";
+  const subject = preflightId === null ? "snapshot" : "preflight";
   return (
     <ErrorPanel
-      title={isGone ? `This ${what} doesn't exist` : `Could not load the ${what}`}
+      title={isGone ? `This ${subject} doesn't exist` : `Could not load the ${subject}`}
       error={error}
       actions={
         <>

@@ -45,7 +45,10 @@ export function buildChecksChart(
   const total = samples.findLast((sample) => sample.checksTotal !== null)?.checksTotal ?? null;
   const x = createLinearScale(findMinMax(points.map((point) => point.atMs)), [0, chartWidth - rightGap]);
   const y = createLinearScale(computeValueRange(points, total), [plotBottom, plotTop]);
-  const low = points.reduce((least, point) => (point.value < least.value ? point : least), first);
+  const low = points.reduce(
+    (lowestPoint, point) => (point.value < lowestPoint.value ? point : lowestPoint),
+    first,
+  );
   const appliedX = computeAppliedX(points, x, appliedAt);
   const appliedText = positionAppliedLabel(appliedX ?? 0);
   const lowX = x(low.atMs);
@@ -78,8 +81,8 @@ function positionAppliedLabel(x: number): ChecksChart["appliedText"] {
 
 /** Places the label right of the lowest point and of the other label, inside the chart. */
 function computeLowLabelX(lowX: number, appliedX: number | null): number {
-  const taken = appliedX !== null && appliedX < wordWidth ? appliedX + wordWidth : 0;
-  return Math.min(Math.max(lowX + 10, taken), chartWidth - 36);
+  const occupiedWidth = appliedX !== null && appliedX < wordWidth ? appliedX + wordWidth : 0;
+  return Math.min(Math.max(lowX + 10, occupiedWidth), chartWidth - 36);
 }
 
 /** A constant line is at the top, not in the middle, because all checks pass. */
@@ -90,8 +93,8 @@ function computeValueRange(points: readonly Point[], total: number | null): [num
 }
 
 function describeChart(last: Point, low: Point, total: number | null, times: Times): string {
-  const of = total === null ? "" : ` of ${formatNumber(total)}`;
-  const now = `${formatNumber(last.value)}${of} service checks passing`;
+  const totalSuffix = total === null ? "" : ` of ${formatNumber(total)}`;
+  const now = `${formatNumber(last.value)}${totalSuffix} service checks passing`;
   return low.value < last.value
     ? `${now}, lowest ${formatNumber(low.value)} at ${times.exact(low.atMs)}`
     : `${now}, never lower since the restore`;

@@ -9,11 +9,11 @@ export function chooseDefaultTarget(
   snapshot: Scope | undefined,
   datacenters: readonly Datacenter[],
 ): Datacenter | null {
-  const wanted = linked ?? snapshot;
+  const preferredScope = linked ?? snapshot;
   const isOnlyChoice = linked === undefined && snapshot?.clusterId === null && datacenters.length === 1;
   const target = datacenters.find(
     ({ clusterId, datacenter }) =>
-      isOnlyChoice || (clusterId === wanted?.clusterId && datacenter === wanted.datacenter),
+      isOnlyChoice || (clusterId === preferredScope?.clusterId && datacenter === preferredScope.datacenter),
   );
   return target ? { clusterId: target.clusterId, datacenter: target.datacenter } : null;
 }

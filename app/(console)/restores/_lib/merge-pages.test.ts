@@ -13,8 +13,8 @@ function pageOf(ids: readonly string[], cursor: string) {
 it("paging through two merged lists shows every row once, newest first", () => {
   fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 30, size: "max" }), (isFull) => {
-      const ids = isFull.map((_, at) => String(98 - at));
-      const lists = [true, false].map((kind) => ids.filter((_, at) => isFull[at] === kind));
+      const ids = isFull.map((_, index) => String(98 - index));
+      const lists = [true, false].map((kind) => ids.filter((_, index) => isFull[index] === kind));
       const readFrom = (cursor: string): string[] => {
         const pages = lists.map((list) => pageOf(list, cursor));
         const { rows, nextCursor } = mergePages(pages, ({ id }) => id.charAt(0));

@@ -6,22 +6,22 @@ export type MoveObstacle = { title: string; detail: string };
 
 /**
  * All datacenters of a cluster share its addresses, so new ones must also lead to those that still work.
- * @param listed the datacenters that the new servers know
+ * @param listedDatacenters the datacenters that the new servers know
  */
 export function findMoveObstacle(
   target: Pick<DatacenterHealth, "clusterId" | "datacenter">,
-  listed: readonly string[],
+  listedDatacenters: readonly string[],
   datacenters: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[],
 ): MoveObstacle | null {
-  if (!listed.includes(target.datacenter))
+  if (!listedDatacenters.includes(target.datacenter))
     return {
       title: `These servers don't know ${target.datacenter}`,
-      detail: `They only list ${listed.join(", ")}.`,
+      detail: `They only list ${listedDatacenters.join(", ")}.`,
     };
   const cutOff = datacenters
     .filter(({ clusterId, state }) => clusterId === target.clusterId && state === "ok")
     .map(({ datacenter }) => datacenter)
-    .filter((name) => !listed.includes(name));
+    .filter((name) => !listedDatacenters.includes(name));
   if (cutOff.length === 0) return null;
   return {
     title: `These addresses would stop the snapshots of ${formatShortList(cutOff)}`,

@@ -30,13 +30,13 @@ const row = (change: Partial<RestoreDetail>): RestoreDetail =>
     steps: [],
     ...change,
   }) as RestoreDetail;
-const told = (detail: RestoreDetail) =>
+const summarizePhases = (detail: RestoreDetail) =>
   listRestorePhases(detail, times).map((phase) => `${phase.key} ${phase.state} ${phase.when ?? ""}`.trim());
 
 describe("the steps of a restore", () => {
   it("show completed steps, the progress of the current one, and the remaining steps", () => {
     const steps = [step("safety", "done", "03:17:53"), step("sent", "running", "03:17:54")];
-    expect(told(row({ steps }))).toEqual([
+    expect(summarizePhases(row({ steps }))).toEqual([
       "safety 0 done 03:17:53 UTC, took 9 s",
       "sent 1 run 84.0 MB of 209.9 MB",
       "to come applied wait",
@@ -47,7 +47,7 @@ describe("the steps of a restore", () => {
   });
   it("list no remaining steps after a failure", () => {
     const steps = [step("safety", "failed", "03:17:53")];
-    expect(told(row({ state: "failed", phase: "done", steps }))).toEqual([
+    expect(summarizePhases(row({ state: "failed", phase: "done", steps }))).toEqual([
       "safety 0 bad 03:17:53 UTC, took 9 s",
     ]);
   });
@@ -58,9 +58,9 @@ describe("the steps of a restore", () => {
       finishedAt: "2026-07-23T03:18:20Z",
       watchUntil: "2026-07-23T03:28:20Z",
     });
-    expect(told(watching)).toEqual(["watch 0 run 1 min 40 s of 10 min"]);
+    expect(summarizePhases(watching)).toEqual(["watch 0 run 1 min 40 s of 10 min"]);
     const own = { ...watching, steps: [step("watch", "running", "03:18:20")] };
-    expect(told(own)).toEqual(["watch 0 run 1 min 40 s of 10 min"]);
+    expect(summarizePhases(own)).toEqual(["watch 0 run 1 min 40 s of 10 min"]);
   });
   it("take the time of the restore from its own step, or else from the response to the upload", () => {
     const sent = step("sent", "done", "03:17:58");

@@ -102,8 +102,8 @@ function toPhaseState(step: RestoreStepView): PhaseState {
 
 /** `03:17:53 CEST, took 9 s` */
 function formatStepTiming(step: RestoreStepView, times: Times): string {
-  const took = step.tookMs === null ? "" : `, took ${formatDuration(step.tookMs)}`;
-  return `${times.exact(step.at)}${took}`;
+  const durationSuffix = step.tookMs === null ? "" : `, took ${formatDuration(step.tookMs)}`;
+  return `${times.exact(step.at)}${durationSuffix}`;
 }
 
 function describeRunningStep(row: RestoreDetail, step: RestoreStepView, times: Times): string {

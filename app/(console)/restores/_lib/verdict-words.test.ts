@@ -206,8 +206,8 @@ describe("the result text of a restore", () => {
     expect(say(change)).toBe(words);
   });
   it("has a row in this table for every state", () => {
-    const told = new Set(table.map(([change]) => change.state ?? "running"));
-    expect([...told].sort()).toEqual([...restoreStates].sort());
+    const coveredStates = new Set(table.map(([change]) => change.state ?? "running"));
+    expect([...coveredStates].sort()).toEqual([...restoreStates].sort());
   });
   it('says that a datacenter is restored only in the state "succeeded", in any phase', () => {
     for (const state of restoreStates) {
@@ -223,16 +223,16 @@ describe("the result text of a restore", () => {
     }
   });
   it("is red while the datacenter has no leader, and keeps the outage when that is over", () => {
-    const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
+    const monitoredRestore = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
     const outage = { from: "2026-07-23T03:18:20Z", until: null, problem: "No cluster leader" };
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
     const trouble = { ...dc, title: "dc1 in prod has no leader." } as AlertView;
-    const down = describeRestoreResult({ ...watched, outages: [outage] }, times, trouble);
+    const down = describeRestoreResult({ ...monitoredRestore, outages: [outage] }, times, trouble);
     expect(down).toMatchObject({ tone: "bad", title: "dc1 has no leader" });
     expect(down.meaning).toContain("dc1 was restored to 00:02:11 UTC. The data matches the snapshot.");
     expect(down.meaning).toContain("dc1 has been down since 03:18:20 UTC (No cluster leader).");
     const after = describeRestoreResult(
-      { ...watched, phase: "done", outages: [{ ...outage, until: "2026-07-23T03:19:05Z" }] },
+      { ...monitoredRestore, phase: "done", outages: [{ ...outage, until: "2026-07-23T03:19:05Z" }] },
       times,
     );
     expect(after.tone).toBe("good");
@@ -242,10 +242,10 @@ describe("the result text of a restore", () => {
     ["before", "03:00", "dc1 was restored to 00:02:11 UTC"],
     ["after", "03:19", "dc1 was unreachable"],
   ])("with an alert that began %s the restore, at %s, has the title: %s", (_, time, title) => {
-    const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
+    const monitoredRestore = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
     const alert = { ...dc, title: "dc1 in prod was unreachable.", since: `2026-07-23T${time}:00Z` };
-    expect(describeRestoreResult(watched, times, alert as AlertView).title).toBe(title);
+    expect(describeRestoreResult(monitoredRestore, times, alert as AlertView).title).toBe(title);
   });
   it("never says that nothing was replaced while that is not known", () => {
     for (const verdict of ["snapshot", "safety", "both", "neither", null] as const) {
@@ -288,7 +288,7 @@ describe("a restore in a row and in the top bar", () => {
 
 describe("a restore whose data is right", () => {
   const restored = { ...base, state: "succeeded", phase: "done", verdict: "snapshot" } as const;
-  const none = { staleNodes: 0, unsyncedNodes: 0, isTokenRejected: false, whyNoPreviousToken: null };
+  const noRepairs = { staleNodes: 0, unsyncedNodes: 0, isTokenRejected: false, whyNoPreviousToken: null };
 
   it.each([
     [{ staleNodes: 11, unsyncedNodes: 1, isTokenRejected: true }, "11 nodes have old addresses"],
@@ -296,7 +296,7 @@ describe("a restore whose data is right", () => {
     [{ staleNodes: 3, sameAddressNodes: 3 }, "3 nodes have old IDs"],
     [{ isTokenRejected: true }, "snapshots fail"],
   ])("isn't green with %j", (open, words) => {
-    const shown = describeRestoreResult({ ...restored, openRepairs: { ...none, ...open } }, times);
+    const shown = describeRestoreResult({ ...restored, openRepairs: { ...noRepairs, ...open } }, times);
     expect(shown).toMatchObject({ tone: "warn", title: `dc1 was restored to 00:02:11 UTC, but ${words}` });
   });
 });

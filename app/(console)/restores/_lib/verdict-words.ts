@@ -242,11 +242,12 @@ function describeOutage(row: VerdictFacts, times: Times): string {
   if (last === undefined) return "";
   const dc = formatDatacenterLabel(row);
   const { from, until, problem } = last;
-  const why = `(${problem.replace(/\.$/, "")})`;
-  if (until === null && isWatched(row)) return `${dc} has been down since ${times.exact(from)} ${why}.`;
+  const problemText = `(${problem.replace(/\.$/, "")})`;
+  if (until === null && isWatched(row))
+    return `${dc} has been down since ${times.exact(from)} ${problemText}.`;
   const often = row.outages.length === 1 ? "" : ` ${row.outages.length} times, last`;
   const end = until === null ? "until monitoring ended" : `to ${times.exact(until)}`;
-  return `${dc} was down${often} from ${times.exact(from)} ${end} ${why}.`;
+  return `${dc} was down${often} from ${times.exact(from)} ${end} ${problemText}.`;
 }
 
 /** Agents and users have written since the restore, so differences are expected. */
@@ -262,11 +263,11 @@ function describeDataMatch({ againstSnapshot: comparison }: VerdictFacts): strin
       : "",
     comparison.moved > 0 ? `${pluralize(comparison.moved, "record")} updated by agents` : "",
   ].filter((part) => part !== "");
-  const lost =
+  const lostText =
     comparison.lost > 0
       ? ` ${pluralize(comparison.lost, "record")} lost data that this Consul version drops in every restore.`
       : "";
-  return `The data matches the snapshot${since.length === 0 ? "" : `, except for ${since.join(" and ")}`}.${lost}`;
+  return `The data matches the snapshot${since.length === 0 ? "" : `, except for ${since.join(" and ")}`}.${lostText}`;
 }
 
 /** Says "failed" only if nothing was replaced, and explains how that is known. */
@@ -285,7 +286,7 @@ function describeUnknownOutcome(row: VerdictFacts, times: Times): Sentences {
   const point = formatRestorePoint(row.snapshotTakenAt, times);
   const afterRestore =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
-  const back = row.returnOf === null ? afterRestore : "roll back again";
+  const remedyText = row.returnOf === null ? afterRestore : "roll back again";
   const unknownTitle = `It is unknown whether ${dc} was ${chooseTerms(row).done}`;
   if (row.hasMetOtherServers)
     return {
@@ -295,7 +296,7 @@ function describeUnknownOutcome(row: VerdictFacts, times: Times): Sentences {
   if (row.mayServersDiffer)
     return {
       title: `The servers of ${dc} may have different data`,
-      meaning: `The previous leader may have kept the restored data, so each election can change what applications read. A comparison only sees the current leader. Start all servers, then ${back}.`,
+      meaning: `The previous leader may have kept the restored data, so each election can change what applications read. A comparison only sees the current leader. Start all servers, then ${remedyText}.`,
     };
   switch (row.verdict) {
     case null:
@@ -310,7 +311,7 @@ function describeUnknownOutcome(row: VerdictFacts, times: Times): Sentences {
           : "matches neither the snapshot nor the state before the restore";
       return {
         title: `${dc} doesn't have the data from ${point}`,
-        meaning: `Its data ${mismatch}. Stop writes to ${dc}, review the differences below, then ${back}.`,
+        meaning: `Its data ${mismatch}. Stop writes to ${dc}, review the differences below, then ${remedyText}.`,
       };
     }
     case "snapshot":
@@ -322,7 +323,7 @@ function describeUnknownOutcome(row: VerdictFacts, times: Times): Sentences {
       return {
         title: unknownTitle,
         meaning: row.canCheckAgain
-          ? `At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you ${back}.`
+          ? `At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you ${remedyText}.`
           : "At the last comparison, the data matched the safety snapshot. A new comparison can no longer show the result.",
       };
     case "both":

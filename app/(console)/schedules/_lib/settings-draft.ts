@@ -69,11 +69,11 @@ export function pickChangedParts(
 
 /** The time zone of these saved parts. Those that are off follow the others. null: they differ, or there is no part. */
 export function findSharedTimeZone(saved: SettingsDraft, parts: readonly SettingsPart[]): string | null {
-  const used = parts.filter((part) => saved[part].enabled);
-  const [first] = [...used, ...parts];
+  const enabledParts = parts.filter((part) => saved[part].enabled);
+  const [first] = [...enabledParts, ...parts];
   if (first === undefined) return null;
   const { timeZone } = saved[first];
-  return used.every((part) => saved[part].timeZone === timeZone) ? timeZone : null;
+  return enabledParts.every((part) => saved[part].timeZone === timeZone) ? timeZone : null;
 }
 
 export function withZone(

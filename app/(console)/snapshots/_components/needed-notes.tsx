@@ -7,9 +7,9 @@ type Props = { needs: Needs; formatSnapshotName: (snapshotId: string) => string 
 /** Warns before the deletion of snapshots that an open loss or an offer needs. */
 export function NeededNotes({ needs: { rows, hasFailed }, formatSnapshotName }: Props) {
   const blockedRows = rows.filter(({ blocksDeletion }) => blocksDeletion);
-  const going = rows.filter(({ blocksDeletion }) => !blocksDeletion);
-  const renderReasons = (needed: Needs["rows"]) =>
-    needed.map(({ snapshotId, text }) => (
+  const deletableRows = rows.filter(({ blocksDeletion }) => !blocksDeletion);
+  const renderReasons = (neededRows: Needs["rows"]) =>
+    neededRows.map(({ snapshotId, text }) => (
       <span key={snapshotId} style={{ display: "block", overflowWrap: "anywhere" }}>
         <span className="med">{formatSnapshotName(snapshotId)}</span>: <bdi>{text}</bdi>
       </span>
@@ -21,12 +21,12 @@ export function NeededNotes({ needs: { rows, hasFailed }, formatSnapshotName }: 
           A snapshot may be the last one with records that were deleted from Consul.
         </Note>
       )}
-      {going.length > 0 && (
+      {deletableRows.length > 0 && (
         <Note
           tone="bad"
-          title={`You are deleting ${pluralize(going.length, "snapshot that is", "snapshots that are")} still needed.`}
+          title={`You are deleting ${pluralize(deletableRows.length, "snapshot that is", "snapshots that are")} still needed.`}
         >
-          {renderReasons(going)}
+          {renderReasons(deletableRows)}
           Restore the data first, unless you no longer need it.
         </Note>
       )}

@@ -8,8 +8,8 @@ export function compareReason(rows: readonly Row[]): string | null {
   const [first, second] = rows;
   if (rows.length !== 2 || first === undefined || second === undefined) return "Select exactly two snapshots";
   if (!isRestorable(first) || !isRestorable(second)) return "Only verified snapshots can be compared";
-  const same = first.clusterId === second.clusterId && first.datacenter === second.datacenter;
-  return same ? null : "The snapshots are from different datacenters";
+  const isSameDatacenter = first.clusterId === second.clusterId && first.datacenter === second.datacenter;
+  return isSameDatacenter ? null : "The snapshots are from different datacenters";
 }
 
 /** Links to the comparison of two snapshots, the earlier one as A. */

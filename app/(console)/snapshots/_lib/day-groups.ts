@@ -75,8 +75,8 @@ export function describeDayGroup(group: DayGroup): string {
   if (group.stale > 0) parts.push(`${group.stale} stale`);
   if (group.failed > 0) parts.push(`${group.failed} failed`);
   if (group.lost > 0) parts.push(`${group.lost} damaged or missing`);
-  const quiet = group.taken > 1 && group.stale + group.failed + group.lost + group.running === 0;
-  if (quiet) parts.push("all verified");
+  const areAllGood = group.taken > 1 && group.stale + group.failed + group.lost + group.running === 0;
+  if (areAllGood) parts.push("all verified");
   const words = parts.length === 0 ? "none stored" : parts.join(", ");
   return group.cut ? `${words} (on this page)` : words;
 }

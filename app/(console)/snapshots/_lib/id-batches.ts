@@ -2,6 +2,6 @@ const snapshotsPerRequest = 20;
 
 /** The IDs as lists with commas, each short enough for one request. */
 export const toIdBatches = (snapshotIds: readonly string[]): string[] =>
-  Array.from({ length: Math.ceil(snapshotIds.length / snapshotsPerRequest) }, (_, at) =>
-    snapshotIds.slice(at * snapshotsPerRequest, (at + 1) * snapshotsPerRequest).join(),
+  Array.from({ length: Math.ceil(snapshotIds.length / snapshotsPerRequest) }, (_, index) =>
+    snapshotIds.slice(index * snapshotsPerRequest, (index + 1) * snapshotsPerRequest).join(),
   );

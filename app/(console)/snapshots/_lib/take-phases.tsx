@@ -90,10 +90,10 @@ function buildRequestPhase(row: SnapshotDetail, state: PhaseState): Phase {
 
 function buildStreamPhase(row: SnapshotDetail, state: PhaseState): Phase {
   const isUpload = row.mode === "file";
-  const what = isUpload ? "Receiving" : "Streaming";
+  const verb = isUpload ? "Receiving" : "Streaming";
   if (state !== "run" || row.progress === null) {
     const size = state === "done" && row.archiveBytes !== null ? formatBytes(row.archiveBytes) : null;
-    return { key: "stream", what, state, icon: IconDownload, when: size };
+    return { key: "stream", what: verb, state, icon: IconDownload, when: size };
   }
   const { progress } = row;
   const share = computeProgressFraction(progress);
@@ -103,14 +103,14 @@ function buildStreamPhase(row: SnapshotDetail, state: PhaseState): Phase {
   ];
   return {
     key: "stream",
-    what,
+    what: verb,
     state,
     icon: IconDownload,
     when: describeTransferredBytes(progress, isUpload),
     more: (
       <>
         <div style={{ padding: "8px 0 6px" }}>
-          <ProgressBar percent={share === null ? null : share * 100} label={what} />
+          <ProgressBar percent={share === null ? null : share * 100} label={verb} />
         </div>
         <div className="row between tn" style={{ flexWrap: "wrap" }}>
           <span>{pace.filter((part) => part !== "").join(", ")}</span>

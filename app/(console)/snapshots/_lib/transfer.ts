@@ -62,8 +62,11 @@ async function readAnswer(request: XMLHttpRequest): Promise<TransferResult> {
   };
   const id = getText("id");
   if (request.status === 201 && id !== null) return { kind: "stored", id };
-  const said = getText("detail") ?? getText("message") ?? getText("title");
-  const reason = said === null || getText("code") === "outcome_unknown" ? said : withNothingStored(said);
+  const serverMessage = getText("detail") ?? getText("message") ?? getText("title");
+  const reason =
+    serverMessage === null || getText("code") === "outcome_unknown"
+      ? serverMessage
+      : withNothingStored(serverMessage);
   return {
     kind: "refused",
     message: reason ?? describeProxyError(request.status),

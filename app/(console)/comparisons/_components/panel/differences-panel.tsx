@@ -59,9 +59,9 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     else if (toggled.type === "row" && toggled.row.itemId !== undefined)
       setChoice(toggleItem(choice, toggled.row.itemId));
   }
-  const applyFilter: ChangeParams = (next, how) => {
+  const applyFilter: ChangeParams = (next, historyMode) => {
     setPickedId(null);
-    onChange({ ...next, key: null, keyKind: null }, how);
+    onChange({ ...next, key: null, keyKind: null }, historyMode);
   };
   function goBack(): void {
     flushSync(() => {
@@ -87,7 +87,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               ref={tree}
               list={list}
               current={current}
-              findCheck={(listed) => selectable && findCheck(listed, selectable.choice)}
+              findCheck={(listedEntry) => selectable && findCheck(listedEntry, selectable.choice)}
               onPick={pickEntry}
               onToggle={toggle}
             />

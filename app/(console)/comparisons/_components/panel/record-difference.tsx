@@ -30,9 +30,9 @@ export function RecordDifference({ comparisonId, record, columns: { isSwapped, h
       ),
     [data, isSwapped],
   );
-  const waiting = <SkeletonList rows={4} height={28} />;
+  const skeleton = <SkeletonList rows={4} height={28} />;
   if (fields === undefined) {
-    if (error === null) return waiting;
+    if (error === null) return skeleton;
     return (
       <div className={css.message}>
         <ErrorNote title="Could not load the fields." error={error} />
@@ -40,7 +40,7 @@ export function RecordDifference({ comparisonId, record, columns: { isSwapped, h
     );
   }
   return (
-    <Suspense fallback={waiting}>
+    <Suspense fallback={skeleton}>
       <p className={css.caption}>{headings.join(" → ")}</p>
       <FieldChanges fields={fields} isRewritten={record.change === "touched"} />
     </Suspense>

@@ -59,7 +59,7 @@ export function useEntries(
     return toEntries(sections, {
       isOpen: ({ id, count, rows }) => toggled.get(id) ?? (count <= openRowsMax || rows.some(isInLink)),
       listRows: ({ id, rows }) =>
-        rows.concat(...pages.map((page, at) => (page.folder === id && loaded.rows[at]) || [])),
+        rows.concat(...pages.map((page, index) => (page.folder === id && loaded.rows[index]) || [])),
     });
   }, [
     outline,
@@ -88,7 +88,7 @@ export function useEntries(
     },
     error: loaded.error,
     // A page that is dropped is requested again as soon as its place is visible.
-    retry: () => setRequested(pages.filter((_, at) => loaded.rows[at] !== undefined)),
+    retry: () => setRequested(pages.filter((_, index) => loaded.rows[index] !== undefined)),
   };
 }
 

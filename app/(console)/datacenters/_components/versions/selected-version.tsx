@@ -41,12 +41,12 @@ const liveTitles: Record<LiveKey["state"] | "checking", string> = {
 export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, onSelect }: Props) {
   const times = useTimes();
   const plan = usePlan();
-  const back = <PaneBack label="Back to the versions" onClick={() => onSelect(null)} />;
+  const backButton = <PaneBack label="Back to the versions" onClick={() => onSelect(null)} />;
   if (version === null || version.change === "removed") {
     return (
       <>
         <header className={panes.head}>
-          {back}
+          {backButton}
           <h2 className={panes.title}>
             {version === null
               ? liveTitles[live?.state ?? "checking"]
@@ -72,7 +72,7 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, 
   return (
     <>
       <header className={panes.head}>
-        {back}
+        {backButton}
         <div className={panes.title}>
           <h2>Version from {times.title(version.takenAt)}</h2>
           <div className="t3 fs12">

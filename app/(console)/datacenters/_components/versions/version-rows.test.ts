@@ -3,10 +3,10 @@ import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.
 import { toVersionRows } from "./version-rows.ts";
 
 const versions = (["removed", "added", "removed", "changed", "added"] as const).map(
-  (change, at): KeyVersion => ({
-    id: `v${at}`,
+  (change, index): KeyVersion => ({
+    id: `v${index}`,
     change,
-    snapshotId: `s${at}`,
+    snapshotId: `s${index}`,
     takenAt: "",
     before: null,
     valueBytes: 1,

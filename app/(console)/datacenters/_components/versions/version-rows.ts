@@ -25,9 +25,9 @@ const liveLooks: Record<LiveKey["state"] | "checking", Pick<VersionRow, "label" 
 export function toVersionRows(versions: readonly KeyVersion[], live: LiveKey | null): VersionRow[] {
   const findVersionIdWithValue = (from: number): string | null =>
     versions.slice(from).find(({ change }) => change !== "removed")?.id ?? null;
-  const rows = versions.map((version, at): VersionRow => {
+  const rows = versions.map((version, index): VersionRow => {
     const { id, change } = version;
-    const added = at === versions.length - 1 ? "Added" : "Added again";
+    const added = index === versions.length - 1 ? "Added" : "Added again";
     const label = { first: "Oldest", added, changed: "", removed: "Deleted" }[change];
     const tone = change === "removed" ? "deleted" : "plain";
     return {
@@ -36,7 +36,7 @@ export function toVersionRows(versions: readonly KeyVersion[], live: LiveKey | n
       label,
       tone,
       isLive: id === live?.versionId,
-      earlierId: findVersionIdWithValue(at + 1),
+      earlierId: findVersionIdWithValue(index + 1),
     };
   });
   const look = liveLooks[live?.state ?? "checking"];

@@ -55,8 +55,8 @@ const namesMost = 4;
 /** `Covers dc1, dc2, 3 more, and future datacenters.` */
 function describeCoveredDatacenters(list: ScheduleList | undefined, clusterId: string): string {
   const names = (list?.places ?? []).filter((dc) => dc.clusterId === clusterId).map((dc) => dc.datacenter);
-  const more = names.length - namesMost;
+  const hiddenCount = names.length - namesMost;
   if (names.length === 0) return "Covers future datacenters.";
   const firstNames = names.slice(0, namesMost).join(", ");
-  return `Covers ${firstNames}${more > 0 ? `, ${more} more,` : ""} and future datacenters.`;
+  return `Covers ${firstNames}${hiddenCount > 0 ? `, ${hiddenCount} more,` : ""} and future datacenters.`;
 }

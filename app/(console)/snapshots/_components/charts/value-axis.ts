@@ -33,9 +33,9 @@ export function createCompactScale(points: readonly Point[], range: readonly [nu
 export function computeValueTicks(points: readonly Point[], measure: Measure): Tick[] {
   if (points.length === 0) return [];
   const [low, high] = computeDomain(points, measure);
-  const least = (high - low) / stepsMax;
+  const minStep = (high - low) / stepsMax;
   const isMinutes = measure !== "size" && high > minuteMs;
-  const step = (isMinutes && tickSteps.find((ms) => ms >= least)) || roundUpToNiceStep(least);
+  const step = (isMinutes && tickSteps.find((ms) => ms >= minStep)) || roundUpToNiceStep(minStep);
   const first = Math.floor(low / step);
   return Array.from({ length: Math.ceil(high / step) - first + 1 }, (_, n) => {
     const value = (first + n) * step;

@@ -91,7 +91,7 @@ function Events({ events, id }: { events: readonly ActivityEvent[]; id: string }
 
 function Event({ event, id }: { event: ActivityEvent; id: string }) {
   const { icon: Picture, tone, words, about, more, why, address } = toActivityLine(event, id);
-  const loud = tone === "bad" || tone === "warn";
+  const isHighlighted = tone === "bad" || tone === "warn";
   return (
     <li className={classes.event}>
       <span className={classes.mark} data-tone={tone}>
@@ -99,7 +99,7 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
       </span>
       <Time at={event.at} as="time" className="t2" />
       <span className={classes.words}>
-        <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
+        <b className={isHighlighted ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
         {about !== null && ` ${about}`}
         {beforeActor[event.outcome]} {formatActor(event.actorName, event.actorKind)}
         {event.approval !== undefined &&

@@ -74,8 +74,8 @@ function IdPanel({ row }: { row: SnapshotDetail }) {
 function HeadersPanel({ row }: { row: SnapshotDetail }) {
   const times = useTimes();
   if (row.responseHeaders.length === 0) return null;
-  const facts = row.responseHeaders.map(([name, value], at) => ({
-    key: `${at}-${name}`,
+  const facts = row.responseHeaders.map(([name, value], index) => ({
+    key: `${index}-${name}`,
     label: <span className="mono">{name}</span>,
     value: formatConsulHeader(name, value),
   }));

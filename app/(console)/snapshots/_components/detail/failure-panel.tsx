@@ -74,10 +74,11 @@ function formatFailureTitle(row: SnapshotDetail): string {
 
 function explainArchiveState(row: SnapshotDetail): string {
   // This message is Snapkeep's own, because the request to Consul had succeeded.
-  const why = ensureFullStop(row.failureText ?? "");
+  const failureSentence = ensureFullStop(row.failureText ?? "");
   if (isMissing(row) && !isRemoteOnly(row))
-    return `${why} Put ${row.id}.snap back into the archive folder. Snapkeep then verifies it automatically.`;
-  if (isMissing(row)) return `${why} It can't be restored until a copy is available.`;
-  if (row.state === "corrupt") return `${why} The archive is kept for inspection but can't be restored.`;
+    return `${failureSentence} Put ${row.id}.snap back into the archive folder. Snapkeep then verifies it automatically.`;
+  if (isMissing(row)) return `${failureSentence} It can't be restored until a copy is available.`;
+  if (row.state === "corrupt")
+    return `${failureSentence} The archive is kept for inspection but can't be restored.`;
   return "Nothing was stored. Other snapshots are not affected.";
 }

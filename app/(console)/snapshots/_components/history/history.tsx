@@ -97,7 +97,7 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
   const trends = useQuery(trendsQuery(toListInput(filters, nowMs), filters.chart));
   const selection = useSelection(list.data?.rows ?? noRows);
-  const acts = useRowHandlers(setDoomed);
+  const rowHandlers = useRowHandlers(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
   useReturnFocus(doomed.length > 0);
   return (
@@ -125,7 +125,7 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
         wide={wide}
         choices={choices}
         selection={selection}
-        acts={acts}
+        acts={rowHandlers}
         onOpen={open}
         onPage={(cursor) => onChange({ cursor })}
         onClear={() => onChange(noFilters)}
@@ -160,23 +160,23 @@ function TroubleBar() {
   const { data, dataUpdatedAt } = useQuery(worstVerdictsQuery);
   if (data?.summary.tone !== "bad") return null;
   const troubled = data.datacenters.filter(({ verdict }) => verdict.isInTrouble);
-  const only = troubled.length === 1 && data.unreached.length === 0 ? troubled[0] : undefined;
+  const soleTroubled = troubled.length === 1 && data.unreached.length === 0 ? troubled[0] : undefined;
   return (
     <section className={classes.trouble} aria-label="Trouble">
       <IconCircleX aria-hidden />
       <span className="grow trunc">
         <b className="med">
           <WrittenAt value={dataUpdatedAt}>
-            <LocalTimes text={only?.verdict.headlineParts ?? data.summary.headline} />
+            <LocalTimes text={soleTroubled?.verdict.headlineParts ?? data.summary.headline} />
           </WrittenAt>
         </b>{" "}
-        {only === undefined && (
+        {soleTroubled === undefined && (
           <span className="t2 from-768">
             {troubled.map((dc) => `${formatDatacenterLabel(dc)}: ${dc.verdict.label}`).join(" · ")}
           </span>
         )}
       </span>
-      <Link className="link" href={only === undefined ? "/" : buildDatacenterHref(only)}>
+      <Link className="link" href={soleTroubled === undefined ? "/" : buildDatacenterHref(soleTroubled)}>
         Open
       </Link>
     </section>

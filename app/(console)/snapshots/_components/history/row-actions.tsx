@@ -29,25 +29,25 @@ type Props = { row: SnapshotRow; acts: RowActs; close: () => void };
 
 /** The actions of one row. Disabled ones stay visible with the reason. */
 export function RowActions({ row, acts, close }: Props) {
-  const why = useDisabledReasons(row);
+  const disabledReasons = useDisabledReasons(row);
   const actions: MenuAction[] = [
     { label: "Open", icon: IconFolderOpen, href: `/snapshots/${row.id}` },
     {
       label: "Download",
       icon: IconDownload,
-      disabledReason: why.download,
+      disabledReason: disabledReasons.download,
       onSelect: () => acts.download(row),
     },
     {
       label: row.pinned ? "Unpin" : "Pin",
       icon: row.pinned ? IconPinnedOff : IconPinned,
-      disabledReason: why.pin,
+      disabledReason: disabledReasons.pin,
       onSelect: () => acts.pin(row, !row.pinned),
     },
     {
       label: "Restore…",
       icon: IconRestore,
-      disabledReason: why.restore,
+      disabledReason: disabledReasons.restore,
       href: buildRestoreOptionsHref(row.id),
     },
     {
@@ -55,7 +55,7 @@ export function RowActions({ row, acts, close }: Props) {
       icon: IconTrash,
       danger: true,
       rule: true,
-      disabledReason: why.remove,
+      disabledReason: disabledReasons.remove,
       onSelect: () => acts.remove([row]),
     },
   ];

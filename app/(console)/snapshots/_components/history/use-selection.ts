@@ -9,7 +9,7 @@ export type Selection = {
   has: (id: string) => boolean;
   /** `range` also selects everything between the last selected row and this one. */
   toggle: (row: SnapshotRow, range: boolean) => void;
-  setAll: (rows: readonly SnapshotRow[], on: boolean) => void;
+  setAll: (rows: readonly SnapshotRow[], isSelecting: boolean) => void;
   clear: () => void;
 };
 
@@ -27,20 +27,20 @@ export function useSelection(current: readonly SnapshotRow[]): Selection {
     lastId.current = row.id;
     setPicked((before) => {
       const next = new Map(before);
-      const on = !before.has(row.id);
+      const isSelecting = !before.has(row.id);
       for (const rangeRow of between) {
-        if (on) next.set(rangeRow.id, rangeRow);
+        if (isSelecting) next.set(rangeRow.id, rangeRow);
         else next.delete(rangeRow.id);
       }
       return next;
     });
   }, []);
 
-  const setAll = useCallback((rows: readonly SnapshotRow[], on: boolean) => {
+  const setAll = useCallback((rows: readonly SnapshotRow[], isSelecting: boolean) => {
     setPicked((before) => {
       const next = new Map(before);
       for (const row of rows) {
-        if (on) next.set(row.id, row);
+        if (isSelecting) next.set(row.id, row);
         else next.delete(row.id);
       }
       return next;

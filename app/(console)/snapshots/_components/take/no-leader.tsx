@@ -186,16 +186,16 @@ function StaleSnapshotBenefit({
   lastGood: SnapshotRow | null | undefined;
 }) {
   const times = useTimes();
-  const ahead =
+  const entriesAhead =
     lastGood?.raftIndex == null || server.index === null ? null : server.index - lastGood.raftIndex;
   const contact =
     server.lastContactMs === null
       ? ""
       : ` This server's last contact with a leader was ${formatDuration(server.lastContactMs)} ago.`;
   return (
-    <Note tone="warn" icon={IconHourglassLow} title={describeStaleSnapshotBenefit(lastGood, ahead)}>
-      {lastGood != null && ahead !== null && ahead > 0
-        ? `It has ${formatNumber(ahead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
+    <Note tone="warn" icon={IconHourglassLow} title={describeStaleSnapshotBenefit(lastGood, entriesAhead)}>
+      {lastGood != null && entriesAhead !== null && entriesAhead > 0
+        ? `It has ${formatNumber(entriesAhead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
         : ""}
       Writes that never reached this server will be missing.{contact} The snapshot is kept and marked Stale.
     </Note>
@@ -204,11 +204,11 @@ function StaleSnapshotBenefit({
 
 function describeStaleSnapshotBenefit(
   lastGood: SnapshotRow | null | undefined,
-  ahead: number | null,
+  entriesAhead: number | null,
 ): string {
   if (lastGood === null) return "This datacenter has no good snapshot yet.";
-  if (ahead === null) return "It is unknown whether this would be newer than your last good snapshot.";
-  if (ahead > 0) return "A stale snapshot would still be newer than your last good snapshot.";
+  if (entriesAhead === null) return "It is unknown whether this would be newer than your last good snapshot.";
+  if (entriesAhead > 0) return "A stale snapshot would still be newer than your last good snapshot.";
   return "This server has no data that is newer than your last good snapshot.";
 }
 

@@ -137,9 +137,9 @@ function NoteFields({ options, onChange }: FieldsProps) {
 }
 
 function describeStalenessLimit(mode: Mode): string {
-  const what =
+  const explanation =
     "If the server's last contact with the leader is older than this, Snapkeep still saves the snapshot, but marks it as stale.";
-  return mode === "consistent" ? `Stale mode only. ${what}` : what;
+  return mode === "consistent" ? `Stale mode only. ${explanation}` : explanation;
 }
 
 function ModeCards({ mode, onMode }: { mode: Mode; onMode: (mode: Mode) => void }) {
@@ -188,11 +188,11 @@ function useTarget(seed: TakeSeed): [DatacenterChoice | null, (next: DatacenterC
       (seed.datacenter === undefined || dc.datacenter === seed.datacenter) &&
       (seed.clusterId === undefined || dc.clusterId === seed.clusterId),
   );
-  const allowed = matchingDatacenters.filter(canTake);
+  const allowedDatacenters = matchingDatacenters.filter(canTake);
   // A datacenter given by name stays, with or without a leader.
   const first =
-    (seed.datacenter === undefined ? allowed.find((dc) => dc.state === "ok") : undefined) ??
-    allowed[0] ??
+    (seed.datacenter === undefined ? allowedDatacenters.find((dc) => dc.state === "ok") : undefined) ??
+    allowedDatacenters[0] ??
     matchingDatacenters[0];
   if (first) setTarget({ clusterId: first.clusterId, datacenter: first.datacenter });
   return [target, setTarget];
@@ -203,11 +203,11 @@ function LatestSnapshotEstimate({ target }: { target: DatacenterChoice | null })
   const last = useLastGood(target);
   if (last === undefined || target === null) return null;
   if (last === null) return <>No good snapshot of {formatDatacenterLabel(target)} yet</>;
-  const took = last.durationMs === null ? "" : ` in ${formatDuration(last.durationMs)}`;
+  const durationSuffix = last.durationMs === null ? "" : ` in ${formatDuration(last.durationMs)}`;
   return (
     <>
       Latest snapshot: {formatBytes(last.archiveBytes)}
-      {took}, <Ago at={last.takenAt} suffix=" ago" />
+      {durationSuffix}, <Ago at={last.takenAt} suffix=" ago" />
     </>
   );
 }

@@ -41,10 +41,10 @@ function useTakeKey(allowed: boolean): void {
 function useTakeLink(allowed: boolean): void {
   useEffect(() => {
     const url = new URL(window.location.href);
-    const wanted = url.searchParams.get("take");
-    if (wanted === null) return;
+    const linkedDatacenter = url.searchParams.get("take");
+    if (linkedDatacenter === null) return;
     url.searchParams.delete("take");
     window.history.replaceState(window.history.state, "", url);
-    if (allowed) openTake(wanted === "" ? {} : { datacenter: wanted });
+    if (allowed) openTake(linkedDatacenter === "" ? {} : { datacenter: linkedDatacenter });
   }, [allowed]);
 }

@@ -32,18 +32,18 @@ type Row = SnapshotDetail | undefined;
 
 export function TakeProgressTitle({ row }: { row: Row }) {
   if (row === undefined) return "Taking snapshot";
-  const of = formatSnapshotDatacenter(row);
+  const subject = formatSnapshotDatacenter(row);
   if (!isInProgress(row)) {
     const end = row.state === "failed" ? "failed" : row.state === "cancelled" ? "cancelled" : "stored";
     return (
       <span className={classes.title}>
-        Snapshot of {of} {end} <StateBadge state={row.state} />
+        Snapshot of {subject} {end} <StateBadge state={row.state} />
       </span>
     );
   }
   return (
     <span className={classes.title}>
-      Taking snapshot of {of} <Elapsed since={row.progress?.startedAt ?? row.takenAt} />
+      Taking snapshot of {subject} <Elapsed since={row.progress?.startedAt ?? row.takenAt} />
     </span>
   );
 }
@@ -132,7 +132,7 @@ function RunningFooter({ id, row }: { id: string; row: Row }) {
 function EndFooter({ row }: { row: Row }) {
   const router = useRouter();
   if (row === undefined) return null;
-  const again = row.state === "failed" || row.state === "cancelled";
+  const canRetry = row.state === "failed" || row.state === "cancelled";
   function open() {
     closeTake();
     router.push(`/snapshots/${row?.id ?? ""}`);
@@ -142,13 +142,13 @@ function EndFooter({ row }: { row: Row }) {
       <Button onClick={open} leftSection={<IconFolderOpen aria-hidden />}>
         Open
       </Button>
-      {again && (
+      {canRetry && (
         <Button leftSection={<IconRefresh aria-hidden />} onClick={() => openTakeAgain(row)}>
           Try again…
         </Button>
       )}
       <Button variant="primary" onClick={closeTake}>
-        {again ? "Close" : "Done"}
+        {canRetry ? "Close" : "Done"}
       </Button>
     </ModalFooter>
   );
@@ -171,11 +171,11 @@ function Announcements({ row }: { row: Row }) {
 }
 
 function describeOutcome(row: SnapshotDetail): string {
-  const of = `Snapshot of ${formatSnapshotDatacenter(row)}`;
-  if (row.state === "verified") return `${of} verified and stored.`;
-  if (row.state === "stale") return `${of} stored and marked Stale.`;
-  if (row.state === "cancelled") return `${of} cancelled. Nothing was stored.`;
-  return `${of} failed. ${ensureFullStop(row.failureText ?? "")} Nothing was stored.`;
+  const subject = `Snapshot of ${formatSnapshotDatacenter(row)}`;
+  if (row.state === "verified") return `${subject} verified and stored.`;
+  if (row.state === "stale") return `${subject} stored and marked Stale.`;
+  if (row.state === "cancelled") return `${subject} cancelled. Nothing was stored.`;
+  return `${subject} failed. ${ensureFullStop(row.failureText ?? "")} Nothing was stored.`;
 }
 
 const shownHeaders = ["X-Consul-Index", "X-Consul-KnownLeader", "X-Consul-LastContact"];

@@ -16,12 +16,12 @@ export function DropArea() {
   const { opened } = useUploads();
   const [wanted, setWanted] = useState(false);
   const can = useCan("snapshot.upload");
-  const over = useFileDrop(can.allowed);
+  const isDraggedOver = useFileDrop(can.allowed);
   useReturnFocus(opened);
   if (opened && !wanted) setWanted(true);
   return (
     <>
-      {over && (
+      {isDraggedOver && (
         <div className={classes.over} aria-hidden>
           <span>
             <IconUpload size={20} />
@@ -49,14 +49,14 @@ function addDropped({ files, items }: DataTransfer): void {
 
 /** Whether files are being dragged over the window. Also stops the browser from opening dropped files. */
 function useFileDrop(allowed: boolean): boolean {
-  const [over, setOver] = useState(false);
+  const [isDraggedOver, setDraggedOver] = useState(false);
   useEffect(() => {
     // Every element on the way sends enter and leave events; the depth shows when the pointer leaves the window.
     let depth = 0;
     const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") === true;
     const setDragDepth = (next: number) => {
       depth = Math.max(0, next);
-      setOver(depth > 0 && allowed);
+      setDraggedOver(depth > 0 && allowed);
     };
     const onEnter = (event: DragEvent) => hasFiles(event) && setDragDepth(depth + 1);
     const onLeave = (event: DragEvent) => hasFiles(event) && setDragDepth(depth - 1);
@@ -78,5 +78,5 @@ function useFileDrop(allowed: boolean): boolean {
       for (const [name, handler] of pairs) window.removeEventListener(name, handler as EventListener);
     };
   }, [allowed]);
-  return over;
+  return isDraggedOver;
 }

@@ -138,7 +138,7 @@ function Below({ item }: { item: UploadItem }) {
   }
   if (item.phase !== "sending" && item.phase !== "asking" && item.phase !== "checking") return null;
   const sending = item.phase === "sending";
-  const left = describeTransferTimeLeft({
+  const timeLeft = describeTransferTimeLeft({
     bytesDone: item.sentBytes,
     bytesExpected: item.file.size,
     bytesPerSecond: item.bytesPerSecond,
@@ -151,7 +151,7 @@ function Below({ item }: { item: UploadItem }) {
       />
       <div className="t3 fs12 tn">
         {sending && item.bytesPerSecond !== null
-          ? [formatRate(item.bytesPerSecond), left].filter(Boolean).join(", ")
+          ? [formatRate(item.bytesPerSecond), timeLeft].filter(Boolean).join(", ")
           : ""}
         {item.phase === "checking" && "Upload complete. Verifying the archive and its checksums."}
         &nbsp;

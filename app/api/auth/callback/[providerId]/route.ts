@@ -17,7 +17,11 @@ export const GET = (request: Request, { params }: Params) =>
       new Headers(await headers()),
       context,
     );
-    const on = new Headers({ location: to, "cache-control": "no-store", "x-request-id": context.requestId });
-    for (const line of setCookies) on.append("set-cookie", line);
-    return new Response(null, { status: 303, headers: on });
+    const redirectHeaders = new Headers({
+      location: to,
+      "cache-control": "no-store",
+      "x-request-id": context.requestId,
+    });
+    for (const line of setCookies) redirectHeaders.append("set-cookie", line);
+    return new Response(null, { status: 303, headers: redirectHeaders });
   });
