@@ -12,7 +12,7 @@ export function unwrap<T>(result: ActionResult<T>): T {
   throw new ApiError(result.error);
 }
 
-/** `unwrap` for a promise. For changes, use `useAction`, which includes it. */
+/** `unwrapActionResult` for a promise. For changes, use `useAction`, which includes it. */
 export async function unwrapAsync<T>(result: Promise<ActionResult<T>>): Promise<T> {
   return unwrap(await awaitActionResponse(result).catch(explainUpgrade));
 }

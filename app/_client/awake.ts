@@ -1,7 +1,7 @@
 "use client";
 import { useEffect } from "react";
 
-/** Tells early-acts-script.tsx that the page can handle clicks. Next only follows URL changes after all effects have run. */
+/** Tells early-input-script.tsx that the page can handle clicks. Next only follows URL changes after all effects have run. */
 export function Awake(): null {
   useEffect(() => queueMicrotask(() => window.dispatchEvent(new Event("snapkeep:awake"))), []);
   return null;

@@ -71,7 +71,7 @@ async function fillDialog({ title, fields }: NonNullable<KeptInput["dialog"]>): 
   return dialog === undefined ? null : fillFields(dialog, fields);
 }
 
-/** Puts back what `keepInput` saved before the reload, and names what is left to enter. It submits nothing. */
+/** Puts back what `saveInputForReload` saved before the reload, and names what is left to enter. It submits nothing. */
 export async function refillForms({ href, page, dialog }: KeptInput): Promise<void> {
   const main = document.getElementById("page");
   if (href !== window.location.href || main === null) return;

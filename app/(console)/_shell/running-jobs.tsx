@@ -59,10 +59,10 @@ function chooseJobListHref(jobs: readonly Job[]): string {
 
 function describeSnapshotJob(row: SnapshotRow): string {
   const verb = row.state === "uploading" ? "Uploading" : "Taking";
-  const what = row.datacenter === null ? "archive" : formatSnapshotDatacenter(row);
+  const snapshotLabel = row.datacenter === null ? "archive" : formatSnapshotDatacenter(row);
   const percent =
     row.progress === null ? null : toWholePercent(row.progress.bytesDone, row.progress.bytesExpected);
-  return appendPercent(`${verb} ${what}`, percent);
+  return appendPercent(`${verb} ${snapshotLabel}`, percent);
 }
 
 function appendPercent(text: string, percent: number | null): string {

@@ -14,7 +14,7 @@ type Props = {
   label: string;
   /** The name of the popup: "When it happened". */
   title: string;
-  /** The value in the URL: a preset, or what `readRange` reads; null: any. */
+  /** The value in the URL: a preset, or what `parseUrlTimeRange` reads; null: any. */
   value: string | null;
   /** The parsed value; null also for invalid text. */
   range: TimeRange | null;

@@ -7,7 +7,7 @@ const names =
   );
 const picture = /([\u2400-\u2421])/;
 
-/** Shows the result of `showUnseen` with the names of control characters, because few fonts contain the symbols. */
+/** Shows the result of `markInvisibleCharacters` with the names of control characters, because few fonts contain the symbols. */
 export function VisibleText({ text }: { text: string }) {
   const parts = text.split(picture);
   if (parts.length === 1) return text;

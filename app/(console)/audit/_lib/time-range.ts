@@ -1,7 +1,7 @@
 import { readRange, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 
-/** The period in the URL: `24h`, or what `readRange` reads. */
+/** The period in the URL: `24h`, or what `parseUrlTimeRange` reads. */
 export const timePresets = [
   { value: "1h", hours: 1, label: "last hour" },
   { value: "24h", hours: 24, label: "last 24 h" },
