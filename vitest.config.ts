@@ -45,7 +45,7 @@ const repeatedOnPostgresql = [
 /** CI repeats these with a second Node, which loads the other SQLite driver. */
 const onBothDrivers = [
   "core/engine/db/*",
-  "core/runtime/database/{damaged-records,data-folder,disk-reserve,full-disk-start,locked-records}.integration",
+  "core/runtime/database/{damaged-*,data-folder,disk-reserve,full-disk-start,locked-*}.integration",
   "core/platform/audit/{odd-texts,pages,service,verify}.integration",
   "core/backup/self/{part-guards,series.integration}",
   "testing/released-data",

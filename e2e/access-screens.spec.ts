@@ -78,7 +78,7 @@ test("a user is added for one datacenter, disabled and removed, and the last adm
   await expect(page.getByRole("menu")).toContainText("last administrator");
 });
 
-test("a token is shown once, works, and is refused from its revocation on", async ({ page, world }) => {
+test("a token is shown once, works, and is refused after it is revoked", async ({ page, world }) => {
   await page.goto("/access?tab=tokens");
   await page.getByRole("button", { name: "New token…" }).first().click();
   const dialog = page.getByRole("dialog");
@@ -105,7 +105,7 @@ test("a token is shown once, works, and is refused from its revocation on", asyn
   expect((await ask()).status).toBe(401);
 });
 
-test("a list is sorted and filtered through its address, also without scripts and on a phone", async ({
+test("a list is sorted and filtered through its URL, also without scripts and on a phone", async ({
   page,
   browser,
   world,
@@ -133,7 +133,7 @@ test("a list is sorted and filtered through its address, also without scripts an
     javaScriptEnabled: false,
     viewport: { width: 390, height: 844 },
   });
-  // A busy server sends the page without the data that is late.
+  // A busy server sends the page without data that takes too long to load.
   await expect(async () => {
     await reader.goto(page.url());
     expect(await firstCells(reader).allTextContents()).toEqual(["sorted-10", "sorted-2"]);
@@ -220,7 +220,7 @@ test("the reference shows every endpoint of the document, finds them by words, i
 
 const addresses = ["/access", "/access?tab=tokens", "/access?tab=roles", "/access?tab=sign-in", "/account"];
 
-test("the screens of access are accessible and fit", async ({ page }) => {
+test("the access pages are accessible and fit the screen", async ({ page }) => {
   for (const address of addresses) {
     await page.goto(address);
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();

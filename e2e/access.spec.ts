@@ -26,7 +26,7 @@ for (const page of allPages().filter((path) => !open.includes(path))) {
   });
 }
 
-test("a wrong password says one sentence, the right one opens the console, signing out ends it", async ({
+test("a wrong password shows an error, the right one opens the console, and signing out ends the session", async ({
   browser,
   world,
 }) => {

@@ -61,7 +61,9 @@ test("the search finds the entries of one snapshot, and a filter by ID can be re
   await expect(page).not.toHaveURL(/correlation=/);
 });
 
-test("the words of an action and a cluster find entries, which show their cluster", async ({ page }) => {
+test("searching for an action's text and a cluster finds entries, which show their cluster", async ({
+  page,
+}) => {
   const { clusters } = await stored<AuditFacets>(page, "/api/v1/audit/facets");
   const name = clusters.find(({ id }) => id === "c-environment")?.name ?? "";
   await page.goto(`/audit?q=took+${first}`);
@@ -74,7 +76,7 @@ test("the words of an action and a cluster find entries, which show their cluste
   await expect(page.getByRole("heading", { name: "No matching entries" })).toBeVisible();
 });
 
-test("days and spans narrow the time", async ({ page }) => {
+test("entries can be filtered by day and by period", async ({ page }) => {
   await page.goto("/audit");
   await expect(rows(page)).not.toHaveCount(0);
   await page.getByRole("button", { name: /^Time/ }).click();
@@ -113,7 +115,7 @@ test("text and clicks from before the scripts are loaded are applied afterwards"
   await expect(search).toHaveValue("early");
 });
 
-test("an entry opens by its link, by a press and by the keyboard, and the brackets go on from it", async ({
+test("an entry opens by link, click and keyboard, and the bracket keys move to its neighbours", async ({
   page,
 }) => {
   const { rows: takes } = await stored<AuditPage>(page, takesPath);
@@ -146,9 +148,7 @@ test("an entry opens by its link, by a press and by the keyboard, and the bracke
   await expect(drawer(page)).toHaveCount(0);
 });
 
-test("Back closes an entry that was opened this moment, each time, and stays in the log", async ({
-  page,
-}) => {
+test("Back always closes an entry that was just opened, and stays on the audit log", async ({ page }) => {
   const { rows: takes } = await stored<AuditPage>(page, takesPath);
   await page.goto("/audit?action=snapshot.take&outcome=ok");
   const link = row(page, takes[0]?.entry ?? 0);

@@ -102,7 +102,7 @@ test.describe("behind deploy/nginx.conf", () => {
     }
   });
 
-  test("a download that breaks off doesn't look complete", async () => {
+  test("an interrupted download doesn't look complete", async () => {
     const breakingOff = createServer((_req, res) => void res.write("half", () => res.destroy()));
     await new Promise<void>((resolve) => breakingOff.listen(0, "127.0.0.1", resolve));
     const reserved = await reservePorts(1);

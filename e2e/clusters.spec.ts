@@ -52,7 +52,7 @@ test("a cluster is tested, added, edited without its token, and removed", async 
   expect(await read()).toBeUndefined();
 });
 
-test("the cluster of CONSUL_HTTP_ADDR gets another objective, and offers nothing of its connection", async ({
+test("the cluster of CONSUL_HTTP_ADDR can get another RPO, but its connection can't be edited", async ({
   page,
 }) => {
   const read = async () =>
@@ -76,7 +76,7 @@ test("the cluster of CONSUL_HTTP_ADDR gets another objective, and offers nothing
   await choose("24 h");
 });
 
-test("a dead second address is shown before it is saved", async ({ page }) => {
+test("an unreachable second address is reported before it is saved", async ({ page }) => {
   const consul = await startConsulServer({ dev: true });
   const { ports, release } = await reservePorts(1);
   const deadAddress = `http://127.0.0.1:${ports[0]}`;

@@ -131,7 +131,7 @@ test("JSON is compared line by line with the words marked, together and side by 
   await page.getByRole("button", { name: "Split" }).click();
 });
 
-test("arrows move through the list, and binary values are not pretended to be text", async ({ page }) => {
+test("arrow keys move through the list, and binary values aren't shown as text", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
   await expect(options(page)).toHaveCount(5);
   await page.getByRole("tree").focus();
@@ -157,7 +157,7 @@ test("a link to a difference opens the same difference", async ({ page }) => {
   await expect(option(page, "/new, Added")).toHaveAttribute("aria-selected", "true");
 });
 
-test("a closed key stays closed until it is revealed with a reason, and the audit log knows", async ({
+test("a secret key stays redacted until it is revealed with a reason, which the audit log records", async ({
   page,
 }) => {
   await openPair(page, `&pattern=${root}/config/payment_key`);
@@ -207,7 +207,7 @@ test("a snapshot of the live cluster is taken for the comparison and not stored"
   expect(storedAfter.total).toBe(storedBefore.total);
 });
 
-test("the comparison of a preflight reads like any with now, and is repeated for a restore", async ({
+test("a preflight's comparison looks like any comparison with now, and is repeated for a restore", async ({
   page,
 }) => {
   const input = { snapshotId: a, clusterId: "c-environment", datacenter: "dc1" };
@@ -238,7 +238,7 @@ test("the export is JSON of the same differences, without a secret in it", async
   expect(text).not.toContain(`${root}/config/same`);
 });
 
-test("a snapshot and itself do not differ", async ({ page }) => {
+test("a snapshot compared with itself has no differences", async ({ page }) => {
   await page.goto(`/comparisons?a=${a}&b=${a}`);
   await expect(page.getByRole("heading", { name: "No differences" })).toBeVisible();
 });
@@ -267,7 +267,7 @@ test("the page shows the same counts as the API", async ({ page }) => {
   expect(page1.rows).toHaveLength(count);
 });
 
-test("a difference is accessible and fits", async ({ page }) => {
+test("a difference is accessible and fits the screen", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
   await option(page, "/limits, Changed").click();
   await expect(page.locator("mark").first()).toBeVisible();

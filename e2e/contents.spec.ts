@@ -28,7 +28,7 @@ async function openRow(page: Page, name: string | RegExp) {
 /** All data used in this file is written before one snapshot. */
 let id = "";
 
-test("a snapshot with something to look at is taken", async ({ page, world }) => {
+test("a snapshot with the data for these tests is taken", async ({ page, world }) => {
   await putKey(world.dc1, "checkout/config/limits", limits);
   await putKey(world.dc1, "checkout/config/notes.txt", "line one\nline two\u0007\n");
   await putKey(world.dc1, "checkout/config/image.bin", binary);
@@ -123,7 +123,9 @@ test("a pattern finds keys, and is part of the URL", async ({ page }) => {
   await expect(page.getByText("0 keys", { exact: true })).toBeVisible();
 });
 
-test("a text that starts no key is found inside names, and isn't offered as a prefix", async ({ page }) => {
+test("a search text that no key starts with is found inside names, and isn't offered as a prefix", async ({
+  page,
+}) => {
   await page.goto(`/snapshots/${id}`);
   const search = page.getByRole("searchbox", { name: "Find a key or folder" });
   const matches = page.getByRole("tree", { name: "Matching keys" }).getByRole("treeitem");
@@ -166,7 +168,9 @@ test("names are never interpreted, whatever they contain", async ({ page }) => {
   expect(await page.title()).toMatch(/, dc1 · Snapkeep$/);
 });
 
-test("a closed value is closed, and is revealed with a reason that the audit log keeps", async ({ page }) => {
+test("a secret value is redacted, and is revealed with a reason that the audit log records", async ({
+  page,
+}) => {
   const answers: string[] = [];
   page.on("response", async (answer) => {
     if (/\/api\//.test(answer.url())) answers.push(await answer.text().catch(() => ""));
@@ -230,7 +234,7 @@ test("revealed values are hidden after a minute", async ({ page }) => {
   expect(await page.content()).not.toContain(closedValue);
 });
 
-test("tables filter, and a token's secret is nowhere", async ({ page, world }) => {
+test("tables can be filtered, and a token's secret is never shown", async ({ page, world }) => {
   const tokens = await callConsul<{ AccessorID: string; SecretID: string; Description: string }[]>(
     world.dc1,
     "GET",

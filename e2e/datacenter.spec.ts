@@ -49,7 +49,7 @@ test.afterAll(async () => {
   await consul?.stop();
 });
 
-test("a first snapshot isn't green while there are gaps, until an administrator says that they aren't needed", async () => {
+test("the status isn't green while safeguards are missing, until an administrator marks them as not needed", async () => {
   await takeCompared(page, "first");
   await page.goto("/");
   await expect(parts.glyph).toHaveAttribute("data-tone", "warn");
@@ -78,7 +78,7 @@ test("the checks of an open page don't count as activity of its session", async 
   expect(check.headers()).toHaveProperty(backgroundHeader);
 });
 
-test("a folder deleted after the latest snapshot is in the headline, and one key press opens its plan", async () => {
+test("a folder deleted after the latest snapshot is named in the status, and one key press opens its plan", async () => {
   const session = await callConsul<{ ID: string }>(consul.target(), "PUT", "/v1/session/create", {});
   await callConsul(consul.target(), "PUT", `/v1/kv/deploy/locks/release-58?acquire=${session.ID}`, "x");
   beforeAccident = await takeCompared(page, "hourly");
@@ -117,7 +117,7 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await expect(parts.timeline).not.toContainText(/keys are missing/);
 });
 
-test("overwritten values are compared on request, and come back from the history of their folder", async () => {
+test("overwritten values are compared on request, and are restored from the history of their folder", async () => {
   // Snapkeep takes a snapshot some seconds after a restore, so the latest one may already have the new value.
   await page.goto(`/?snapshot=${beforeAccident}`);
   await parts.picked.getByRole("link", { name: "Compare with now" }).click();
@@ -138,7 +138,7 @@ test("overwritten values are compared on request, and come back from the history
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
 });
 
-test("routine deletions leave the page green, and a loss among them has the same count everywhere", async () => {
+test("recurring deletions leave the page green, and a loss among them has the same count everywhere", async () => {
   await fill("nomad/jobs/a", 2);
   await takeCompared(page, "");
   for (const [old, next] of ["ab", "bc", "cd", "de"]) {
@@ -171,7 +171,7 @@ test("routine deletions leave the page green, and a loss among them has the same
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
 });
 
-test("after all keys were deleted and a snapshot was taken, the page is red and offers the full one", async () => {
+test("after all keys were deleted and a snapshot was taken, the page is red and offers the last complete snapshot", async () => {
   const full = await takeCompared(page, "full");
   await remove("");
   const empty = await takeCompared(page, "empty");

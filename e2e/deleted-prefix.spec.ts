@@ -47,7 +47,7 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
   await expectGoodLooks(page, "the history with changes");
 });
 
-test("the history of a key is accessible and fits", async ({ page }) => {
+test("the history of a key is accessible and fits the screen", async ({ page }) => {
   await page.goto(dc1Page);
   const { timeline } = partsOf(page);
   await timeline.getByLabel("Find a key or folder").fill(` ${prefix} `);

@@ -14,7 +14,7 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
-test("a second destination is added, tried out, filled and encrypted", async ({ page }) => {
+test("a second destination is added, tested, gets copies and is encrypted", async ({ page }) => {
   test.skip(process.platform !== "linux", "needs Linux to tell disks apart");
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-copies-"));
   const filesThere = () =>
@@ -256,13 +256,13 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
       (await stored<CopyPage>(page, `/api/v1/copies?snapshotId=${snapshotId}`)).rows[0]?.state;
     await expect.poll(() => copyOf()).toBe("good");
     await expect.poll(() => copyOf(before)).toBe("good");
-    // Those of the other tests, too: no copy may be in progress when the disk is removed.
+    // Also waits for the copies of other tests, because no copy may be in progress when the disk is removed.
     const waiting = async () =>
       (await stored<CopyPage>(page, "/api/v1/copies")).rows.filter(({ state }) =>
         ["waiting", "copying"].includes(state),
       ).length;
     await expect.poll(waiting).toBe(0);
-    // Nor the first backup of the database. The next one is ten minutes later.
+    // The first backup of the database has to be finished, too. The next one is ten minutes later.
     const backedUpAt = async () =>
       (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0]?.backup?.lastAt;
     await expect.poll(backedUpAt).toBeTruthy();

@@ -126,7 +126,7 @@ test("the page of a snapshot opens the dialog of a drill from its summary and fr
   await expect(dialog).toBeVisible();
 });
 
-test("a schedule is set, refused where it makes no sense, changed and removed", async ({ page }) => {
+test("a drill schedule is set, refused if it is invalid, changed and removed", async ({ page }) => {
   const schedules = async () =>
     (await stored<{ schedules: DrillSchedule[] }>(page, "/api/v1/drill-schedules")).schedules;
   await page.goto("/drills");
@@ -164,7 +164,7 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
   expect(await schedules()).toEqual([]);
 });
 
-test("drills are accessible and fit", async ({ page }) => {
+test("the drill pages are accessible and fit the screen", async ({ page }) => {
   const panel = page.getByRole("region", { name: "Restore drill" });
   const addresses = [
     { path: "/drills", seen: page.getByRole("region", { name: "Drills" }) },

@@ -23,7 +23,7 @@ async function onFirstStart(
   }
 }
 
-/** With a fixed objective, both forms and the page warn, and one click lets it follow again. */
+/** With a fixed RPO, both forms and the page warn, and one click makes the RPO follow the schedule again. */
 async function followsAWeeklySchedule(page: Page): Promise<void> {
   const datacenterPage = page.url();
   const dialog = page.getByRole("dialog");

@@ -63,7 +63,7 @@ test("a failed snapshot stays in the history with Consul's message", async ({ pa
   await expect(page.getByRole("row").filter({ hasText: "nope" })).toContainText("No path to datacenter");
 });
 
-test("ages and the last hour follow the server, although the browser is three hours ahead", async ({
+test("ages and the filter for the last hour use the server's clock, although the browser is three hours ahead", async ({
   page,
 }) => {
   const id = await take(page, { datacenter: "dc1" });

@@ -165,7 +165,7 @@ test("a viewer sees the versions, but no value", async ({ browser }) => {
 });
 
 for (const device of ["mouse", "keyboard"]) {
-  test(`from Ctrl K, an earlier value is seen and back in five steps without scrolling, by ${device}`, async () => {
+  test(`from Ctrl K, an earlier value is found and restored in five steps without scrolling, by ${device}`, async () => {
     const key = `gateway/by-${device}.yaml`;
     async function step(target: Locator, byKeyboard: (target: Locator) => Promise<void>): Promise<void> {
       await expect(target).toBeInViewport({ ratio: 1 });

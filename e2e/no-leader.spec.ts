@@ -75,7 +75,7 @@ test("without a leader, Consul's message and the next steps are shown, and a sta
   }
 });
 
-test("a restored datacenter that loses its leader turns the page of its restore red, which then keeps when that was", async ({
+test("a restored datacenter that loses its leader turns the page of its restore red, and the page keeps the time of that", async ({
   browser,
 }) => {
   const cluster = await startConsulCluster({ servers: 2 });

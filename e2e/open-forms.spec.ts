@@ -156,7 +156,7 @@ for (const [name, open, theirEdit, myEdit] of forms)
     await myEdit.check(theirs);
   });
 
-test("a note that someone else has written meanwhile isn't replaced unseen", async () => {
+test("a note that someone else has written meanwhile isn't overwritten without a warning", async () => {
   for (const [note, page] of Object.entries({ mine, theirs })) {
     await page.goto(`/snapshots/${snapshotId}`);
     await chooseAction(page, "Add note");

@@ -118,7 +118,7 @@ test("every page can be read without scripts, and comes with all of its data", a
   const reader = await plain.newPage();
   const ids = await makeOneOfEach(reader, dc1);
   const main = reader.getByRole("main");
-  // A page rightly loads data again that background work changes meanwhile, so it gets further tries.
+  // If background work changes data meanwhile, a page is right to load it again. So each page gets several tries.
   const expectNoRequests = (target: string, says: string) =>
     expect(async () => {
       expect(await askedAfterLoad(browser, user, target, says), target).toEqual([]);

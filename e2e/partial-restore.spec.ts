@@ -190,7 +190,7 @@ test("keys written after the plan was created aren't changed, and the page shows
   expect(await readKey(world.dc1, "shop/name")).toBe("north");
 });
 
-test("a record of a kind that can come back is chosen in its table, beside a key", async ({ page }) => {
+test("a record of a restorable type is selected in its table, together with a key", async ({ page }) => {
   await page.goto(`/snapshots/${id}?records=acl-policy`);
   const table = page.getByRole("table", { name: "ACL policies" });
   await table.getByRole("row", { name: policy }).click();
@@ -212,7 +212,7 @@ test("a record of a kind that can come back is chosen in its table, beside a key
   expect(selections.map((one) => Object.keys(one).sort())).toEqual([["identity", "kind"], ["prefix"]]);
 });
 
-test("a deleted token comes back from a comparison, once its warning is accepted", async ({
+test("a deleted token is restored from a comparison, once its warning is accepted", async ({
   page,
   world,
 }) => {
@@ -291,7 +291,7 @@ test("on a phone, a row far down a long plan stays in view when it opens", async
   await expect(row.getByText("earlier")).toBeInViewport();
 });
 
-test("recoveries are accessible and fit", async ({ page }) => {
+test("the pages of partial restores are accessible and fit the screen", async ({ page }) => {
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("list", { name: "Planned changes" })).toBeVisible();
   await page.setViewportSize(phone);

@@ -64,7 +64,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await takeCompared(page, "empty");
     await expect(glyph).toHaveAttribute("data-tone", "bad");
     await letPass(snapkeep, 11 * 60_000);
-    // The alert waits for a second look.
+    // The alert waits until a second check has confirmed the loss.
     await page.goto("/alerts");
     await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 60 of 60 keys.");
     await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();

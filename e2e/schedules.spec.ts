@@ -6,7 +6,7 @@ import { send, stored } from "./support/acts.ts";
 import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
-test("a schedule is shown before it is saved, refused where it makes no sense, changed and removed", async ({
+test("a schedule is previewed before it is saved, refused if it is invalid, changed and removed", async ({
   page,
 }) => {
   const schedules = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).schedules;
@@ -94,7 +94,9 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await send(page, "delete", `/retention/${(await rules())[0]?.id}`, {});
 });
 
-test("the gaps of schedule and retention close on the page of their datacenter", async ({ page }) => {
+test("a missing schedule and missing retention are added on the page of their datacenter", async ({
+  page,
+}) => {
   await page.goto(dc1Page);
   const { facts } = partsOf(page);
   for (const [name, fact] of [

@@ -44,7 +44,7 @@ test("on a phone, the button that takes a snapshot covers no row", async ({ page
   await expect.poll(gap).toBeGreaterThan(0);
 });
 
-test("an address that a page had before leads to it, with its id and its query", async ({ page }) => {
+test("a page's former address redirects to it, with its ID and its query", async ({ page }) => {
   const moved = {
     "/compare?a=s-1&b=s-2": "/comparisons?a=s-1&b=s-2",
     "/restores/parts": "/recoveries",
@@ -63,7 +63,7 @@ test("an address that a page had before leads to it, with its id and its query",
   }
 });
 
-test("the addresses of pages that the datacenter's page has replaced lead to it", async ({ page }) => {
+test("the addresses of pages that the datacenter's page has replaced redirect to it", async ({ page }) => {
   const replaced = {
     "/comparisons": "/",
     "/comparisons?cluster=c-1&datacenter=dc1&since=7d": "/datacenters/c-1/dc1?since=7d",

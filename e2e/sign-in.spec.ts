@@ -97,7 +97,7 @@ test("while the identity provider is unavailable, the button shows it and a loca
 });
 
 for (const next of ["//evil.example", "/\\evil.example", "https://evil.example", "/%09/evil.example"]) {
-  test(`after signing in, next=${next} leads nowhere but to the start page`, async ({ browser }) => {
+  test(`after signing in, next=${next} only leads to the start page`, async ({ browser }) => {
     const { tab, close } = await open(
       browser,
       `/sign-in?next=${encodeURIComponent(decodeURIComponent(next))}`,

@@ -234,7 +234,7 @@ test("a preflight that hangs doesn't block a rollback, and reversing a rollback 
   );
 });
 
-test("a copy of a snapshot that Snapkeep took keeps the target's backups going", async () => {
+test("backups of the target continue after another cluster's snapshot was restored into it", async () => {
   test.slow();
   // The last copy has left staging with production's tokens, and this token is in none of production's snapshots.
   const target = { ...production.target(), httpAddress: staging.server.httpAddress };

@@ -122,7 +122,7 @@ const wrong: [string, (archive: Buffer) => Buffer, RegExp][] = [
 ];
 
 for (const [what, spoil, reason] of wrong) {
-  test(`${what} is refused with the reason and leaves nothing`, async ({ page, world }) => {
+  test(`${what} is refused with the reason, and nothing is stored`, async ({ page, world }) => {
     const before = await stored<SnapshotPage>(page, uploads);
     // The browser logs the expected error.
     page.removeAllListeners("console");
@@ -134,7 +134,7 @@ for (const [what, spoil, reason] of wrong) {
   });
 }
 
-test("an upload that ends with its session says so, and its page stays", async ({ page, world }) => {
+test("an upload whose session ends shows that, and its page stays open", async ({ page, world }) => {
   // The browser logs the rejected requests.
   page.removeAllListeners("console");
   await page.route("**/stream/uploads/*", async (route) => {

@@ -40,7 +40,7 @@ async function scriptBytes(page: Page): Promise<number> {
   return (await bytes.jsonValue()) ?? 0;
 }
 
-test("no page brings more JavaScript than it may", async ({ page, browser, world }) => {
+test("no page loads more JavaScript than its limit", async ({ page, browser, world }) => {
   const context = await browser.newContext({ baseURL: world.snapkeep.baseUrl });
   const signedOut = await context.newPage();
   await signedOut.goto("/sign-in");

@@ -7,7 +7,7 @@ import { makeTempFolder } from "./leftovers.ts";
 /** The result of a backup script. */
 export interface Saved {
   code: number;
-  /** Both outputs of the program. */
+  /** The program's standard output and standard error. */
   said: string;
   /** The file that it wrote, or null. */
   archive: Buffer | null;

@@ -13,7 +13,7 @@ const programs = {
   "snapkeep-admin": "core/cli/admin/main.ts",
 };
 
-/** The variable with their folder, for each test file. */
+/** The environment variable that gives each test file the folder of the bundled programs. */
 const whereTheyAre = "TEST_PROGRAMS";
 
 /**
@@ -56,7 +56,7 @@ async function bundleOnce(name: string, bundleInto: (folder: string) => Promise<
     try {
       renameSync(partial, folder);
     } catch (error) {
-      // Another test can have been faster.
+      // Another test may have created it in the meantime.
       if (!existsSync(folder)) throw error;
     }
   }

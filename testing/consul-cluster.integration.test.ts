@@ -80,7 +80,7 @@ describe("three servers", () => {
     await client.stop();
   });
 
-  it("leave a survivor that serves stale snapshots only, whose last contact grows", async () => {
+  it("without quorum only serve stale snapshots, whose last contact grows", async () => {
     const [survivor] = await cluster.followers();
     if (survivor === undefined) throw new Error("no follower");
     await Promise.all(cluster.servers.filter((server) => server !== survivor).map((server) => server.kill()));
@@ -108,7 +108,7 @@ describe("two datacenters", () => {
   const snapshotOf = async (cluster: ConsulCluster, datacenter: string) =>
     (await askConsul(cluster.target(), "GET", `/v1/snapshot?dc=${datacenter}`)).status;
 
-  it("answer for each other, with one management token", async () => {
+  it("forward requests to each other, with one management token", async () => {
     const federation = await startConsulFederation({ acl: true, dev: true });
     expect(await snapshotOf(federation.primary, "dc2")).toBe(200);
     expect(await snapshotOf(federation.secondary, "dc1")).toBe(200);

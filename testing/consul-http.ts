@@ -32,7 +32,7 @@ export async function askConsul(
   return { status: response.status, headers: response.headers, text: await response.text() };
 }
 
-/** Like {@link askConsul}, but throws for every status except 200, with Consul's words. */
+/** Like {@link askConsul}, but throws for every status except 200, with Consul's message. */
 export async function callConsul<T = unknown>(
   target: ConsulTarget,
   method: string,

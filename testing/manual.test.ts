@@ -18,7 +18,7 @@ import { readPage } from "./manual.ts";
 // consul-token.integration.test.ts, and limits.integration.test.ts compares the limits.
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-/** Files with one of these endings, in folders and all that is in them. */
+/** The files with a matching ending in these folders and their subfolders. */
 const filesIn = (folders: readonly string[], ending: RegExp): string[] =>
   folders.flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" })
@@ -72,7 +72,7 @@ it("names files that exist", () => {
   expect(files.filter((one) => !existsSync(path.join(root, one.split(": ")[1] ?? "")))).toEqual([]);
 });
 
-it("names files of a folder that exist there, in its README", () => {
+it("only names files in a folder's README that exist in that folder", () => {
   const missing = filesIn(["core", "testing"], /README\.md$/).flatMap((page) => {
     const folder = path.dirname(page);
     const there = filesIn([folder], /\.\w+$/);

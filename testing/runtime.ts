@@ -118,7 +118,7 @@ function runChosenWorkers(options: TestRuntimeOptions): void {
   if (options.backupsEveryMs) runPeriodically("database backups");
 }
 
-/** The whole of Snapkeep in this process, on a data folder of its own, without a server in front. */
+/** Starts all of Snapkeep in this process, with its own data folder but without the HTTP server. */
 export async function startRuntime(options: TestRuntimeOptions) {
   const dataFolder = options.dataFolder ?? newDataFolder();
   runChosenWorkers(options);
@@ -227,7 +227,7 @@ export function createAsk(
     beginTake,
     /** A user's snapshot. The next round of summaries reads its archive, to create the index. */
     take,
-    /** A user's snapshot that has been looked into, so that the background has no reason to read its archive. */
+    /** Takes a user's snapshot and creates its index, so that no background work reads its archive. */
     async takeIndexed(input: Partial<TakeInput> = {}): Promise<SnapshotDetail> {
       const snapshot = await take(input);
       if (snapshot.state !== "failed") await execute("contents.summary", { id: snapshot.id });

@@ -33,7 +33,7 @@ export type S3Server = {
   expireHidden(bucket: string): Promise<void>;
   /** Every stored version by name, including hidden ones. @throws if the foreign object, which it leaves out, is gone. */
   versions(bucket: string): Promise<string[]>;
-  /** Locks all versions until a time, earlier than before too: by the right to do so. */
+  /** Locks all versions until this time. It bypasses governance mode, so it can also shorten a lock. */
   lockAll(bucket: string, until: Date): Promise<void>;
   stop(): void;
 };

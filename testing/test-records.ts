@@ -62,7 +62,7 @@ export function dropTestDatabases(): void {
 const nameOf = (url: string): string => new URL(url).pathname.slice(1);
 const programOf = (name: string): string => path.join(process.env.POSTGRESQL_BIN ?? "", name);
 
-/** Data folders are made without waiting, so this is, too. */
+/** This is synchronous, because data folders are created synchronously. */
 function psql(url: string, input: string): void {
   execFileSync(programOf("psql"), ["-q", "-X", "-v", "ON_ERROR_STOP=1", url], {
     input: `SET client_min_messages = warning; ${input}`,

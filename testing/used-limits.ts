@@ -1,6 +1,6 @@
 import { type Limits, type Load, limits } from "#core/kernel/limits.ts";
 
-/** The limits of which anyone holds a slot. */
+/** The limits that have a slot in use. */
 export function usedLimits(counter: Limits): Load[] {
   return (Object.keys(limits) as Load[]).filter((load) => {
     const releases: (() => void)[] = [];

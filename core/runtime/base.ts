@@ -38,7 +38,7 @@ export type RuntimeOptions = TestIntervals & {
   log: Logger;
   /** The folder prisma/migrations beside the program. */
   migrationsFolder: string;
-  /** On PostgreSQL, what makes this instance the active one. */
+  /** On PostgreSQL, the lease that makes this instance the active one. */
   lease?: Lease | undefined;
   clock?: Clock;
   /** Lets tests watch or block calls to the archive store. */
@@ -49,7 +49,7 @@ export type RuntimeOptions = TestIntervals & {
 
 /** What the services of all features share. */
 export type Base = Awaited<ReturnType<typeof openBase>>;
-/** The part of it that a command beside the server has, too. */
+/** The part of `Base` that a command on the Snapkeep host has, too. */
 export type CommonBase = Omit<
   Base,
   "images" | "isChecked" | "isRestored" | "seenTime" | "unreadableValues" | "close"
@@ -65,8 +65,8 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   prepareFetch(env, env.SNAPKEEP_OIDC_ISSUER);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);
-  const isOpen = openToOthers(dataFolder);
-  if (isOpen !== null) log.warn(isOpen);
+  const permissionWarning = openToOthers(dataFolder);
+  if (permissionWarning !== null) log.warn(permissionWarning);
   const events = createEvents();
   const database = await openRecords({
     env,
@@ -92,7 +92,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   const seenTime = await createSeenTime({ db, clock: wallClock, log });
   const { clock } = seenTime;
   const box = await loadServerKeyring({ env, dataFolder, db, log });
-  const records = createRecords({
+  const platform = createRecords({
     env,
     db,
     box,
@@ -102,13 +102,13 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     version,
     whenActive: lease?.whenHeld,
   });
-  await records.audit.prepare();
+  await platform.audit.prepare();
   const restored = await readRestored(db);
-  await logRestored(db, records.audit);
-  const localStore = createLocalStore(records.archivesFolder);
+  await logRestored(db, platform.audit);
+  const localStore = createLocalStore(platform.archivesFolder);
   return {
     ...database,
-    ...records,
+    ...platform,
     env,
     log,
     dataFolder,

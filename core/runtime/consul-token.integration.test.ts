@@ -71,7 +71,7 @@ it("takes a snapshot and opens it", async () => {
   expect(rows.length).toBeGreaterThan(0);
 });
 
-it("reads every list in the live check, and finds all that the snapshot has", async () => {
+it("reads every list in the deletion check, and finds all records of the snapshot", async () => {
   await snapkeep.runtime.checkLive();
   const { datacenters } = await snapkeep.execute("losses.list", {});
   expect(datacenters).toMatchObject([{ check: { state: "checked" }, losses: [] }]);

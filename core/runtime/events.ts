@@ -21,10 +21,10 @@ export type Topic =
   | "verdicts";
 
 /** A snapshot's row shows its last drill, its last restore and its cluster's objective, too. */
-const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
+const topicsByTable: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Account: [],
   ApiToken: ["tokens"],
-  // The view through which the log grows.
+  // The view through which entries are appended.
   AuditAppend: ["audit"],
   AuditEntry: ["audit"],
   AuditHead: [],
@@ -68,7 +68,7 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
 };
 
 /** Verdicts, facts and timelines depend on these topics. */
-const behindVerdicts: readonly Topic[] = [
+const verdictTopics: readonly Topic[] = [
   "alerts",
   "clusters",
   "copies",
@@ -86,24 +86,24 @@ type Follower = { onChange: (topics: readonly Topic[]) => void; end: () => void 
 /** Tells open pages which data has changed, so that they needn't poll. Sends only topics, never data. */
 export function createEvents() {
   const followers = new Set<Follower>();
-  const toldAt = new Map<Topic, number>();
+  const publishedAtMs = new Map<Topic, number>();
   let ownListener: Follower["onChange"] = () => undefined;
   const tell = (changed: readonly Topic[]) => {
     if (changed.length === 0) return;
-    const topics: readonly Topic[] = changed.some((topic) => behindVerdicts.includes(topic))
+    const topics: readonly Topic[] = changed.some((topic) => verdictTopics.includes(topic))
       ? [...changed, "verdicts"]
       : changed;
-    for (const topic of topics) toldAt.set(topic, performance.now());
+    for (const topic of topics) publishedAtMs.set(topic, performance.now());
     ownListener(topics);
     for (const follower of followers) follower.onChange(topics);
   };
   return {
     tell,
     written: (tables: ReadonlySet<string>) =>
-      tell([...new Set([...tables].flatMap((table) => topicsOf[table as TableName] ?? []))]),
+      tell([...new Set([...tables].flatMap((table) => topicsByTable[table as TableName] ?? []))]),
     /** The changes of the last milliseconds, which a page rendered at that time may not include. */
     within: (ms: number): Topic[] =>
-      [...toldAt].filter(([, atMs]) => atMs >= performance.now() - ms).map(([topic]) => topic),
+      [...publishedAtMs].filter(([, atMs]) => atMs >= performance.now() - ms).map(([topic]) => topic),
     isFollowed: () => followers.size > 0,
     /** For Snapkeep's own listener. */
     listen(onChange: Follower["onChange"]): void {

@@ -50,7 +50,7 @@ async function play(steps: Story): Promise<Failure | null> {
   }
 }
 
-/** Leaves out ever shorter runs of steps, as long as the story still fails in the same step. */
+/** Removes shorter and shorter sequences of steps, as long as the story still fails in the same step. */
 async function shrink(story: Story, first: Failure): Promise<Failure> {
   let steps = story.slice(0, first.begun.length);
   let shortest = first;
@@ -66,7 +66,7 @@ async function shrink(story: Story, first: Failure): Promise<Failure> {
   return shortest;
 }
 
-describe("in any order of actions and misfortunes, no archive is lost, every problem is reported, and work resumes", () => {
+describe("in any order of actions and faults, no archive is lost, every problem is reported, and work resumes", () => {
   it.each((playsAll ? told : told.slice(0, 1)).map((steps) => ({ steps })))(
     "story %$",
     async ({ steps }) => {

@@ -35,7 +35,7 @@ function createGate() {
   return { open, opened };
 }
 
-it("twenty silent datacenters take neither the turns nor the connections of a healthy one", async () => {
+it("twenty silent datacenters don't use up the queue slots or connections that a healthy one needs", async () => {
   const { front, snapkeep, phaseOf } = await openFleet(21, 20);
   const silent: string[] = [];
   for (const datacenter of front.names.slice(1)) {
@@ -69,7 +69,7 @@ it("a stalled transfer lets users, schedules and unreachable datacenters pass in
   expect(await snapkeep.waitForSnapshot(stalled)).toMatchObject({ state: "verified" });
 });
 
-it("a datacenter gets its live check while four others don't send their lists", async () => {
+it("a datacenter gets its deletion check while four others don't send their lists", async () => {
   const { front, proxy, snapkeep } = await openFleet(5, 2);
   const hold = { kind: "hold", at: "answer", onHeld: () => undefined, until: createGate().opened } as const;
   await proxy.use(hold, { path: /^\/v1\/kv\/.*dc=site-0[1-4]/ });

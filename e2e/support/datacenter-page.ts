@@ -13,7 +13,7 @@ export function partsOf(page: Page) {
   return {
     verdict,
     headline: verdict.getByRole("heading", { level: 1 }),
-    /** Its `data-tone` is the color of the verdict. */
+    /** Its `data-tone` is the color of the status. */
     glyph: verdict.locator("[data-tone]").first(),
     /** Selects an action in the status's menu. */
     async choose(name: string): Promise<void> {

@@ -42,7 +42,7 @@ export const test = base.extend<{ page: Page }, { world: World }>({
     { scope: "worker", timeout: 180_000 },
   ],
 
-  // Signed in; and anything that the browser's console calls an error fails the test.
+  // The page is signed in. Any error in the browser's console fails the test.
   page: async ({ browser, world }, use) => {
     const context = await browser.newContext({ baseURL: world.snapkeep.baseUrl, storageState: world.state });
     const page = await context.newPage();

@@ -129,7 +129,7 @@ export async function seedSessions(
       ...(node === undefined ? {} : { Node: node, Checks: [], NodeChecks: [] }),
       Behavior: number % 2 === 0 ? "delete" : "release",
       LockDelay: "15s",
-      // The server keeps twice the time; an hour lasts longer than any test.
+      // Consul keeps a session for twice its TTL. An hour is longer than any test.
       TTL: "3600s",
     });
     const lockedKey = `locks/${name}`;

@@ -16,7 +16,7 @@ export interface SeedKey {
 export interface SeedKeysOptions {
   client: ConsulTarget;
   count: number;
-  /** Keys are spread over these, each as `<prefix><number>`; a prefix ends with a slash as a rule. */
+  /** Keys are spread over these, each as `<prefix><number>`; a prefix usually ends with a slash. */
   prefixes?: string[];
   /** The same seed makes the same values. */
   seed?: string;

@@ -11,7 +11,7 @@ export const retiredService = `${gateway}|retired`;
 /** The accident overwrites it, and a colleague repairs it while the list of differences is open. */
 export const hotfixedKey = "app/hotfixed";
 
-/** What the accident deletes, old and young. Previews and leases go in the same hour. */
+/** Whether the accident deletes this record, old or new. Previews and leases are deleted in the same hour. */
 export const isOfShop = (name: string): boolean =>
   name.startsWith("tenants/shop/") || name.startsWith(gateway);
 

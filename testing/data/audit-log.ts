@@ -133,7 +133,7 @@ export function* plausibleRows(count: number, fromMs: number, seed = 7): Generat
   }
 }
 
-/** Fills an empty log with a chain of these rows, or continues one `after` its head, and puts down the head. */
+/** Fills an empty log with a chain of these rows, or continues one `after` its head, and writes the chain's head. */
 export async function fillLog(
   db: Database,
   rows: Iterable<Columns>,

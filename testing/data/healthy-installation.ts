@@ -1,4 +1,4 @@
-// What the alerts' conditions see of an installation in which all is well, for tests that change one thing.
+// The data that alert conditions get from a healthy installation, for tests that change one thing.
 import { hourMs } from "#core/kernel/durations.ts";
 import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 import { nobodyAsked } from "./known-conditions.ts";
@@ -23,7 +23,7 @@ export const disk = {
 /** Another cluster also has a dc1, and its outage must change nothing for this one. */
 const foreignAlert = { key: "c-2/dc1/no-leader", since: new Date(ago(0.5)) };
 
-/** What differs from an installation in which all is well. Rows have only the fields that their condition reads. */
+/** The differences from a healthy installation. Rows have only the fields that their condition reads. */
 export type Change = { facts?: object; health?: object; own?: object; ask?: object; datacenters?: object[] };
 
 export function knownWith({ facts, health, own, ask, datacenters }: Change): ConditionContext {

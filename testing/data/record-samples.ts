@@ -191,7 +191,7 @@ export const recordSamples: readonly TestRecord[] = [
     ],
     ...indexes,
   }),
-  // Packed once more, as proxy-defaults alone is.
+  // Only proxy-defaults has this additional layer of encoding.
   configEntry(
     "proxy-defaults",
     encodeMsgpack({ Kind: "proxy-defaults", Name: "global", Config: { a: 1 }, ...indexes }),

@@ -2,7 +2,10 @@ import { hourMs } from "#core/kernel/durations.ts";
 
 type TidyCase = [verb: "deletes" | "keeps", what: string, name: string, laterMs: number];
 
-/** What each driver with the prefix `snapkeep/` does with an object when it tidies up all from before now + `laterMs`. */
+/**
+ * What each driver with the prefix `snapkeep/` does with an object when it cleans up everything from before now +
+ * `laterMs`.
+ */
 export const tidyCases: TidyCase[] = [
   ["deletes", "an old test object", "snapkeep/test-1", hourMs],
   ["keeps", "a recent test object", "snapkeep/test-1", -hourMs],

@@ -36,7 +36,7 @@ function partsOf(schema: Schema): [step: string, part: Schema][] {
       [" (names)", def.keyType],
       [".*", def.valueType],
     ];
-  // What follows a schema only sees its output. A transformation in front checks nothing.
+  // The second part of a pipe only gets the first one's output. A transformation as the first part limits nothing.
   if (def.type === "pipe") return [["", def.in._zod.def.type === "transform" ? def.out : def.in]];
   return [];
 }

@@ -5,7 +5,7 @@ import type { CutResponse, Fault } from "./fault-types.ts";
 
 export type Body = AsyncIterable<Uint8Array>;
 
-/** Thrown through the chain of a body to end its connection where a clean end would be wrong. */
+/** Thrown while a body is streamed, to break the connection instead of ending the body cleanly. */
 export class CutConnection extends Error {
   constructor(readonly ending: "reset" | "close") {
     super(`The fault proxy cuts the connection (${ending}).`);

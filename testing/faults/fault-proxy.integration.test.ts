@@ -146,7 +146,7 @@ describe("faults of the response", () => {
     expect(headers["x-consul-knownleader"]).toBe("false");
   });
 
-  it("works several faults together, in the order of their use", async () => {
+  it("combines several faults, in the order in which they were added", async () => {
     await proxy.use({ kind: "cut-response", at: { afterBytes: 100 }, ending: "clean" });
     await proxy.use({ kind: "append-to-response", text: "!" });
     expect((await getBig()).body.equals(Buffer.concat([value.subarray(0, 100), Buffer.from("!")]))).toBe(
@@ -173,7 +173,7 @@ describe("faults of the request", () => {
     expect(await readKey(consul.target(), "proxy/never")).toBeNull();
   });
 
-  it("cuts before the body: the server hears nothing", async () => {
+  it("cuts before the body: the server receives nothing", async () => {
     await proxy.use({ kind: "cut-request", when: "before-body" });
     expect(await put("proxy/before", value)).toMatchObject({ status: null });
     expect(await readKey(consul.target(), "proxy/before")).toBeNull();
@@ -190,7 +190,7 @@ describe("faults of the request", () => {
     expect(await readKey(consul.target(), "proxy/kept")).toBe("still here");
   });
 
-  it("cuts after the body: the server has acted and the client never hears it", async () => {
+  it("cuts after the body: the server has acted, but the client gets no response", async () => {
     await proxy.use({ kind: "cut-request", when: "after-body" });
     expect(await put("proxy/after", Buffer.from("applied"))).toMatchObject({
       status: null,
@@ -267,7 +267,7 @@ describe("faults of the request", () => {
 });
 
 describe("unplanned interruptions", () => {
-  it("breaks the client's connection where the server dies in mid-answer", async () => {
+  it("breaks the client's connection if the server dies during its response", async () => {
     const victim = await startConsulServer({ dev: true });
     try {
       // Larger than the socket buffers, so that the server is still sending when it dies.
@@ -284,7 +284,7 @@ describe("unplanned interruptions", () => {
     }
   });
 
-  it("lets go of the server when the client goes away", async () => {
+  it("closes the connection to the server when the client disconnects", async () => {
     await proxy.use({ kind: "throttle-response", bytesPerSecond: 50_000 });
     const controller = new AbortController();
     const response = await fetch(`${proxy.address}${bigKey}`, { signal: controller.signal });

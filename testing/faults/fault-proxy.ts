@@ -16,7 +16,7 @@ export interface FaultProxy {
   readonly address: string;
   /** All requests since the start or the last `clear`, in order. */
   readonly requests: SeenRequest[];
-  /** Adds a fault to those in force. Awaiting matters for "refuse-connections" alone. */
+  /** Adds a fault to the active ones. Only "refuse-connections" has to be awaited. */
   use(fault: Fault, scope?: FaultScope): Promise<void>;
   /** Pauses exchanges until they are released, so that tests need no sleeps. */
   hold(at: HoldExchange["at"], scope?: FaultScope): Promise<Held>;

@@ -47,7 +47,7 @@ export async function startKillableServer(options: KillableServerOptions) {
     /** Looks for alerts, and sends them. */
     watch: () => line.order({ kind: "watch" }),
     signIn: () => line.order({ kind: "signIn" }),
-    /** Ends it regularly. */
+    /** Stops it gracefully. */
     async stop(): Promise<void> {
       await line.order({ kind: "stop" });
       await line.end("SIGKILL");

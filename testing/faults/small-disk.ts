@@ -27,7 +27,7 @@ export async function makeSmallDisk(folder: string, bytes: number): Promise<Smal
   return { startedBy: ["sh", "-c", limit, "sh", String(Math.floor(bytes / 512))], errorCode: "EFBIG" };
 }
 
-/** Only the second way, so that both are tested on systems with namespaces. */
+/** Only limits the size of files, so that this fallback is also tested on systems with namespaces. */
 export function makeFileLimit(bytes: number): SmallDisk {
   const limit = 'ulimit -f "$1" && shift && exec "$@"';
   return { startedBy: ["sh", "-c", limit, "sh", String(Math.floor(bytes / 512))], errorCode: "EFBIG" };

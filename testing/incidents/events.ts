@@ -19,7 +19,7 @@ const namesIn = ({ live }: Scene, prefix: string): string[] =>
 const missingNames = (scene: Scene): string[] =>
   scene.damage().flatMap(({ name, kind }) => (kind === "missing" ? name : []));
 
-/** Someone means this change. Without a record to change, nothing happens. */
+/** Makes an intended change. Without a record to change, nothing happens. */
 async function intend(scene: Scene, change: "write" | "delete", name: string | undefined): Promise<void> {
   if (name === undefined) return;
   const value = change === "write" ? toValue(name, scene.model.writeCount()) : undefined;

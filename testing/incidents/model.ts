@@ -31,7 +31,7 @@ export class Model {
       write.snapshotIds = [];
   }
 
-  /** A snapshot only shows that a deletion was meant if no accident came in between. */
+  /** A snapshot only shows that a deletion was intended if no accident came in between. */
   addSnapshot(id: string, records: Records, isUpload: boolean): void {
     this.snapshots.set(id, records);
     for (const [name, writes] of this.#writes)
@@ -80,7 +80,7 @@ export class Model {
     });
   }
 
-  /** -1: nobody has meant this value. */
+  /** -1: this value was never written on purpose. */
   #versionIn(records: Records, name: string): number {
     return this.#writes.get(name)?.findLastIndex(({ value }) => value === records.get(name)) ?? -1;
   }

@@ -47,7 +47,7 @@ export async function openScene(consul: StoryConsul) {
     snapkeep: await startRuntime(options),
     channel: await startWebhookReceiver(),
     live: await consul.read(),
-    /** The names that existed when Snapkeep last looked. */
+    /** The names that existed at Snapkeep's last check. */
     checkedNames: new Set<string>(),
     /** For each key that got a default, whether that was before Snapkeep saw its deletion. */
     wasDefaultEarly: new Map<string, boolean>(),
@@ -55,7 +55,7 @@ export async function openScene(consul: StoryConsul) {
     nightFiles: [] as Buffer[],
     /** The event or button that last changed each record. */
     lastWriters: new Map<string, string>(),
-    /** The records of each accident that no channel has heard of yet. */
+    /** The records of each accident that no channel was notified of yet. */
     untold: new Map<string, readonly string[]>(),
     /** The records that a limit has kept the user from repairing. */
     excuses: new Map<string, Limit>(),

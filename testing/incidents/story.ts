@@ -14,7 +14,7 @@ export type StoryEvent = {
   name: EventName;
   /** From 0 to 9. It picks a folder, a record or a file. */
   choice: number;
-  /** Written as `!`: the next event comes before Snapkeep has looked. */
+  /** Written as `!`: the next event comes before Snapkeep's next check. */
   isHasty: boolean;
 };
 

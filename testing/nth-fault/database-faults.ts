@@ -24,7 +24,10 @@ function toName(sql: string): string {
 const isToFail = (sql: string): boolean =>
   !/^(BEGIN|ROLLBACK)/.test(sql) && !sql.includes(ownStatement) && mustFail(() => toName(sql));
 
-/** Makes every statement of this process a point. Both databases roll a transaction back if its commit fails. */
+/**
+ * Makes every statement of this process a point at which a fault can be injected. Both databases roll a transaction
+ * back if its commit fails.
+ */
 export function injectDatabaseFaults(): void {
   const statement: Sqlite.Statement = Object.getPrototypeOf(new Sqlite(":memory:").prepare("SELECT 1"));
   for (const method of ["run", "all"] as const) {

@@ -31,7 +31,7 @@ function intercept(owner: object, methods: readonly string[], openFile?: string)
   }
 }
 
-/** Makes every asynchronous file operation of the main thread a point. */
+/** Makes every asynchronous file operation of the main thread a point at which a fault can be injected. */
 export function injectFileFaults(): void {
   intercept(fs.promises, byPath);
   // Streams open their files with a callback.

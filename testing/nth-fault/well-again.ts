@@ -27,7 +27,7 @@ export async function expectWellAgain(world: World, { backsUp }: { backsUp: bool
     .catch(checkAfter(dayMs));
 }
 
-/** The rows say what the disks have, and no work is left half done. */
+/** Checks that the database matches the files on the disks, and that no work is left half done. */
 async function expectStored({ prisma, snapkeep, clock, copiesFolder }: World): Promise<void> {
   const snapshots = await prisma.snapshot.findMany({ where: { state: { not: "failed" } } });
   const copies = await prisma.copy.findMany({ where: { state: { not: "expired" } } });
@@ -58,7 +58,7 @@ async function expectStored({ prisma, snapkeep, clock, copiesFolder }: World): P
   expect(sweep?.text ?? "", "what retention couldn't delete").not.toContain("kept:");
 }
 
-/** The page is green, the heartbeat beats, and the channel has no open incident. */
+/** Checks that the status is green, heartbeats arrive, and the channel has no open incident. */
 async function expectCalm({ prisma, snapkeep, receiver }: World): Promise<void> {
   const alerts = await prisma.alarm.findMany({ where: { endedAt: null, severity: { not: "notice" } } });
   expectNone(

@@ -98,7 +98,7 @@ export async function startWorld() {
       pass(hourMs - (passedMs % hourMs));
       await turn(...workers);
     },
-    /** The two live checks that a loss needs for its alert. */
+    /** Runs the two deletion checks that a loss needs for its alert. */
     async lookTwice(): Promise<void> {
       for (const minutes of [1, 3]) {
         pass(minutes * minuteMs);

@@ -42,7 +42,7 @@ describe("the lock of a checkout", () => {
     ).toBe("in");
   });
 
-  it("is given back when the work fails", async () => {
+  it("is released when the work fails", async () => {
     const failing = withLock(
       name,
       () => {},

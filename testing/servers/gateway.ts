@@ -11,7 +11,7 @@ export interface GatewayOptions {
   auth?: string;
   /** Requests for these paths lose their query. */
   dropsQueryOf?: RegExp;
-  /** Leads every request there instead, with this status. */
+  /** Redirects every request there, with this status. */
   redirect?: { status: number; to: string; dropsQuery?: boolean };
   /** Repeats its first response to a GET of the same URL, whatever the headers say. */
   caches?: boolean;

@@ -3,7 +3,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { checkTruths, type Destination, type Model } from "./ordinary-truths.ts";
 import { disks, type OrdinaryWorld } from "./ordinary-world.ts";
 
-// The parts of which the steps of a story are made.
+// Helpers for the steps of a story.
 
 export type Step = { name: string; run(model: Model, world: OrdinaryWorld): Promise<void> };
 

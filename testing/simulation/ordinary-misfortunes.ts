@@ -5,7 +5,7 @@ import { change, disk, one, pick, step, take, unlessRefused } from "./ordinary-c
 import { checkTruths, destinationsOf, type Model } from "./ordinary-truths.ts";
 import { archivesIn, disks, type OrdinaryWorld } from "./ordinary-world.ts";
 
-// What happens to disks, buckets and hosts without anyone's intent, and the answers of administrators.
+// Faults of disks, buckets and hosts, and how administrators respond to them.
 
 /** Marks the archives that the last step has destroyed. It wasn't Snapkeep's fault. */
 async function noteLosses(model: Model, world: OrdinaryWorld): Promise<void> {

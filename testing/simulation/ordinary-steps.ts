@@ -162,7 +162,7 @@ const kinds = [
         if (source === "manual") await note(model, world, id);
     }),
   ),
-  // Between the two an old database is out of date.
+  // The first such step saves the database, and the next one restores that outdated copy.
   fc.constant(
     step("databaseOfBefore", async (model, world) => {
       if (!world.hasOldDatabase()) return world.keepDatabase();

@@ -17,7 +17,7 @@ type Taken = {
   wasDeleted: boolean;
   atHours: number;
   wasCopied: boolean;
-  /** A misfortune has destroyed its last archive. */
+  /** A fault has destroyed its last archive. */
   isLost: boolean;
   /** A user has pinned it, also if the database has forgotten that. */
   isPinned: boolean;

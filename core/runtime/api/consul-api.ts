@@ -62,7 +62,7 @@ export function createConsulApi(deps: {
       const isKnown =
         seen.includes(requestedDatacenter) ||
         (await readDatacenters(await clusters.client(clusterId))).includes(requestedDatacenter);
-      // Else a typing mistake would make a datacenter that has no good snapshot.
+      // Otherwise, a typing mistake would add a datacenter without a good snapshot to the list.
       if (!isKnown)
         throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
       return requestedDatacenter;
@@ -91,7 +91,10 @@ export function createConsulApi(deps: {
     return { clusterId, datacenter: await resolveDatacenter(caller, clusterId, datacenter) };
   }
 
-  /** @throws AppError `forbidden`, which the log has then. */
+  /**
+   * Lets the operation reject a caller without the permission, so that the audit log records it.
+   * @throws AppError `forbidden`
+   */
   async function assertRole(
     name: "snapshots.save" | "clusters.agent",
     caller: Caller,
@@ -105,7 +108,7 @@ export function createConsulApi(deps: {
     /** The address for restores, which clients of Consul's API can't start here. */
     restoreUrl: `${baseUrl}/restores/new`,
 
-    /** Records at a token that its script has asked for something that Snapkeep doesn't serve. */
+    /** Notes on a token that its script has requested a path that Snapkeep doesn't serve. */
     noteUnserved: deps.tokens.noteUnserved,
 
     /** Asks Consul about its servers, or for the datacenters that the caller can save. */

@@ -51,7 +51,7 @@ describe("the JSON API", () => {
     expect(patterns.filter((pattern) => /\(\?[=!<]|\\[pPk1-9]/.test(pattern))).toEqual([]);
   });
 
-  it("has no two endpoints at one route, and finds each at its own", () => {
+  it("has one endpoint per route, and matches each route to its endpoint", () => {
     const routes = endpoints.map(({ method, path }) => `${method} ${path}`);
     expect(new Set(routes).size).toBe(routes.length);
     for (const endpoint of endpoints) {
@@ -69,7 +69,7 @@ describe("the JSON API", () => {
     }
   });
 
-  it("says which methods a path has, and knows no others", () => {
+  it("lists the allowed methods of a path, and none for an unknown path", () => {
     expect(matchEndpoint("PATCH", "/snapshots/s-1")).toEqual({ allowed: ["GET", "DELETE"] });
     expect(matchEndpoint("GET", "/snapshots/s-1/nothing")).toEqual({ allowed: [] });
     expect(matchEndpoint("GET", "/snapshots//custody")).toEqual({ allowed: [] });
@@ -78,7 +78,7 @@ describe("the JSON API", () => {
 });
 
 describe("the OpenAPI document", () => {
-  it("is a good OpenAPI 3.1 document", async () => {
+  it("is a valid OpenAPI 3.1 document", async () => {
     const result = await new Validator().validate(document());
     expect(result.errors ?? []).toEqual([]);
     expect(result).toMatchObject({ valid: true });
@@ -89,14 +89,14 @@ describe("the OpenAPI document", () => {
     expect(lostApiFields(document())).toEqual([]);
   });
 
-  it("describes exactly the endpoints that there are", () => {
+  it("describes exactly the existing endpoints", () => {
     const described = Object.entries(document().paths).flatMap(([path, methods]) =>
       Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
     );
     expect(described.sort()).toEqual(endpoints.map(({ method, path }) => `${method} ${path}`).sort());
   });
 
-  it("names every input of the operation behind it, once, and its permission", () => {
+  it("lists each input field of an endpoint's operation once, and its permission", () => {
     for (const { method, path, operation, bytes, status } of endpoints) {
       const found = describedAs(method, path);
       const body = found?.requestBody?.content["application/json"]?.schema.properties ?? {};

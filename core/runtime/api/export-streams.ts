@@ -27,7 +27,7 @@ type Export = {
 /** The streams that write a text while they send it. */
 export function createExportStreams(
   { snapshots, contents, comparisons, audit }: RedeemingDeps & { contents: ContentsService },
-  { redeem, loadTicketScopes, recordingRefusal }: Redeeming,
+  { redeem, loadTicketScopes, runAndAuditRefusal }: Redeeming,
 ) {
   return {
     /** The filtered audit entries in the requested format. @throws AppError `ticket_invalid`. */
@@ -35,7 +35,7 @@ export function createExportStreams(
       const ticket = await redeem("audit-export", text, caller, request);
       const target = { id: null, label: "audit log", scopes: [everywhere] };
       const auditSubject = createTicketSubject("audit.export", caller, request, target, ticket.correlationId);
-      const { format, ...filter } = await recordingRefusal(auditSubject, () => {
+      const { format, ...filter } = await runAndAuditRefusal(auditSubject, () => {
         assertStillAllowed(caller, "audit.read", [everywhere]);
         return storedExport.read(ticket.contextJson);
       });
@@ -63,7 +63,7 @@ export function createExportStreams(
         target,
         correlationId,
       );
-      const { a, b, summary } = await recordingRefusal(auditSubject, () => {
+      const { a, b, summary } = await runAndAuditRefusal(auditSubject, () => {
         const comparison = comparisons.get(objectId);
         assertStillAllowed(caller, "snapshot.read", [comparison.a, comparison.b]);
         return comparisons.open(objectId);
@@ -91,7 +91,7 @@ export function createExportStreams(
         ...createTicketSubject("secret.reveal", caller, request, target, ticket.correlationId),
         reason,
       };
-      const { folder, keys, pieces } = await recordingRefusal(auditSubject, async () => {
+      const { folder, keys, pieces } = await runAndAuditRefusal(auditSubject, async () => {
         assertStillAllowed(caller, "secret.reveal", [await snapshots.readScope(id)]);
         return contents.exportFolder(id, path);
       });

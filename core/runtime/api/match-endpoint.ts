@@ -19,20 +19,20 @@ function matchRoute(
   method: string,
   parts: string[],
 ): Match | { allowed: string[] } {
-  const fitting = patterns
+  const matchingPatterns = patterns
     .filter(
       ({ parts: wanted }) =>
-        wanted.length === parts.length && wanted.every((part, i) => isPart(part, parts[i])),
+        wanted.length === parts.length && wanted.every((part, i) => matchesPart(part, parts[i])),
     )
     .sort((a, b) => countParameters(a.parts) - countParameters(b.parts));
-  const best = fitting.filter(
-    ({ parts: wanted }) => countParameters(wanted) === countParameters(fitting[0]?.parts ?? []),
+  const best = matchingPatterns.filter(
+    ({ parts: wanted }) => countParameters(wanted) === countParameters(matchingPatterns[0]?.parts ?? []),
   );
   const matchedPattern = best.find(({ endpoint }) => endpoint.method === method);
   if (matchedPattern === undefined) return { allowed: best.map(({ endpoint }) => endpoint.method) };
   const params = Object.fromEntries(
     matchedPattern.parts.flatMap((part, i) =>
-      isParameter(part) ? [[part.slice(1, -1), decode(parts[i] ?? "")]] : [],
+      isParameter(part) ? [[part.slice(1, -1), decodePathPart(parts[i] ?? "")]] : [],
     ),
   );
   return { endpoint: matchedPattern.endpoint, params };
@@ -40,11 +40,11 @@ function matchRoute(
 
 const isParameter = (part: string): boolean => part.startsWith("{");
 const countParameters = (parts: readonly string[]): number => parts.filter(isParameter).length;
-const isPart = (wanted: string, actualPart: string | undefined): boolean =>
+const matchesPart = (wanted: string, actualPart: string | undefined): boolean =>
   isParameter(wanted) ? actualPart !== undefined && actualPart !== "" : wanted === actualPart;
 
 /** An invalid escape sequence matches nothing. */
-function decode(part: string): string {
+function decodePathPart(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {

@@ -9,7 +9,7 @@ import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import type { Services } from "../services.ts";
 
-type Answers = Record<string, number>;
+type HttpResponseCounts = Record<string, number>;
 
 /** Reads the current values of the Prometheus metrics from the database. */
 export function createMetrics(services: Services) {
@@ -28,7 +28,7 @@ export function createMetrics(services: Services) {
 
   async function readDatacenterMetrics(
     datacenterStatus: DatacenterStatus,
-    planned: Planned,
+    planned: PlannedRuns,
     verdict: string,
   ): Promise<DatacenterMetrics> {
     const { lastGood, lastAttempt, lastProven, objectiveMinutes, removal, health } = datacenterStatus;
@@ -67,38 +67,40 @@ export function createMetrics(services: Services) {
    * @param caller null: any client of the separate metrics port
    * @throws AppError `forbidden` without permission for any snapshot
    */
-  return async function figures(caller: TicketOwner | null, http: Answers) {
+  return async function readMetrics(caller: TicketOwner | null, http: HttpResponseCounts) {
     const reach = caller === null ? null : computeReach(caller, "snapshot.read");
     if (reach?.length === 0)
       throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
-    const [{ datacenters }, list, dcs, { alarms: alerts }, summary, jobs, verdictOf] = await Promise.all([
-      facts.recent(),
-      schedules.list(reach),
-      schedules.datacenters(),
-      services.alerts.list(caller),
-      snapshots.summary(reach, { history: false }),
-      countRunningJobs(),
-      services.datacenters.kinds(caller),
-    ]);
+    const [{ datacenters }, list, dcs, { alarms: alerts }, summary, jobs, getVerdictKind] = await Promise.all(
+      [
+        facts.recent(),
+        schedules.list(reach),
+        schedules.datacenters(),
+        services.alerts.list(caller),
+        snapshots.summary(reach, { history: false }),
+        countRunningJobs(),
+        services.datacenters.kinds(caller),
+      ],
+    );
     const visibleDatacenters = datacenters.filter((dc) => isPartlyInReach(reach, dc));
-    const isSame = (a: Datacenter, b: Datacenter) =>
+    const isSameScope = (a: Datacenter, b: Datacenter) =>
       a.clusterId === b.clusterId && a.datacenter === b.datacenter;
     const rows = visibleDatacenters.map((datacenterStatus) => {
-      const schedule = dcs.find((dc) => isSame(dc, datacenterStatus))?.schedule ?? null;
-      const nextAt = list.places.find((dc) => isSame(dc, datacenterStatus))?.nextAt ?? null;
+      const schedule = dcs.find((dc) => isSameScope(dc, datacenterStatus))?.schedule ?? null;
+      const nextAt = list.places.find((dc) => isSameScope(dc, datacenterStatus))?.nextAt ?? null;
       return readDatacenterMetrics(
         datacenterStatus,
         { table: schedule?.enabled ? schedule : null, nextAt },
-        verdictOf(datacenterStatus),
+        getVerdictKind(datacenterStatus),
       );
     });
     const open = alerts.filter(({ endedAt }) => endedAt === null);
-    const count = (severity: string) => open.filter((alert) => alert.severity === severity).length;
+    const countOpenAlerts = (severity: string) => open.filter((alert) => alert.severity === severity).length;
     return renderMetrics(await Promise.all(rows), {
       version: services.version,
       commit,
       jobs,
-      alarms: { warning: count("warning"), critical: count("critical") },
+      alarms: { warning: countOpenAlerts("warning"), critical: countOpenAlerts("critical") },
       conditions: open,
       storeFreeBytes: summary.store.freeBytes,
       storeDiskBytes: summary.store.state === "missing" ? null : await snapshots.diskBytes(),
@@ -109,7 +111,7 @@ export function createMetrics(services: Services) {
   };
 }
 
-type Planned = { table: { cron: string; timeZone: string } | null; nextAt: string | null };
+type PlannedRuns = { table: { cron: string; timeZone: string } | null; nextAt: string | null };
 
 const toEpochSeconds = (at: string | null | undefined): number | null =>
   at === null || at === undefined ? null : Date.parse(at) / 1_000;

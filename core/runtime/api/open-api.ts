@@ -7,21 +7,26 @@ import { webhookHeaders, webhooks } from "./webhooks.ts";
 type Json = Record<string, unknown>;
 type JsonObject = { properties?: Record<string, Json>; required?: string[] } & Json;
 
-type Described = { operations: Operations; endpoints: readonly Endpoint[]; version: string; baseUrl: string };
+type OpenApiSources = {
+  operations: Operations;
+  endpoints: readonly Endpoint[];
+  version: string;
+  baseUrl: string;
+};
 
 /**
  * The OpenAPI 3.1 document of the JSON API, generated from the schemas that validate inputs and outputs, so that it
  * always matches. Created on the first request.
  */
-export function createOpenApi(described: Described): () => Json {
-  let made: Json | null = null;
+export function createOpenApi(sources: OpenApiSources): () => Json {
+  let document: Json | null = null;
   return () => {
-    made ??= buildDocument(described);
-    return made;
+    document ??= buildDocument(sources);
+    return document;
   };
 }
 
-function buildDocument({ operations, endpoints, version, baseUrl }: Described): Json {
+function buildDocument({ operations, endpoints, version, baseUrl }: OpenApiSources): Json {
   const paths: Record<string, Json> = {};
   for (const endpoint of endpoints) {
     paths[endpoint.path] ??= {};
@@ -77,10 +82,13 @@ type AnyOperation = Operations[keyof Operations];
 
 function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
   const input = toSchema(operation.input, "input");
-  const inPath = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "");
+  const pathParameterNames = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "");
   const hasJsonBody =
     endpoint.bytes === undefined && (endpoint.method === "POST" || endpoint.method === "PUT");
-  const rest = without(input, [...inPath, ...(endpoint.bytes?.requestType === undefined ? [] : ["bytes"])]);
+  const rest = omitProperties(input, [
+    ...pathParameterNames,
+    ...(endpoint.bytes?.requestType === undefined ? [] : ["bytes"]),
+  ]);
   return {
     operationId: toOperationId(endpoint, operation),
     summary: endpoint.summary,
@@ -88,7 +96,7 @@ function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
     description: describeRequiredPermission(operation),
     "x-permission": operation.permission,
     parameters: [
-      ...inPath.map((name) => buildParameter("path", name, input)),
+      ...pathParameterNames.map((name) => buildParameter("path", name, input)),
       ...(hasJsonBody
         ? []
         : Object.keys(rest.properties ?? {}).map((name) => buildParameter("query", name, rest))),
@@ -194,7 +202,7 @@ function liftDefinitions(document: Json, schemas: Record<string, unknown>): Json
   return visit(document, {}) as Json;
 }
 
-function without(schema: JsonObject, names: readonly string[]): JsonObject {
+function omitProperties(schema: JsonObject, names: readonly string[]): JsonObject {
   const properties = Object.entries(schema.properties ?? {}).filter(([name]) => !names.includes(name));
   const required = (schema.required ?? []).filter((name) => !names.includes(name));
   const { required: _, ...rest } = schema;

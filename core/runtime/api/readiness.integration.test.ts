@@ -61,7 +61,7 @@ it("a problem with the archive folder is reported", async () => {
   expect(await readiness.alive()).toEqual([]);
 });
 
-it("records that can't be written are no reason for a new process; ones that hang for two minutes are", async () => {
+it("a database that can't be written needs no restart, but one that hangs for two minutes does", async () => {
   const { db, readiness, pass } = await open();
   let release = () => {};
   const letsGo = new Promise<void>((resolve) => {

@@ -44,7 +44,9 @@ export function createRedeeming(deps: RedeemingDeps) {
   const { tickets, snapshots, comparisons, audit } = deps;
   const refusalRows = createRefusalRows(deps.clock);
 
-  /** Where the object of a ticket belongs, for the audit log. A rejection is also recorded if the object is gone. */
+  /**
+   * The scopes of a ticket's object, for the audit log. None if the object is gone, so a rejection is still recorded.
+   */
   async function loadTicketScopes(kind: TicketKind, id: string | null): Promise<Scope[]> {
     if (id === null || kind === "audit-export") return [];
     try {
@@ -73,7 +75,7 @@ export function createRedeeming(deps: RedeemingDeps) {
       return await tickets.redeem(kind, text, requireTicketOwnerId(caller), use);
     } catch (error) {
       if (!(error instanceof TicketRefused)) throw error;
-      const words = refusalRows.words(request.address, error.why);
+      const detail = refusalRows.words(request.address, error.why);
       const { objectId } = error;
       const target = {
         id: objectId,
@@ -81,13 +83,13 @@ export function createRedeeming(deps: RedeemingDeps) {
         scopes: await loadTicketScopes(kind, objectId),
       };
       const auditSubject = createTicketSubject(actions[kind], caller, request, target, newCorrelationId());
-      if (words !== null) await audit.write(auditSubject, "denied", words);
+      if (detail !== null) await audit.write(auditSubject, "denied", detail);
       throw error;
     }
   }
 
   /** Checks again that the transfer is allowed and possible when the ticket is used. Records a rejection. */
-  async function recordingRefusal<T>(auditSubject: ActSubject, open: () => T | Promise<T>): Promise<T> {
+  async function runAndAuditRefusal<T>(auditSubject: ActSubject, open: () => T | Promise<T>): Promise<T> {
     try {
       return await open();
     } catch (error) {
@@ -96,7 +98,7 @@ export function createRedeeming(deps: RedeemingDeps) {
     }
   }
 
-  return { redeem, loadTicketScopes, writeRefusal, recordingRefusal };
+  return { redeem, loadTicketScopes, writeRefusal, runAndAuditRefusal };
 }
 
 export const createTicketSubject = (

@@ -35,7 +35,7 @@ const upload = {
   requestId: "req-1",
 };
 
-// The rows for a folder are in core/inspect/contents/export-guards.integration.test.ts.
+// The cases for the download of a folder are in core/inspect/contents/export-guards.integration.test.ts.
 it.each<[Exclude<TicketKind, "folder-export">, string, string, UserCaller]>([
   ["download", "ok", "still has the role", here],
   ["download", "forbidden", "is only a viewer now", user("ada", "viewer")],

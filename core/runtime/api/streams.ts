@@ -18,8 +18,8 @@ const storedUpload = defineStoredJson("the details of an upload", uploadContext)
 /** The functions for the streams of server/: check a ticket, transfer the data, record the outcome. */
 export function createStreams(deps: RedeemingDeps & { contents: ContentsService }) {
   const { snapshots, audit } = deps;
-  const redeeming = createRedeeming(deps);
-  const { redeem, loadTicketScopes, writeRefusal, recordingRefusal } = redeeming;
+  const redeemer = createRedeeming(deps);
+  const { redeem, loadTicketScopes, writeRefusal, runAndAuditRefusal } = redeemer;
 
   return {
     /**
@@ -48,7 +48,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
       const auditSubject = createDownloadSubject(
         formatSnapshotAuditLabel(archive.datacenter, ticket.objectId),
       );
-      const before = ticket.isResumed ? "resumed: " : "";
+      const detailPrefix = ticket.isResumed ? "resumed: " : "";
       return {
         archive,
         isResumed: ticket.isResumed,
@@ -59,7 +59,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            `${before}${complete ? formatByteSize(sentBytes) : formatInterruptedDetail(sentBytes)}`,
+            `${detailPrefix}${complete ? formatByteSize(sentBytes) : formatInterruptedDetail(sentBytes)}`,
           ),
       };
     },
@@ -71,7 +71,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
       finished: (_sentBytes: number, _complete: boolean) => Promise.resolve(0),
     }),
 
-    ...createExportStreams(deps, redeeming),
+    ...createExportStreams(deps, redeemer),
 
     /**
      * @param declaredBytes the Content-Length, or null
@@ -95,7 +95,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
         target,
         ticket.correlationId,
       );
-      await recordingRefusal(auditSubject, () => {
+      await runAndAuditRefusal(auditSubject, () => {
         assertStillAllowed(caller, "snapshot.upload", [context]);
         if (declaredBytes !== null && declaredBytes !== context.bytes)
           throw createUploadLengthError(context.bytes, declaredBytes);

@@ -15,10 +15,10 @@ import type { ExecuteByName } from "../operations.ts";
 import { createOpenApprovals } from "../services/open-approvals.ts";
 import type { Services } from "../services.ts";
 
-const as = (name: string): Caller => ({ kind: "system", name });
+const createSystemCaller = (name: string): Caller => ({ kind: "system", name });
 
 /** Changes of these topics can affect alerts. */
-const judged: readonly Topic[] = [
+const alertTopics: readonly Topic[] = [
   "approvals",
   "clusters",
   "copies",
@@ -55,7 +55,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clock,
     log,
     store: drillStore,
-    execute: (input, request) => execute("drills.start", as("schedule"), input, request),
+    execute: (input, request) => execute("drills.start", createSystemCaller("schedule"), input, request),
     everyMs: options.drillScheduleEveryMs,
   });
   const scheduleClock = createScheduleClock({
@@ -64,7 +64,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clock,
     log,
     store: scheduleStore,
-    take: (input, request) => execute("snapshots.take", as("schedule"), input, request),
+    take: (input, request) => execute("snapshots.take", createSystemCaller("schedule"), input, request),
     restoringDatacenters,
     everyMs: options.scheduleEveryMs,
   });
@@ -77,12 +77,13 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     log,
     store: retentionStore,
     waitingForFirstCopy: copyStore.waitingForFirst,
-    remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
+    remove: (id, request) => execute("snapshots.delete", createSystemCaller("retention"), { id }, request),
     async endHolds() {
       if (await isOnlyMoved({ oldDatabase, copyStore, ownership, listingTimes, backups, clock }))
-        await execute("retention.release", as("move check"), {}, createSystemRequest());
+        await execute("retention.release", createSystemCaller("move check"), {}, createSystemRequest());
     },
-    unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
+    unpin: (id, request) =>
+      execute("snapshots.pin", createSystemCaller("retention"), { id, pinned: false }, request),
     restoringDatacenters,
     searchLosses: losses.search.catchUp,
   });
@@ -92,7 +93,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clock,
     log,
     store: lossStore,
-    take: (dc) => execute("snapshots.take", as(lossCheckName), dc, createSystemRequest()),
+    take: (dc) => execute("snapshots.take", createSystemCaller(lossCheckName), dc, createSystemRequest()),
     searchLosses: losses.search.catchUp,
     restoringDatacenters,
     everyMs: options.liveChecksEveryMs,
@@ -118,7 +119,8 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     store: copyStore,
     foundStore,
     hasSeveralHosts: options.lease !== undefined,
-    remove: (id) => execute("snapshots.delete", as("destination"), { id }, createSystemRequest()),
+    remove: (id) =>
+      execute("snapshots.delete", createSystemCaller("destination"), { id }, createSystemRequest()),
   });
   const alertChecks = createWatch({
     deliveries,
@@ -159,12 +161,12 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
   snapshots.setBehindListener(async (dc) => {
     if (!(await restoringDatacenters()).has(toScopeKey(dc)))
-      await execute("snapshots.take", as("staleness check"), dc, createSystemRequest());
+      await execute("snapshots.take", createSystemCaller("staleness check"), dc, createSystemRequest());
   });
   services.events.listen((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();
     if (topics.includes("restores") || topics.includes("recoveries")) losses.checks.onRestores();
-    if (!topics.some((topic) => judged.includes(topic))) return;
+    if (!topics.some((topic) => alertTopics.includes(topic))) return;
     services.facts.changed();
     alertChecks.onChange();
   });
@@ -176,7 +178,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     secondLooks,
     copier,
     alertChecks,
-    /** Once at start, after the snapshots were settled. */
+    /** Call it once at the start, after interrupted snapshots were cleaned up. */
     cleanUpAfterCrash: scheduleClock.cleanUpAfterCrash,
     /** Runs retention now. It runs every ten minutes. */
     sweep: retentionSweep.runRound,

@@ -37,7 +37,7 @@ export function createCallerIdentifier(deps: {
   clock: Clock;
 }) {
   const { sessions, tokens, commands, audit, clock } = deps;
-  /** By the IDs of existing and former tokens, so callers can't make it grow. */
+  /** When each token was last logged. Only known token IDs are keys, so callers can't make it grow. */
   const loggedMs = new Map<string, number>();
 
   /** Unknown tokens aren't recorded, because anyone could send any number of them. */
@@ -63,7 +63,7 @@ export function createCallerIdentifier(deps: {
   }
 
   /** @throws AppError `unauthenticated` for an invalid token, and for a session without required two-factor authentication */
-  return async function callerOf(
+  return async function identifyCaller(
     headers: Headers,
     address: string,
     requestId: string = newRequestId(),

@@ -80,7 +80,7 @@ it("setup, sign-in and sign-out are recorded, successful or not, and no password
   }
 });
 
-it("a start finds the accounts again and prints no other setup token", async () => {
+it("a restart keeps the accounts and prints no new setup token", async () => {
   const again = await startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder });
   expect(again.runtime.setupToken).toBeNull();
   expect(await again.runtime.sessions.setupNeeded()).toBe(false);
@@ -103,7 +103,7 @@ it("a second start on the same data folder is refused while the first runs, and 
   await second.stop();
 });
 
-it("a start that fails half-way lets go of the data folder", async () => {
+it("a start that fails half-way unlocks the data folder", async () => {
   const missing = path.join(snapkeep.dataFolder, "missing");
   const wrong = () =>
     startRuntime({

@@ -19,7 +19,7 @@ import type { AccessService, SignedIn, SignInAnswer } from "#core/platform/acces
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { createRefusalRows } from "../execution/refusal-rows.ts";
 
-const refusals = ["unauthenticated", "forbidden", "rate_limited"];
+const refusalCodes = ["unauthenticated", "forbidden", "rate_limited"];
 
 /**
  * Signing in and out. These aren't operations, because there is no user yet whose permission could be checked. They are
@@ -35,10 +35,14 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     request: RequestContext,
   ): ActSubject => ({ action, caller, request, target, reason: null, correlationId: newCorrelationId() });
 
-  type About = { action: string; label: string; userId: string | null; words: string };
+  type SignInAttempt = { action: string; label: string; userId: string | null; words: string };
 
   /** Records how a session started, or that the password was right but another step is missing. */
-  function writeSuccess(about: About, caller: Caller | null, request: RequestContext): Promise<number> {
+  function writeSuccess(
+    about: SignInAttempt,
+    caller: Caller | null,
+    request: RequestContext,
+  ): Promise<number> {
     if (caller?.kind !== "person") {
       const target = { id: about.userId, label: about.label };
       const words = `${about.words}The sign-in needs another step.`;
@@ -55,7 +59,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
   }
 
   async function runAudited<Answer extends { caller: Caller | null }>(
-    about: About,
+    about: SignInAttempt,
     request: RequestContext,
     work: () => Promise<Answer>,
   ): Promise<Answer> {
@@ -65,7 +69,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       return answer;
     } catch (error) {
       const failure = toAppError(error);
-      const outcome = refusals.includes(failure.code) ? "denied" : "failed";
+      const outcome = refusalCodes.includes(failure.code) ? "denied" : "failed";
       const target = { id: about.userId, label: about.label };
       const words = refusalRows.words(request.address, `${about.words}${failure.userMessage}`);
       if (words !== null)
@@ -148,8 +152,8 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
         return { to: toSafeNextPath(outcome.next), setCookies };
       }
       const problem = describeProviderProblem(outcome.problem, name);
-      const said = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
-      const words = refusalRows.words(request.address, said);
+      const problemText = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
+      const words = refusalRows.words(request.address, problemText);
       if (words !== null) await audit.write(about, "denied", words);
       return { to: `/sign-in?problem=${outcome.problem}`, setCookies };
     },

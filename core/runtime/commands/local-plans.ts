@@ -4,7 +4,7 @@ import { createScheduleOperations } from "#core/backup/schedules/index.ts";
 import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import type { BackupServices } from "../services.ts";
 
-/** A command has no workers to tell. The server notices a change in its next round. */
+/** A command has no workers to notify. The server notices a change in its next round. */
 const leaveToServer = (): void => undefined;
 
 /** Clusters, schedules, retention and destinations for the command line. */

@@ -49,7 +49,7 @@ import { createLocalPlans } from "./local-plans.ts";
 
 export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
 
-/** @param content an archive from inside of the file. */
+/** @param content the bytes of an archive that is packed inside the file. */
 type ImportFile = (
   file: Omit<ImportOptions, "byName" | "requestId" | "correlationId" | "isScratch">,
   content?: AsyncIterable<Buffer>,
@@ -77,13 +77,13 @@ export async function openLocal({
   });
   // Only the server updates this time.
   const { clock } = await createSeenTime({ db, clock: wallClock, log });
-  const records = createRecords({ env, db, box, clock, log, dataFolder, version });
-  const { archivesFolder, audit, clusters, fingerprintKey, managed } = records;
+  const platform = createRecords({ env, db, box, clock, log, dataFolder, version });
+  const { archivesFolder, audit, clusters, fingerprintKey, managed } = platform;
   await audit.prepare();
   await followAppliedFile({ clusters, managed, db, box });
   const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
   const services = createBackupServices({
-    ...records,
+    ...platform,
     db,
     env,
     log,
@@ -108,7 +108,7 @@ export async function openLocal({
       audit,
       loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
       rollbacks: restoreStore,
-      issueTicket: records.access.tickets.issue,
+      issueTicket: platform.access.tickets.issue,
     }),
     ...createChangeOperations({
       changes: createChangeService({
@@ -121,9 +121,9 @@ export async function openLocal({
     }),
     // `snapkeep changes --json` prints these losses.
     ...createReleasedLossOperations(createLossOperations({ losses }), { losses }),
-    ...createTokenOperations(records.tokens),
-    ...createUserOperations({ access: records.access }),
-    ...createEvidenceOperations(records.evidence),
+    ...createTokenOperations(platform.tokens),
+    ...createUserOperations({ access: platform.access }),
+    ...createEvidenceOperations(platform.evidence),
   });
   const executing = {
     db,
@@ -133,8 +133,8 @@ export async function openLocal({
     limits: createLimits(),
   };
   const run = createExecute(executing);
-  const planned = createLocalPlans(services);
-  const requestHere = () => ({
+  const settingsOperations = createLocalPlans(services);
+  const createLocalRequest = () => ({
     requestId: newRequestId(),
     address: "local",
     userAgent: null,
@@ -144,11 +144,14 @@ export async function openLocal({
 
   return {
     clusters,
-    applySettings: createTakeOver({ executing, services, caller, requestHere }),
+    applySettings: createTakeOver({ executing, services, caller, createLocalRequest }),
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
       if (name === undefined) return;
-      const datacenters = [...(await records.evidence.datacenters()), ...(await listSnapshotDatacenters(db))];
+      const datacenters = [
+        ...(await platform.evidence.datacenters()),
+        ...(await listSnapshotDatacenters(db)),
+      ];
       const datacenterNames = new Set(
         datacenters.filter((dc) => dc.clusterId === (clusterId ?? dc.clusterId)).map((dc) => dc.datacenter),
       );
@@ -157,11 +160,11 @@ export async function openLocal({
       throw new AppError({ code: "not_found", userMessage });
     },
     /** Clusters, schedules, retention and destinations. */
-    plan: <Name extends keyof typeof planned>(
+    plan: <Name extends keyof typeof settingsOperations>(
       name: Name,
-      input: z.input<(typeof planned)[Name]["input"]>,
-    ): Promise<z.output<(typeof planned)[Name]["output"]>> =>
-      run((planned as Operations)[name], caller, input, requestHere()) as never,
+      input: z.input<(typeof settingsOperations)[Name]["input"]>,
+    ): Promise<z.output<(typeof settingsOperations)[Name]["output"]>> =>
+      run((settingsOperations as Operations)[name], caller, input, createLocalRequest()) as never,
     untrustedProxy: () =>
       readUntrustedProxyProblem(db, { trustedHops: env.SNAPKEEP_TRUSTED_PROXIES, nowMs: clock.nowMs() }),
     /** The folder of the archives. */
@@ -189,9 +192,9 @@ export async function openLocal({
         });
         if (isAlone) await importer.sweep();
         return await work(async (file, content) => {
-          // The last one can be a second name of a stored archive, so it is never written to again.
+          // The previous scratch file can be a hard link to a stored archive, so it must not be overwritten.
           await rm(scratch, { force: true });
-          if (content !== undefined) await extractTo(scratch, content);
+          if (content !== undefined) await writeScratchFile(scratch, content);
           const from =
             content === undefined
               ? { isScratch: false }
@@ -200,7 +203,7 @@ export async function openLocal({
             requestId: newRequestId(),
             correlationId: newCorrelationId(),
           };
-          const request = { ...requestHere(), requestId };
+          const request = { ...createLocalRequest(), requestId };
           return importer.importFile(
             { ...file, ...from, byName: caller.name, requestId, correlationId },
             { action: "snapshot.import", caller, request, reason: null, correlationId },
@@ -216,7 +219,7 @@ export async function openLocal({
         {
           action: "records.backup",
           caller,
-          request: requestHere(),
+          request: createLocalRequest(),
           target: { id: null, label },
           reason: null,
           correlationId: newCorrelationId(),
@@ -224,11 +227,11 @@ export async function openLocal({
         "ok",
       ),
     verifyAuditArchive: (file: string) =>
-      verifyArchive(file, records.chainKeys.chainKey, records.chainKeys.earlierKeys),
+      verifyArchive(file, platform.chainKeys.chainKey, platform.chainKeys.earlierKeys),
     execute: <Name extends keyof typeof operations>(
       name: Name,
       input: z.input<(typeof operations)[Name]["input"]>,
-    ) => run(operations[name], caller, input, requestHere()),
+    ) => run(operations[name], caller, input, createLocalRequest()),
     close,
   };
 }
@@ -246,7 +249,7 @@ function lockImport(file: string): () => void {
 }
 
 /** @throws AppError if the data folder can't hold the archive; errors of its source as they are. */
-async function extractTo(file: string, content: AsyncIterable<Buffer>): Promise<void> {
+async function writeScratchFile(file: string, content: AsyncIterable<Buffer>): Promise<void> {
   try {
     await writeFile(file, content, { flag: "wx", mode: 0o600 });
   } catch (error) {

@@ -20,7 +20,7 @@ afterEach(() => removeTempFolder(dataFolder));
 const start = () => startRuntime({ consulAddress: "http://127.0.0.1:1", dataFolder });
 
 /** The page where a table's rows begin. */
-function rootOf(table: string): { page: number; pageBytes: number } {
+function readRootPage(table: string): { page: number; pageBytes: number } {
   const db = new Sqlite(file, { readonly: true });
   try {
     const page = db.prepare("SELECT rootpage FROM sqlite_master WHERE name = ?").pluck().get(table);
@@ -36,7 +36,7 @@ function overwrite(at: number, bytes: number): void {
   closeSync(handle);
 }
 
-it("a sound database is not complained of", async () => {
+it("an intact database isn't reported as damaged", async () => {
   const snapkeep = await start();
   await snapkeep.execute("audit.verify", {});
   await snapkeep.stop();
@@ -44,7 +44,7 @@ it("a sound database is not complained of", async () => {
 });
 
 it("damage in a table that the start doesn't read is logged, with a solution", async () => {
-  const { page, pageBytes } = rootOf("Recovery");
+  const { page, pageBytes } = readRootPage("Recovery");
   overwrite((page - 1) * pageBytes, pageBytes);
   const snapkeep = await start();
   const said = await waitFor(
@@ -55,7 +55,7 @@ it("damage in a table that the start doesn't read is logged, with a solution", a
   await snapkeep.stop();
 });
 
-it("a database that is damaged all over refuses the start in words", async () => {
+it("a completely damaged database stops the start with an error that says so", async () => {
   overwrite(4096, statSync(file).size - 4096);
   const words = await start().then(
     () => "started",

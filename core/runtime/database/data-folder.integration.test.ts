@@ -10,7 +10,7 @@ import { checkUp } from "../doctor/check-up.ts";
 
 const modeOf = (file: string): number => statSync(file).mode & 0o777;
 
-it("a data folder that was there keeps its rights, with a warning, and nothing in it can be read by others", async () => {
+it("an existing data folder keeps its permissions, with a warning, and other users can read nothing in it", async () => {
   const dataFolder = newDataFolder();
   chmodSync(dataFolder, 0o755);
   const snapkeep = await startRuntime({ consulAddress: "http://127.0.0.1:1", dataFolder });

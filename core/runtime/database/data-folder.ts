@@ -25,9 +25,9 @@ export function prepareDataFolder(folder: string): void {
 export function openToOthers(folder: string): string | null {
   const stats = statSync(folder);
   const mode = stats.mode & 0o777;
-  // Windows has no such rights.
+  // Windows has no such permission bits.
   if (process.platform === "win32" || (mode & 0o007) === 0) return null;
-  // Even if root runs it for them, the command could lock out a user who doesn't own the folder.
+  // If this user doesn't own the folder, the chmod could lock them out, even if root runs it.
   const advice = [0, stats.uid].includes(process.geteuid?.() ?? 0)
     ? `Run: chmod o-rwx '${folder}'`
     : `Only its owner (UID ${stats.uid}) can change that.`;
@@ -45,12 +45,14 @@ const programPrefix = ".program-";
  */
 export function removeFormerPrograms(dataFolder: string, running: string, isShared: boolean): void {
   const copies = readdirSync(dataFolder).filter((name) => name.startsWith(programPrefix));
-  const former = copies.filter((name) => name !== path.basename(running) && (!isShared || isLeftHere(name)));
+  const former = copies.filter(
+    (name) => name !== path.basename(running) && (!isShared || isLeftByEndedProcess(name)),
+  );
   for (const name of former) rmSync(path.join(dataFolder, name), { recursive: true, force: true });
 }
 
 /** Whether a process of this host made the copy and has ended. */
-function isLeftHere(name: string): boolean {
+function isLeftByEndedProcess(name: string): boolean {
   const parts = name.slice(programPrefix.length).split(".");
   const pid = Number(parts.at(-2));
   if (parts.slice(0, -2).join(".") !== hostname() || !Number.isInteger(pid)) return false;

@@ -14,7 +14,7 @@ const settingKey = "database.origin";
 const origin = z.object({
   count: z.number(),
   kind: z.enum(["sqlite", "postgresql"]),
-  /** What a restart or a remount keeps, but a copy doesn't. Not all file systems keep both, so one match is enough. */
+  /** Identifiers that survive a restart or a remount, but not a copy. File systems differ, so one match is enough. */
   marks: z.array(z.string()),
 });
 const storedOrigin = defineStoredJson("the origin of its database", origin);
@@ -41,7 +41,7 @@ export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Pro
   if (cause !== null) await deps.oldDatabase.note(cause);
 
   let count = Math.max(counted, before?.count ?? 0);
-  async function advance(): Promise<void> {
+  async function incrementCounter(): Promise<void> {
     count += 1;
     try {
       // The database first, so that it is never behind after a crash.
@@ -51,8 +51,8 @@ export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Pro
       log.warn({ err: error }, "number of starts could not be saved");
     }
   }
-  await advance();
-  return { stop: advance };
+  await incrementCounter();
+  return { stop: incrementCounter };
 }
 
 function detectOldDatabaseCause(before: Origin | null, now: Origin): OldDatabaseCause | null {

@@ -39,7 +39,7 @@ afterAll(async () => {
 
 /** Fills the disk, like another program. @returns the file */
 function fill(): string {
-  // The disk is in the name space of that process alone.
+  // The disk only exists in the namespace of that process.
   const file = path.join(`/proc/${snapkeep.pid}/root`, dataFolder, "of-another-program");
   const handle = openSync(file, "w");
   try {

@@ -35,7 +35,7 @@ export function createDiskReserve(
     } else if (reservedBytes < wanted && freeBytes > wanted * 4) await writeReserveFile(wanted);
   }
 
-  /** Bytes that no file system can make smaller. */
+  /** Writes random bytes, so that no file system can compress them. */
   async function writeReserveFile(bytes: number): Promise<void> {
     const handle = await open(file, "w", 0o600);
     try {

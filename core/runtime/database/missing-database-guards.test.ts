@@ -45,7 +45,7 @@ it.each([
   expect(readFileSync(path.join(folder, name), "utf8")).toBe("old");
 });
 
-it("SNAPKEEP_NEW_DATABASE starts empty, and keeps the old log", async () => {
+it("SNAPKEEP_NEW_DATABASE starts empty, and keeps the old write-ahead log", async () => {
   const folder = folderWith({ starts: "3", "snapkeep.db-wal": "old" });
   await start(folder, asked);
   const movedLogs = namesIn(folder).filter((name) => /^replaced-.*-wal$/.test(name));
@@ -53,7 +53,7 @@ it("SNAPKEEP_NEW_DATABASE starts empty, and keeps the old log", async () => {
   expect(existsSync(path.join(folder, "snapkeep.db"))).toBe(true);
 });
 
-it("SNAPKEEP_NEW_DATABASE takes no log from an existing database", async () => {
+it("SNAPKEEP_NEW_DATABASE leaves the write-ahead log of an existing database in place", async () => {
   const folder = folderWith({ "snapkeep.db-wal": "" });
   layFreshRecords(path.join(folder, "snapkeep.db"));
   await start(folder, asked);

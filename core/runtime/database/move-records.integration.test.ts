@@ -36,7 +36,7 @@ const move = async (dataFolder: string, to: string, ...flags: string[]) =>
 
 type Snapkeep = Awaited<ReturnType<typeof open>>;
 /** What a user sees of an installation. */
-async function seen({ execute }: Snapkeep) {
+async function readVisibleData({ execute }: Snapkeep) {
   return {
     snapshots: (await execute("snapshots.list", { limit: 100 })).rows,
     schedules: await execute("schedules.list", {}),
@@ -54,7 +54,7 @@ describe("an installation that moves to PostgreSQL", () => {
     const { id } = await before.take({ note: "naïve ⚙ 'quoted'" });
     await before.execute("snapshots.pin", { id, pinned: true });
     await before.execute("schedules.save", { ...dc, cron: "0 3 * * *" });
-    const was = await seen(before);
+    const was = await readVisibleData(before);
 
     const url = await postgres.createDatabase();
     expect(await move(dataFolder, url)).toMatchObject({
@@ -69,7 +69,7 @@ describe("an installation that moves to PostgreSQL", () => {
     expect(readFileSync(path.join(dataFolder, "snapkeep.db")).equals(file)).toBe(true);
 
     const after = await open(dataFolder);
-    const now = await seen(after);
+    const now = await readVisibleData(after);
     expect(now.snapshots).toEqual(was.snapshots);
     expect(now.schedules).toEqual(was.schedules);
     expect(now.entries.slice(-was.entries.length)).toEqual(was.entries);
@@ -79,7 +79,7 @@ describe("an installation that moves to PostgreSQL", () => {
     expect(await move(dataFolder, url)).toMatchObject({ text: expect.stringContaining("already uses") });
   });
 
-  it("refuses a database that is in use, and stays on its file", async () => {
+  it("refuses a database that is in use, and keeps using SQLite", async () => {
     const url = await postgres.createDatabase();
     const folders = [0, 1].map(() => makeTempFolder("snapkeep-move-"));
     for (const folder of folders) {

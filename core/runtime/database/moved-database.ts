@@ -6,8 +6,8 @@ type Deps = Pick<Services, "backups" | "clock" | "copyStore" | "listingTimes" | 
 const proofMs = 30 * dayMs;
 
 /**
- * Whether the destinations prove that a copied database was only moved, so that it lacks no pin. Each look at a marker,
- * a listing or the backups calls `doubtMove` if it finds something newer. This checks that those looks have happened.
+ * Whether the destinations prove that a copied database was only moved, so that it lacks no pin. Each check of a marker,
+ * a listing or the backups calls `doubtMove` if it finds something newer. This verifies that those checks have run.
  */
 export async function isOnlyMoved({
   oldDatabase,
@@ -30,6 +30,6 @@ export async function isOnlyMoved({
     hasBackups = Date.parse(backup?.lastAt ?? "") > oldDatabaseState.atMs;
     if (!hasBackups) return false;
   }
-  // Read again, because one of those looks may just have ended.
+  // Read again, because one of those checks may just have ended.
   return hasBackups && ((await oldDatabase.read())?.witnesses.length ?? 0) > 0;
 }

@@ -106,7 +106,7 @@ describe("an installation on PostgreSQL", () => {
       .filter(({ section }) => section === name)
       .map(({ code }) => code);
 
-  /** Runs commands of the manual. Its name for the user and the database is taken here. */
+  /** Runs commands of the manual with another name for the user and the database, because the manual's is in use. */
   async function withManual(name: string) {
     // As on a managed server, the administrator is no superuser.
     await askPostgres(postgres.url, `CREATE USER "${name}_admin" CREATEDB CREATEROLE PASSWORD 'admin'`);

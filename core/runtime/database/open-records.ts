@@ -70,7 +70,13 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
   try {
     await moveOldLogAside(env, log);
-    return await openFile(resolveSqlitePath(env), { migrationsFolder, assertKey, onWritten, log, unlock });
+    return await openSqliteFile(resolveSqlitePath(env), {
+      migrationsFolder,
+      assertKey,
+      onWritten,
+      log,
+      unlock,
+    });
   } catch (error) {
     unlock();
     throw error;
@@ -135,7 +141,7 @@ function tryLockInstance(file: string): (() => void) | null {
   }
 }
 
-async function openFile(
+async function openSqliteFile(
   file: string,
   options: Pick<Options, "migrationsFolder" | "log" | "onWritten"> & {
     assertKey: (keyMark: string | null) => void;

@@ -4,26 +4,28 @@ import { postgresqlMarkName, type Source } from "#core/engine/db/index.ts";
 import { type Env, followSecret } from "#core/kernel/env.ts";
 import { inheritFolderOwner } from "#core/kernel/owner.ts";
 
-// What a data folder knows about its PostgreSQL database, for the cases in which the database can't be believed.
+// What a data folder knows about its PostgreSQL database, for when the database itself can't be trusted.
 
 const verifiedName = "postgresql.verified";
 const earlierLine = "It was used by an earlier version, which ignored ?schema= in the URL.\n";
-const has = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
+const hasDataFile = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
 
-/** Earlier versions left no mark, but the address after a move, or else anchors of an audit log without a SQLite file. */
+/** Earlier versions wrote no mark. Their traces are the URL saved by a move, or audit anchors without a SQLite file. */
 const wasUsedUnmarked = (env: Env): boolean =>
-  !has(env, postgresqlMarkName) &&
-  (has(env, "database.url") || (has(env, "audit/anchors.jsonl") && !has(env, "snapkeep.db")));
+  !hasDataFile(env, postgresqlMarkName) &&
+  (hasDataFile(env, "database.url") ||
+    (hasDataFile(env, "audit/anchors.jsonl") && !hasDataFile(env, "snapkeep.db")));
 
-export const hasUsedPostgresql = (env: Env): boolean => has(env, postgresqlMarkName) || wasUsedUnmarked(env);
+export const hasUsedPostgresql = (env: Env): boolean =>
+  hasDataFile(env, postgresqlMarkName) || wasUsedUnmarked(env);
 
 function wasUsedByEarlierVersion(env: Env): boolean {
-  if (!has(env, postgresqlMarkName)) return wasUsedUnmarked(env);
+  if (!hasDataFile(env, postgresqlMarkName)) return wasUsedUnmarked(env);
   return readFileSync(path.resolve(env.SNAPKEEP_DATA, postgresqlMarkName), "utf8").includes(earlierLine);
 }
 
 export function markPostgresqlUsed(env: Env): void {
-  if (has(env, postgresqlMarkName)) return;
+  if (hasDataFile(env, postgresqlMarkName)) return;
   const file = path.resolve(env.SNAPKEEP_DATA, postgresqlMarkName);
   try {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
@@ -35,7 +37,7 @@ export function markPostgresqlUsed(env: Env): void {
   }
 }
 
-/** A database with the servers whose certificates this data folder has verified. */
+/** The connection settings for a database, with the list of servers whose certificates were verified before. */
 export function createPostgresqlSource(env: Env, url: string): Source {
   const file = path.resolve(env.SNAPKEEP_DATA, verifiedName);
   const isListed = (server: string) =>

@@ -2,21 +2,21 @@ import { type Contents, readContents } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { hasUsedPostgresql, markPostgresqlUsed } from "./postgresql-marks.ts";
 
-const emptyWords =
+const emptyDatabaseText =
   "The database is empty, but this data folder has used one before. Snapkeep waits until its dump is restored. To start without its data, start Snapkeep once with SNAPKEEP_NEW_DATABASE=true.";
-const partialWords =
+const partialDumpText =
   "The database has only a part of a dump. Snapkeep waits until the whole dump is restored. If the restore has failed, repeat it in an empty database.";
 export const newDatabaseWarning =
   "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait for a missing database to be restored.";
 
-/** Why an instance must write nothing into a database: the restore of a dump would then fail in part. Null: it can. */
+/** Why an instance must not write to the database yet, or null. A write would break the restore of a dump. */
 export function findReasonToWait(env: Env, state: Contents["state"]): string | null {
   if (state === "whole" || env.SNAPKEEP_NEW_DATABASE === true) return null;
-  if (state === "partial") return partialWords;
-  return hasUsedPostgresql(env) ? emptyWords : null;
+  if (state === "partial") return partialDumpText;
+  return hasUsedPostgresql(env) ? emptyDatabaseText : null;
 }
 
-/** Asks the database for {@link findReasonToWait}. */
+/** Returns a check that reads the database's state and applies {@link findReasonToWait}. */
 export function createWholeCheck(env: Env) {
   let isWaiting = false;
   return async (ask: Parameters<typeof readContents>[0]): Promise<string | null> => {

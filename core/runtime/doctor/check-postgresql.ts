@@ -5,14 +5,14 @@ import { createPostgresqlSource } from "../database/postgresql-marks.ts";
 import { findReasonToWait, newDatabaseWarning } from "../database/whole-database.ts";
 import type { Finding } from "./finding.ts";
 
-const protectionWords = {
+const protectionTexts = {
   socket: "over a socket",
   none: "not encrypted",
   encrypted: "encrypted, but the server's name isn't verified",
   verified: "encrypted and verified",
 };
 
-const ignoredSchemaWords =
+const ignoredSchemaText =
   "An earlier version ignored ?schema= and created the tables in public. Snapkeep still uses them. Remove the parameter from the URL.";
 
 /** @returns whether it has Snapkeep's data, so that further checks make sense. */
@@ -28,10 +28,10 @@ export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Fi
       yield { name, result: "block", text: reason };
       return false;
     }
-    yield { name, result: "pass", text: `${address}, schema ${schema}, ${protectionWords[protection]}` };
+    yield { name, result: "pass", text: `${address}, schema ${schema}, ${protectionTexts[protection]}` };
     for (const text of generateWarnings(env, address, state === "empty"))
       yield { name, result: "warning", text };
-    if (ignoresSchema) yield { name, result: "warning", text: ignoredSchemaWords };
+    if (ignoresSchema) yield { name, result: "warning", text: ignoredSchemaText };
     return state !== "empty";
   } catch (error) {
     yield { name, result: "block", text: toAppError(error).userMessage };

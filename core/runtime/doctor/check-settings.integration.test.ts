@@ -9,7 +9,7 @@ import { buildRuntime } from "../build.ts";
 
 let folder: string;
 /** Named in the settings as `<folder>/…`. */
-const inFolder = (text: string) => text.replace("<folder>", folder);
+const insertFolder = (text: string) => text.replace("<folder>", folder);
 beforeAll(() => {
   folder = makeTempFolder("snapkeep-settings-");
   writeFileSync(path.join(folder, "settings.json"), '{ "schedules": [{ "cluster": "prod" }] }');
@@ -20,9 +20,9 @@ it.each([
   ["SNAPKEEP_OIDC_ISSUER", { SNAPKEEP_OIDC_ISSUER: "okta", SNAPKEEP_OIDC_CLIENT_ID: "snapkeep" }],
   ["CONSUL_CACERT", { CONSUL_HTTP_ADDR: "https://127.0.0.1:1", CONSUL_CACERT: "/nowhere/ca.pem" }],
   ["settings.json", { SNAPKEEP_SETTINGS: "<folder>/settings.json" }],
-])("a start that fails on %s has written nothing, least of all a migrated database", async (name, source) => {
+])("a start that fails on %s writes nothing and doesn't migrate the database", async (name, source) => {
   const dataFolder = makeTempFolder("snapkeep-untouched-");
-  const given = Object.entries(source).map(([variable, value]) => [variable, inFolder(value)]);
+  const given = Object.entries(source).map(([variable, value]) => [variable, insertFolder(value)]);
   const env = readEnv({ ...Object.fromEntries(given), SNAPKEEP_DATA: dataFolder });
   const log = createLogger("silent");
   await expect(buildRuntime({ env, log, migrationsFolder })).rejects.toThrow(name);

@@ -46,11 +46,11 @@ export async function* checkUp({
     prepareDataFolder(dataFolder);
     return dataFolder;
   });
-  const isOpen = existsSync(dataFolder) ? openToOthers(dataFolder) : null;
-  if (isOpen !== null) yield { name: "data folder", result: "warning", text: isOpen };
+  const permissionWarning = existsSync(dataFolder) ? openToOthers(dataFolder) : null;
+  if (permissionWarning !== null) yield { name: "data folder", result: "warning", text: permissionWarning };
   if (env.isRehearsal)
     yield { name: "data folder", result: "warning", text: "This is a rehearsal. It runs no schedules." };
-  yield await askServer(env);
+  yield await checkServerReadiness(env);
   const url = readDatabaseUrl(env);
   if (url !== null) {
     if (!(yield* checkPostgresql(env, url))) return;
@@ -109,12 +109,12 @@ async function runCheck(name: string, work: () => Promise<string>): Promise<Find
   try {
     return { name, result: "pass", text: await work() };
   } catch (error) {
-    const words = error instanceof Error ? error.message : String(error);
-    return { name, result: "block", text: isAppError(error) ? error.userMessage : words };
+    const message = error instanceof Error ? error.message : String(error);
+    return { name, result: "block", text: isAppError(error) ? error.userMessage : message };
   }
 }
 
-async function askServer(env: Env): Promise<Finding> {
+async function checkServerReadiness(env: Env): Promise<Finding> {
   const address = toReachableAddress(formatOwnAddress(env));
   try {
     const answer = await fetch(`${address}/readyz`, {

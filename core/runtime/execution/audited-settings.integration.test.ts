@@ -81,17 +81,23 @@ const texts: Record<string, readonly [unknown, unknown]> = {
   addressingStyle: ["auto", "path"],
 };
 
-/** Each field with its path and two values. Of several kinds of settings, it takes this one. */
-function fieldsOf(
+/** Lists each field with its path and two values. In a union of settings, it uses the given kind. */
+function listSchemaFields(
   schema: Schema & { type?: string },
   kind: string,
   at: string[] = [],
 ): [string[], unknown, unknown][] {
   const options = schema.anyOf ?? schema.oneOf;
   if (options !== undefined)
-    return fieldsOf(options.find((it) => it.properties?.kind?.const === kind) ?? options[0] ?? {}, kind, at);
+    return listSchemaFields(
+      options.find((it) => it.properties?.kind?.const === kind) ?? options[0] ?? {},
+      kind,
+      at,
+    );
   if (schema.properties !== undefined)
-    return Object.entries(schema.properties).flatMap(([name, inner]) => fieldsOf(inner, kind, [...at, name]));
+    return Object.entries(schema.properties).flatMap(([name, inner]) =>
+      listSchemaFields(inner, kind, [...at, name]),
+    );
   const byType = { boolean: [false, true], integer: [30, 31] }[schema.type ?? ""];
   const [first, second] = texts[at.at(-1) ?? ""] ?? schema.enum ?? byType ?? [schema.const];
   return [[at, first, second]];
@@ -137,7 +143,7 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
 it.each(settings)("the entry of %s %s has each changed field, and no secret", async (name, kind, choose) => {
   const schema = z.toJSONSchema(operations[name].input, { io: "input" }) as Schema;
   // `signIn` can't change without the key, so it has its own test.
-  const all = fieldsOf(schema, kind).filter(([at]) => at.at(-1) !== "signIn");
+  const all = listSchemaFields(schema, kind).filter(([at]) => at.at(-1) !== "signIn");
   const chosen = await choose(inputOf(all));
   // `placeChanges` is another way to enter `config`.
   const fields = all.filter(

@@ -43,7 +43,7 @@ const repair = () => askRecords(snapkeep.dataFolder, "DROP TRIGGER IF EXISTS bro
 afterEach(repair);
 
 /** The database rejects such a row from now on, as with a full disk. */
-const breakOn = (tableName: string, when = "1") =>
+const rejectInserts = (tableName: string, when = "1") =>
   askRecords(
     snapkeep.dataFolder,
     `CREATE TRIGGER broken BEFORE INSERT ON "${tableName}" WHEN ${when} BEGIN SELECT RAISE(ABORT, 'on purpose'); END`,
@@ -74,7 +74,7 @@ const run = (name: OperationName, caller: Caller | null, input: unknown) =>
 const outcomes = (rows: Row[]) => rows.map((row) => row.outcome);
 
 describe("every operation", () => {
-  it("has its line in the table, and every line its operation", () => {
+  it("is listed in the operation table, and the table lists no others", () => {
     const actual = Object.fromEntries(
       Object.values(snapkeep.runtime.operations).map((one) => {
         const { name, audit, auditAction, uses } = one as AnyOperation;
@@ -116,7 +116,7 @@ describe("every operation", () => {
 
 const cluster = (name: string, addresses = [deadAddress]) => ({ name, addresses });
 
-describe("a change of our own records", () => {
+describe("a change of Snapkeep's database", () => {
   it("is committed with one entry that contains the actor, the target, the address and the request", async () => {
     const { verdict, rows } = await run("clusters.create", administrator, cluster("audited"));
     expect(verdict).toBe("ok");
@@ -138,8 +138,8 @@ describe("a change of our own records", () => {
     expect(rows[0]?.correlationId).toMatch(/^x-/);
   });
 
-  it("is not made when its row can't be written", async () => {
-    await breakOn("AuditEntry", "NEW.outcome = 'ok'");
+  it("is rolled back if its audit entry can't be written", async () => {
+    await rejectInserts("AuditEntry", "NEW.outcome = 'ok'");
     const before = count("Cluster");
     const { verdict, rows } = await run("clusters.create", administrator, cluster("without-a-row"));
     expect(verdict).toBe("internal");
@@ -148,13 +148,13 @@ describe("a change of our own records", () => {
   });
 
   it('that fails has no "ok" entry, but one for the failure', async () => {
-    await breakOn("Cluster");
+    await rejectInserts("Cluster");
     const { verdict, rows } = await run("clusters.create", administrator, cluster("broken"));
     expect(verdict).toBe("internal");
     expect(rows).toMatchObject([{ outcome: "failed", target: "broken", action: "cluster.add" }]);
   });
 
-  it("that is refused half-way says why, with the words of the refusal", async () => {
+  it("that is refused half-way has an entry with the text of the refusal", async () => {
     await run("clusters.create", administrator, cluster("twice"));
     const { verdict, rows } = await run("clusters.create", administrator, cluster("twice"));
     expect(verdict).toBe("conflict");
@@ -162,8 +162,8 @@ describe("a change of our own records", () => {
   });
 });
 
-describe("an act on the outside", () => {
-  it("has an intent row before and an outcome row after, joined by their correlation id", async () => {
+describe("an action outside the database", () => {
+  it("has an intent entry before and an outcome entry after, with the same correlation ID", async () => {
     const { verdict, rows } = await run("clusters.test", administrator, cluster("tested"));
     expect(verdict).toBe("ok");
     // No server listens there, so the test ran and failed.
@@ -171,7 +171,7 @@ describe("an act on the outside", () => {
     expect(new Set(rows.map((row) => row.correlationId)).size).toBe(1);
   });
 
-  it("is not done when its intent can't be written", async () => {
+  it("doesn't run if its intent can't be written", async () => {
     let connections = 0;
     const listener = createServer((socket) => {
       connections += 1;
@@ -180,7 +180,7 @@ describe("an act on the outside", () => {
     const block = await reservePorts(1);
     await new Promise<void>((resolve) => listener.listen(block.ports[0], "127.0.0.1", resolve));
     const input = cluster("untested", [`http://127.0.0.1:${block.ports[0]}`]);
-    await breakOn("AuditEntry", "NEW.outcome = 'intent'");
+    await rejectInserts("AuditEntry", "NEW.outcome = 'intent'");
     const { verdict } = await run("clusters.test", administrator, input);
     expect(verdict).toBe("internal");
     expect(connections).toBe(0);
@@ -191,7 +191,7 @@ describe("an act on the outside", () => {
     block.release();
   });
 
-  it("that fails has its intent and its failure", async () => {
+  it("that fails has entries for its intent and its failure", async () => {
     const { id } = await snapkeep.execute("clusters.create", cluster("for-acts"));
     const taken = await snapkeep.execute("snapshots.take", { clusterId: id, datacenter: "dc1" });
     await snapkeep.waitForSnapshot(taken.id);
@@ -201,7 +201,7 @@ describe("an act on the outside", () => {
   });
 });
 
-describe("a long act", () => {
+describe("a long-running action", () => {
   it("has its intent immediately, and its outcome after its end", async () => {
     const { id: clusterId } = await snapkeep.execute("clusters.create", cluster("for-long-acts"));
     const { verdict, rows } = await run("snapshots.take", administrator, { clusterId, datacenter: "dc1" });
@@ -222,9 +222,9 @@ describe("a long act", () => {
     expect(both[1]?.detail).toBe(`Can't connect to ${deadAddress}: connection refused.`);
   });
 
-  it("isn't begun when its intent can't be written: no snapshot, no ticket", async () => {
+  it("doesn't start if its intent can't be written, and creates no snapshot or ticket", async () => {
     const { id: clusterId } = await snapkeep.execute("clusters.create", cluster("without-intent"));
-    await breakOn("AuditEntry", "NEW.outcome = 'intent'");
+    await rejectInserts("AuditEntry", "NEW.outcome = 'intent'");
     const [snapshots, tickets] = [count("Snapshot"), count("Ticket")];
     const take = await run("snapshots.take", administrator, { clusterId, datacenter: "dc1" });
     const upload = await run("snapshots.beginUpload", administrator, { fileName: "a.snap", bytes: 10 });
@@ -244,7 +244,7 @@ describe("a long act", () => {
   });
 });
 
-it("reading leaves no row", async () => {
+it("reading a list writes no audit entry", async () => {
   for (const name of [
     "clusters.list",
     "snapshots.list",
@@ -256,7 +256,7 @@ it("reading leaves no row", async () => {
   }
 });
 
-it("a wrong input names its field and leaves no row", async () => {
+it("invalid input gets an error with its field, and writes no audit entry", async () => {
   const input = { name: "no spaces allowed", addresses: [deadAddress] };
   const { verdict, rows } = await run("clusters.create", administrator, input);
   expect(verdict).toBe("invalid_input");

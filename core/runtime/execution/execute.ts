@@ -62,7 +62,7 @@ export function createExecute(deps: Deps) {
     const startedMs = performance.now();
     try {
       if (request.isAhead === true && !isQuiet(operation)) throw createNotPreloadableError();
-      const output = await perform(request.isAhead === true ? withoutRows(deps) : deps, operation, {
+      const output = await perform(request.isAhead === true ? skipRefusalEntries(deps) : deps, operation, {
         caller: requireCaller(caller),
         raw: input,
         request,
@@ -89,8 +89,8 @@ const createNotPreloadableError = () =>
 const createForbiddenError = (reason: string) =>
   new AppError({ code: "forbidden", userMessage: `${reason}.` });
 
-/** A quiet operation writes entries for refusals alone. */
-const withoutRows = (deps: Deps): Deps => ({ ...deps, repeats: { count: () => null } });
+/** A preloaded operation would only write entries for refusals, and those are skipped. */
+const skipRefusalEntries = (deps: Deps): Deps => ({ ...deps, repeats: { count: () => null } });
 
 /** Records a request that had no effect. */
 async function writeRefusal(
@@ -162,27 +162,28 @@ async function perform(
     },
   });
   const call: Call = { operation, subject, context };
-  const lacking = findSessionPolicyError(caller, operation.signIn);
-  if (lacking?.code === "unauthenticated") return refuse(deps, call, raw, lacking);
+  const policyError = findSessionPolicyError(caller, operation.signIn);
+  if (policyError?.code === "unauthenticated") return refuse(deps, call, raw, policyError);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
-  const somewhere = decideAccess(caller, operation.permission, null);
-  if (!somewhere.allowed) return refuse(deps, call, raw, createForbiddenError(somewhere.reason));
+  const accessInAnyScope = decideAccess(caller, operation.permission, null);
+  if (!accessInAnyScope.allowed)
+    return refuse(deps, call, raw, createForbiddenError(accessInAnyScope.reason));
 
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
-  const giveBack =
+  const releaseLimit =
     operation.uses === undefined ? null : deps.limits.take(operation.uses, getRateLimitKey(caller));
-  const going: unknown[] = [];
+  const runningWork: unknown[] = [];
   try {
-    const target = await findTarget(deps, call, input);
-    await authorise(deps, call, target);
+    const target = await loadTarget(deps, call, input);
+    await assertTargetAccess(deps, call, target);
     // Last, so that users only confirm an action that they are allowed to perform.
-    if (lacking !== null) return await refuse(deps, call, raw, lacking);
+    if (policyError !== null) return await refuse(deps, call, raw, policyError);
     const output = await runAudited(deps, call, input);
-    for (const work of later) deps.later === undefined ? going.push(work()) : deps.later(work);
+    for (const work of later) deps.later === undefined ? runningWork.push(work()) : deps.later(work);
     return operation.output.parse(output);
   } finally {
-    if (giveBack !== null) void Promise.allSettled(going).then(giveBack);
+    if (releaseLimit !== null) void Promise.allSettled(runningWork).then(releaseLimit);
   }
 }
 
@@ -204,7 +205,7 @@ async function refuse(
 }
 
 /** Loads the target. Only the audit log distinguishes an unknown target from a forbidden one. */
-async function findTarget(
+async function loadTarget(
   deps: Deps,
   { operation, subject, context }: Call,
   input: unknown,
@@ -228,7 +229,11 @@ async function findTarget(
  * @throws AppError `not_found`, as for an unknown ID, if the caller may not know that the target exists; `forbidden` if
  * they may see but not change it.
  */
-async function authorise(deps: Deps, { operation, subject }: Call, target: OperationTarget): Promise<void> {
+async function assertTargetAccess(
+  deps: Deps,
+  { operation, subject }: Call,
+  target: OperationTarget,
+): Promise<void> {
   const { caller } = subject;
   if (caller === null || target.scopes === undefined) return;
   const verdict = decideAccess(caller, operation.permission, target.scopes);
@@ -245,42 +250,42 @@ async function runAudited(
   input: unknown,
 ): Promise<unknown> {
   const { db, audit } = deps;
-  const words = operation.detail?.(input) ?? null;
+  const detail = operation.detail?.(input) ?? null;
   switch (operation.audit) {
     case "none":
       return runShared(operation, context(db.prisma), input);
     case "read":
-      return withFailureRow(deps, subject, async () => {
+      return runAndAuditFailure(deps, subject, async () => {
         const output = await operation.run(context(db.prisma), input);
         const judged = judgeOutput(operation, output);
-        if (judged !== null) await audit.write(subject, judged.outcome, judged.detail ?? words);
+        if (judged !== null) await audit.write(subject, judged.outcome, judged.detail ?? detail);
         return output;
       });
     case "change":
-      return withFailureRow(deps, subject, async () => {
+      return runAndAuditFailure(deps, subject, async () => {
         await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
           const output = await operation.run(context(tx), input);
-          await audit.write(subject, "ok", words, tx);
+          await audit.write(subject, "ok", detail, tx);
           return output;
         });
       });
     case "act":
-      await audit.write(subject, "intent", words);
+      await audit.write(subject, "intent", detail);
       // An intent always gets its own outcome.
-      return withFailureRow({ audit }, subject, async () => {
+      return runAndAuditFailure({ audit }, subject, async () => {
         const output = await operation.run(context(db.prisma), input);
         const judged = judgeOutput(operation, output);
-        await audit.write(subject, judged?.outcome ?? "ok", judged?.detail ?? words);
+        await audit.write(subject, judged?.outcome ?? "ok", judged?.detail ?? detail);
         return output;
       });
     case "long-act":
       // The intent is committed together with the job's row.
-      return withFailureRow(deps, subject, async () => {
+      return runAndAuditFailure(deps, subject, async () => {
         await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
           const output = await operation.run(context(tx), input);
-          await audit.write(subject, "intent", words, tx);
+          await audit.write(subject, "intent", detail, tx);
           return output;
         });
       });
@@ -289,12 +294,12 @@ async function runAudited(
   }
 }
 
-type Judged = { outcome: "ok" | "failed"; detail?: string } | null;
+type AuditedOutcome = { outcome: "ok" | "failed"; detail?: string } | null;
 
-const judgeOutput = ({ judge }: AnyOperation, output: unknown): Judged =>
+const judgeOutput = ({ judge }: AnyOperation, output: unknown): AuditedOutcome =>
   judge === undefined ? { outcome: "ok" } : judge(output);
 
-async function withFailureRow<T>(
+async function runAndAuditFailure<T>(
   deps: Pick<Deps, "audit" | "repeats">,
   subject: ActSubject,
   work: () => Promise<T>,

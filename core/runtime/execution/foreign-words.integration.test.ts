@@ -101,7 +101,7 @@ beforeAll(async () => {
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() },
   });
   const all = [...Object.values(channels()), ...Object.values(destinations())];
-  secrets = all.flatMap((one) => one.secrets);
+  secrets = all.flatMap((entry) => entry.secrets);
   for (const kind of destinationKinds)
     await snapkeep.execute("copies.saveDestination", {
       name: kind,
@@ -118,7 +118,7 @@ afterAll(async () => {
 });
 
 /** Finds one of the secrets in a text, in any encoding. */
-const secretIn = (text: string): string | undefined =>
+const findSecret = (text: string): string | undefined =>
   secrets.find((secret) =>
     inAllForms(secret)
       .split(" ")
@@ -140,7 +140,7 @@ it.each(channelKinds)("the %s channel shows the server's message, but none of it
     );
   const said = await failureOf(snapkeep.execute("alerts.test", { id }));
   expect(said).toContain(echoWord);
-  expect(secretIn(said)).toBeUndefined();
+  expect(findSecret(said)).toBeUndefined();
   await snapkeep.execute("alerts.removeChannel", { id });
 });
 
@@ -152,7 +152,7 @@ it.each(destinationKinds)(
     const texts = [fault ?? "", await failureOf(snapkeep.execute("copies.test", { id }))];
     for (const said of texts) {
       expect(said).toContain(kind === "folder" ? "/proc/nowhere" : echoWord);
-      expect(secretIn(said)).toBeUndefined();
+      expect(findSecret(said)).toBeUndefined();
     }
   },
 );
@@ -177,7 +177,7 @@ describe("after a day in which copies failed and a gateway repeats the token", (
           (output) => JSON.stringify(output),
           (error: unknown) => (error as Error).message,
         );
-        expect(secretIn(answer ?? "")).toBeUndefined();
+        expect(findSecret(answer ?? "")).toBeUndefined();
         if (caller !== administrator) expect(answer ?? "").not.toContain(echoWord);
       }
     },
@@ -191,7 +191,7 @@ describe("after a day in which copies failed and a gateway repeats the token", (
 
   it("the log and the audit log have none of the secrets", async () => {
     expect(snapkeep.logLines.filter((line) => line.includes(echoWord)).length).toBeGreaterThan(0);
-    expect(snapkeep.logLines.filter((line) => secretIn(line) !== undefined)).toEqual([]);
-    expect(secretIn(JSON.stringify(await snapkeep.auditRows()))).toBeUndefined();
+    expect(snapkeep.logLines.filter((line) => findSecret(line) !== undefined)).toEqual([]);
+    expect(findSecret(JSON.stringify(await snapkeep.auditRows()))).toBeUndefined();
   });
 });

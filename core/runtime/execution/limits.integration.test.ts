@@ -96,7 +96,7 @@ it("jobs count until their end, not until their response: of forty comparisons, 
   const start = ([a, b]: readonly [string, string]) =>
     snapkeep.execute("comparisons.start", { a: { snapshotId: a }, b: { snapshotId: b } });
   const answers = await Promise.allSettled(pairs.map(start));
-  const begun = answers.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
+  const begun = answers.filter((answer) => answer.status === "fulfilled").map(({ value }) => value);
   expect(begun.length).toBe(limits.comparison.each);
   await waitFor("them to end", async () => {
     const states = await Promise.all(begun.map((one) => snapkeep.execute("comparisons.get", one)));
@@ -129,7 +129,7 @@ function countQueries(): (name: OperationName, calls: number) => Promise<number>
 it("thirty calls of a read that grows with the number of datacenters cost no more than its limit allows", async () => {
   const queriesOf = countQueries();
   const { operations, endpoints } = snapkeep.runtime;
-  const reads = endpoints.flatMap(({ method, operation }) => (method === "GET" ? [operation] : []));
+  const reads = endpoints.filter(({ method }) => method === "GET").map(({ operation }) => operation);
   const { clusterId } = world;
   await snapkeep.execute("retention.save", { clusterId, last: 9 });
   await snapkeep.execute("schedules.save", { clusterId, cron: "0 4 1 1 *", enabled: false });
@@ -158,7 +158,7 @@ it("thirty calls of a read that grows with the number of datacenters cost no mor
   expect(unbounded).toEqual([]);
 });
 
-it("an operation without a limit reads no archive, nor has it read", async () => {
+it("an operation without a limit reads no archive, directly or in a job", async () => {
   // An index that is already open isn't read again.
   const uploadAnother = async () => {
     const { clusterId, datacenter } = world;
@@ -183,7 +183,7 @@ it("the manual lists the right limits", () => {
     expect(manual).toContain(`| ${words} | ${each} | ${all} |`);
 });
 
-it("Snapkeep itself isn't counted, and a share is given back once", () => {
+it("Snapkeep's own calls don't count against a limit, and a slot is only released once", () => {
   const { take } = createLimits();
   for (let taken = 0; taken < 100; taken += 1) take("comparison", null);
   const first = take("comparison", "u-1");

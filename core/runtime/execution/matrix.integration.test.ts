@@ -66,7 +66,7 @@ async function verdict(
   const real: AnyOperation = snapkeep.runtime.operations[name];
   const operation: AnyOperation = { ...real, run: () => Promise.reject(reached()) };
   try {
-    await execute(transactionless(operation), caller, input, testRequest(door));
+    await execute(stripTransaction(operation), caller, input, testRequest(door));
     return "ran";
   } catch (error) {
     if (!isAppError(error)) return `fault: ${String(error)}`;
@@ -75,7 +75,7 @@ async function verdict(
 }
 
 /** Nothing is written here, so no transaction is needed. */
-const transactionless = (operation: AnyOperation): AnyOperation => ({
+const stripTransaction = (operation: AnyOperation): AnyOperation => ({
   ...operation,
   audit: operation.audit === "none" ? "none" : "act",
 });
@@ -203,7 +203,7 @@ it("restoring from one cluster into another needs the role in both", async () =>
   expect(await verdict("restores.start", both, input, "action")).toBe("runs");
 });
 
-it("a restore from another cluster's snapshot is answered like one from none, and one into another cluster, too", async () => {
+it("a restore from or into a cluster without the role gets the same response as for an unknown one", async () => {
   const user: TicketOwner = { ...userWith("restorer"), grants: [inOwn("restorer")] };
   const own = inputsFor(world.own);
   for (const name of [

@@ -17,25 +17,25 @@ export function createRefusalRows(clock: Clock) {
     /**
      * Counts a rejected request. @returns the text for its entry, with a remark in the last one, or null for no entry
      */
-    words(address: string, words: string): string | null {
+    words(address: string, detail: string): string | null {
       const nowMs = clock.monotonicMs();
-      const from = toClientNetwork(address);
-      const previousEntry = networks.get(from);
+      const network = toClientNetwork(address);
+      const previousEntry = networks.get(network);
       const isFresh = previousEntry !== undefined && nowMs - previousEntry.sinceMs < windowMs;
       const entry = isFresh ? previousEntry : { sinceMs: nowMs, rows: 0 };
       entry.rows += 1;
       if (!isFresh) {
-        networks.delete(from);
+        networks.delete(network);
         for (const [oldest, { sinceMs }] of networks) {
           if (networks.size < networksMax && nowMs - sinceMs < windowMs) break;
           networks.delete(oldest);
         }
-        networks.set(from, entry);
+        networks.set(network, entry);
       }
       if (entry.rows > rowsPerWindow) return null;
       return entry.rows < rowsPerWindow
-        ? words
-        : `${words} Further rejected requests from this address are not logged for 5 minutes.`;
+        ? detail
+        : `${detail} Further rejected requests from this address are not logged for 5 minutes.`;
     },
   };
 }

@@ -18,7 +18,7 @@ const nobodyMuch: UserCaller = {
   signedInWith: "password",
 };
 
-/** Its target is found at once or thrown at once, without a promise, as comparisons' are. */
+/** Its `target` returns or throws synchronously, like that of a comparison. */
 const look = {
   name: "things.get",
   ...defineOperation({

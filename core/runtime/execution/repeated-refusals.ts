@@ -14,9 +14,9 @@ const pauseMs = hourMs;
 export type Refusal = { subject: ActSubject; outcome: "denied" | "failed"; detail: string };
 export type RepeatedRefusals = ReturnType<typeof createRepeatedRefusals>;
 
-/** The refusals that no entry has yet. */
-type Held = { count: number; fromMs: number; toMs: number; last: Refusal };
-type Series = { count: number; lastMs: number; held: Held | null };
+/** The refusals that wait for the next summary. */
+type PendingSummary = { count: number; fromMs: number; toMs: number; last: Refusal };
+type Series = { count: number; lastMs: number; pending: PendingSummary | null };
 
 const formatIsoSeconds = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, "Z");
 
@@ -35,17 +35,17 @@ export function createRepeatedRefusals(deps: {
 
   async function summarize(): Promise<void> {
     for (const [key, series] of seriesByKey) {
-      const { held } = series;
-      if (held === null) {
+      const { pending } = series;
+      if (pending === null) {
         if (clock.monotonicMs() - series.lastMs >= pauseMs) seriesByKey.delete(key);
         continue;
       }
-      const { count, fromMs, toMs, last } = held;
+      const { count, fromMs, toMs, last } = pending;
       const more = `${pluralize(count, "more request")} from ${formatIsoSeconds(fromMs)} to ${formatIsoSeconds(toMs)}`;
       await audit.write(last.subject, last.outcome, `Summary of ${more}. The last one: ${last.detail}`);
       // Only after the write, so that a failed one loses nothing. More can have come in the meantime.
-      const now = series.held ?? held;
-      series.held = now.count === count ? null : { ...now, count: now.count - count, fromMs: toMs };
+      const now = series.pending ?? pending;
+      series.pending = now.count === count ? null : { ...now, count: now.count - count, fromMs: toMs };
     }
   }
 
@@ -62,7 +62,7 @@ export function createRepeatedRefusals(deps: {
       const { caller, action } = refusal.subject;
       if (caller === null || caller.kind === "system") return refusal.detail;
       const key = `${requireTicketOwnerId(caller)} ${action} ${refusal.outcome}`;
-      const series = seriesByKey.get(key) ?? { count: 0, lastMs: 0, held: null };
+      const series = seriesByKey.get(key) ?? { count: 0, lastMs: 0, pending: null };
       seriesByKey.set(key, series);
       series.count += 1;
       series.lastMs = clock.monotonicMs();
@@ -70,9 +70,9 @@ export function createRepeatedRefusals(deps: {
       if (series.count === singleEntriesMax)
         return `${refusal.detail} Further repeats are summarized every 10 minutes.`;
       const toMs = clock.nowMs();
-      series.held = {
-        count: (series.held?.count ?? 0) + 1,
-        fromMs: series.held?.fromMs ?? toMs,
+      series.pending = {
+        count: (series.pending?.count ?? 0) + 1,
+        fromMs: series.pending?.fromMs ?? toMs,
         toMs,
         last: refusal,
       };

@@ -36,7 +36,7 @@ const cookieOf = ({ setCookies }: Pick<SignedIn, "setCookies">) =>
   setCookies.map((line) => line.split(";")[0]).join("; ");
 
 /** The result of a request: "ok", or the error code. */
-async function tryIt(
+async function tryRequest(
   headers: Headers,
   name: "snapshots.list" | "people.list" | "tokens.list" = "snapshots.list",
 ) {
@@ -59,42 +59,48 @@ async function makeToken(headers: Headers, role: "viewer" | "operator" | "admini
 it("a role that is lowered during a session counts from the next request on, for its token too", async () => {
   const { id, headers } = await addUser("grace", "administrator");
   const token = await makeToken(headers, "administrator");
-  expect([await tryIt(headers, "people.list"), await tryIt(token.headers, "people.list")]).toEqual([
+  expect([await tryRequest(headers, "people.list"), await tryRequest(token.headers, "people.list")]).toEqual([
     "ok",
     "ok",
   ]);
   await snapkeep.execute("people.setGrants", { id, grants: [{ role: "viewer" }] });
-  expect([await tryIt(headers, "people.list"), await tryIt(token.headers, "people.list")]).toEqual([
+  expect([await tryRequest(headers, "people.list"), await tryRequest(token.headers, "people.list")]).toEqual([
     "forbidden",
     "forbidden",
   ]);
-  expect([await tryIt(headers), await tryIt(token.headers)]).toEqual(["ok", "ok"]);
+  expect([await tryRequest(headers), await tryRequest(token.headers)]).toEqual(["ok", "ok"]);
 });
 
 it("a disabled user is signed out at once, and their tokens stop working until they are enabled", async () => {
   const { id, headers } = await addUser("linus", "operator");
   const token = await makeToken(headers, "viewer");
   await snapkeep.execute("people.disable", { id });
-  expect([await tryIt(headers), await tryIt(token.headers)]).toEqual(["unauthenticated", "unauthenticated"]);
+  expect([await tryRequest(headers), await tryRequest(token.headers)]).toEqual([
+    "unauthenticated",
+    "unauthenticated",
+  ]);
   await snapkeep.execute("people.enable", { id });
-  expect(await tryIt(token.headers)).toBe("ok");
+  expect(await tryRequest(token.headers)).toBe("ok");
 });
 
 it("tokens of a removed user never work again", async () => {
   const { id, headers } = await addUser("dennis", "operator");
   const token = await makeToken(headers, "operator");
-  expect(await tryIt(token.headers)).toBe("ok");
+  expect(await tryRequest(token.headers)).toBe("ok");
   await snapkeep.execute("people.remove", { id });
-  expect([await tryIt(headers), await tryIt(token.headers)]).toEqual(["unauthenticated", "unauthenticated"]);
+  expect([await tryRequest(headers), await tryRequest(token.headers)]).toEqual([
+    "unauthenticated",
+    "unauthenticated",
+  ]);
   const { tokens } = await snapkeep.execute("tokens.list", {});
   expect(tokens.find((one) => one.id === token.id)?.state).toMatch(/^(revoked|maker gone)$/);
 });
 
 it("ended sessions are refused", async () => {
   const { id, headers } = await addUser("barbara", "viewer");
-  expect(await tryIt(headers)).toBe("ok");
+  expect(await tryRequest(headers)).toBe("ok");
   await snapkeep.execute("people.endSessions", { id });
-  expect(await tryIt(headers)).toBe("unauthenticated");
+  expect(await tryRequest(headers)).toBe("unauthenticated");
 });
 
 it("a token can't have more permissions than its creator, can't be created with a token, and is revoked only by its creator", async () => {
@@ -120,26 +126,26 @@ it("a token can't have more permissions than its creator, can't be created with 
   expect(await revoke(stranger)).toBe("not_found: This token doesn't exist.");
   expect((await snapkeep.execute("tokens.list", {}, stranger)).tokens).toEqual([]);
   expect(await revoke(caller)).toBe("ok");
-  expect(await tryIt(own.headers)).toBe("unauthenticated");
+  expect(await tryRequest(own.headers)).toBe("unauthenticated");
   expect(await revoke(administrator)).toBe("ok");
 });
 
-describe("beside a session", () => {
+describe("with a session cookie in the same request", () => {
   let headers: Headers;
   beforeAll(async () => {
     ({ headers } = await addUser("margaret", "viewer"));
   });
   const withSession = (authorization: string) => new Headers([...headers, ["authorization", authorization]]);
 
-  it("a token that is no good is refused", async () => {
-    expect(await tryIt(withSession("Bearer skt_wrong"))).toBe("unauthenticated");
+  it("an invalid token is refused", async () => {
+    expect(await tryRequest(withSession("Bearer skt_wrong"))).toBe("unauthenticated");
   });
 
   it.each(["Basic b3BzOndvcmQ=", "Negotiate YII=", "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x"])(
     "a proxy's own Authorization header (%s) has no effect, and it gives no access without one",
     async (authorization) => {
-      expect(await tryIt(withSession(authorization))).toBe("ok");
-      expect(await tryIt(new Headers({ authorization }))).toBe("unauthenticated");
+      expect(await tryRequest(withSession(authorization))).toBe("ok");
+      expect(await tryRequest(new Headers({ authorization }))).toBe("unauthenticated");
     },
   );
 });

@@ -8,8 +8,8 @@ const queues = new WeakMap<AnyOperation, Queue>();
 const forget = (): void => undefined;
 
 /**
- * Runs an operation, and one with `sharesRun` in its turn. Equal calls share the next run. None gets the result of a run
- * that began before the call, because that could lack the caller's last change.
+ * Runs an operation. With `sharesRun`, calls run one at a time, and equal waiting calls share the next run. No call gets
+ * the result of a run that began before it, because that could lack the caller's last change.
  */
 export function runShared(operation: AnyOperation, context: ActContext, input: unknown): unknown {
   if (operation.sharesRun !== true) return operation.run(context, input);

@@ -26,7 +26,7 @@ describe("an instance on PostgreSQL", () => {
   });
   afterAll(() => postgres?.stop());
 
-  it("an instance that could never take over doesn't wait", async () => {
+  it("an instance that could never take over fails instead of standing by", async () => {
     const lease = await start(secret);
     const db = await openPostgresql({
       url,

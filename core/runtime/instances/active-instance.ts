@@ -19,7 +19,7 @@ import { removeDeletedWhileWaiting } from "./deleted-elsewhere.ts";
 
 /** How often a waiting instance checks whether it could take over. */
 const checkEveryMs = 10_000;
-const tidyEveryMs = 600_000;
+const cleanUpEveryMs = 600_000;
 
 type Options = {
   env: Env;
@@ -53,9 +53,9 @@ export function becomeActive({
     process.exit(1);
   };
   for (const warning of describeIgnoredParameters(url)) log.warn(warning);
-  const useless = new AbortController();
-  const check = createCheck({ env, url, migrationsFolder }, (error) => useless.abort(error));
-  const tidy = throttle(tidyEveryMs, () =>
+  const cannotTakeOver = new AbortController();
+  const check = createTakeOverCheck({ env, url, migrationsFolder }, (error) => cannotTakeOver.abort(error));
+  const cleanUpArchives = throttle(cleanUpEveryMs, () =>
     removeDeletedWhileWaiting({ env, migrationsFolder, log }).catch((error: unknown) =>
       log.debug({ err: error }, "deleted snapshots could not be read"),
     ),
@@ -66,18 +66,18 @@ export function becomeActive({
     obstacle: createWholeCheck(env),
     onLost,
     log,
-    signal: signal === undefined ? useless.signal : AbortSignal.any([signal, useless.signal]),
+    signal: signal === undefined ? cannotTakeOver.signal : AbortSignal.any([signal, cannotTakeOver.signal]),
     onWaiting(seen) {
       onWaiting?.(seen);
       if (seen.active === null || seen.fault !== null) return;
       check();
-      tidy();
+      cleanUpArchives();
     },
   });
 }
 
 /** Checks the database regularly, and reports why this instance couldn't take it over. */
-function createCheck(
+function createTakeOverCheck(
   { env, url, migrationsFolder }: Pick<Options, "env" | "url" | "migrationsFolder">,
   onFault: (error: AppError) => void,
 ): () => void {
@@ -104,7 +104,7 @@ function throttle(everyMs: number, work: () => Promise<void>): () => void {
   };
 }
 
-/** Ends the address of an instance that accepts tunnels. Earlier versions ignore it, and have none. */
+/** An instance that accepts tunnels appends one of these to its address. Earlier versions ignore the suffix. */
 export const tunnelMarks = { required: "#tunnel", preferred: "#tunnel-or-plain" };
 
 /** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
@@ -124,7 +124,9 @@ function buildOwnOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): stri
 
 /** The first address of this host that other hosts can reach, IPv4 before IPv6. */
 function findExternalAddress(): string | null {
-  const interfaceAddresses = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  const interfaceAddresses = Object.values(networkInterfaces())
+    .flat()
+    .filter((address) => address !== undefined);
   const outside = interfaceAddresses.filter(
     ({ internal, address }) => !internal && !address.startsWith("fe80:"),
   );

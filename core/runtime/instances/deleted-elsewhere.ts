@@ -28,7 +28,7 @@ export async function removeDeletedElsewhere(deps: {
   }
 }
 
-/** The same while this instance stands by, which can last for months. @throws if the database has another version. */
+/** Removes those archives during a standby, which can last for months. @throws if the database has another version. */
 export async function removeDeletedWhileWaiting(options: {
   env: Env;
   migrationsFolder: string;

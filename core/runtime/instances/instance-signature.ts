@@ -14,7 +14,9 @@ export const createInstanceSigner =
 /** A rotation can replace the key file while an instance waits. */
 const readEveryMs = 1_000;
 
-/** The same for a waiting instance. Null until the first instance has created the key. */
+/**
+ * Returns a function that gets the signer of a standby instance, or null until the first instance has created the key.
+ */
 export function createInstanceSignature(env: Env): () => Sign | null {
   const installation = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
   let box: SecretBox | null = null;

@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => consul?.stop());
 
-it("hosts with an archive folder each take over from each other, and open all snapshots that have a copy", async () => {
+it("hosts with separate archive folders take over from each other, and open all snapshots that have a copy", async () => {
   const dataFolder = newDataFolder();
   const hosts = { a: makeTempFolder("snapkeep-host-a-"), b: makeTempFolder("snapkeep-host-b-") };
   const bucket = makeTempFolder("snapkeep-bucket-");

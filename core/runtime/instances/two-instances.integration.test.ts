@@ -85,7 +85,7 @@ describe("a second instance takes over all work", () => {
   const longAgo = (ms: number): string => new Date(Date.now() - ms).toISOString();
 
   /** Waits until all copies are good, one per snapshot. @returns the snapshots. */
-  const copiedSnapshots = (snapkeep: Pick<KillableServer, "execute">, count: number) =>
+  const waitForCopiedSnapshots = (snapkeep: Pick<KillableServer, "execute">, count: number) =>
     waitFor(`${count} good copies`, async () => {
       const { rows } = await snapkeep.execute("copies.list", {});
       return rows.length === count && rows.every(({ state }) => state === "good")
@@ -101,7 +101,7 @@ describe("a second instance takes over all work", () => {
     await first.execute("copies.saveDestination", { name: "far away", config });
     const outdated = await first.take();
     const restored = await first.take();
-    await copiedSnapshots(first, 2);
+    await waitForCopiedSnapshots(first, 2);
     await writeKey(consul.target(), `after-${prefix}`, "written after the snapshot");
 
     const copying = await toS3.hold("answer", { method: "PUT", path: `/${bucket}/${prefix}/` });
@@ -130,7 +130,7 @@ describe("a second instance takes over all work", () => {
   }
 
   /** Each action has one entry for its intent and one for its outcome. */
-  function expectWhole(entries: AuditEntry[]): void {
+  function expectIntentsAndOutcomes(entries: AuditEntry[]): void {
     const acts = new Map<string, string[]>();
     for (const { correlationId, action, outcome } of entries) {
       const key = `${correlationId} ${action}`;
@@ -182,7 +182,7 @@ describe("a second instance takes over all work", () => {
     await expect.poll(second.archiveFiles).toEqual(expected.map((id) => `${id}.snap`));
 
     // The copy of the deleted snapshot stays for a month.
-    const copies = await copiedSnapshots(second, expected.length + 1);
+    const copies = await waitForCopiedSnapshots(second, expected.length + 1);
     expect(copies.sort()).toEqual([...expected, work.outdated.id].sort());
 
     if (how === "suspended") process.kill(first.pid, "SIGCONT");
@@ -191,7 +191,7 @@ describe("a second instance takes over all work", () => {
     expect((await kept()).sort()).toEqual(expected);
     await expect.poll(second.archiveFiles).toEqual(expected.map((id) => `${id}.snap`));
     expect(await second.execute("audit.verify", {})).toMatchObject({ state: "intact", broken: null });
-    expectWhole(await second.auditRows());
+    expectIntentsAndOutcomes(await second.auditRows());
     await second.stop();
     await lease.release();
     removeTempFolder(dataFolder);

@@ -76,16 +76,16 @@ async function readDestinationSecretFacts({ prisma }: Database, box: Keyring) {
   });
 }
 
-/** The names of those with a secret. The URL of most kinds is one. */
+/** The names of the channels that have a secret. For most kinds, the URL is a secret. */
 async function listChannelsWithSecrets({ prisma }: Database, box: Keyring): Promise<string[]> {
-  return (await prisma.channel.findMany({ orderBy: { name: "asc" } })).flatMap(
-    ({ id, name, sealedConfig }) => {
-      const text = openIfFits(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));
-      if (text === null) return [];
-      const config = channelConfig.safeParse(parseIfJson(text)).data;
-      if (config?.kind === "email") return config.password ? [name] : [];
-      if (config?.kind === "consul") return config.token ? [name] : [];
-      return [name];
-    },
-  );
+  const channels = await prisma.channel.findMany({ orderBy: { name: "asc" } });
+  const channelsWithSecrets = channels.filter(({ id, sealedConfig }) => {
+    const text = openIfFits(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));
+    if (text === null) return false;
+    const config = channelConfig.safeParse(parseIfJson(text)).data;
+    if (config?.kind === "email") return Boolean(config.password);
+    if (config?.kind === "consul") return Boolean(config.token);
+    return true;
+  });
+  return channelsWithSecrets.map(({ name }) => name);
 }

@@ -4,7 +4,7 @@ import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 
 const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
-  Object.entries(contexts).map(([column, contextOf]) => ({ table, column, contextOf })),
+  Object.entries(contexts).map(([column, buildContext]) => ({ table, column, buildContext })),
 );
 
 /**
@@ -13,20 +13,20 @@ const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
  */
 export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
   const counts = { secrets: 0, lost: 0 };
-  for (const { table, column, contextOf } of columns) {
+  for (const { table, column, buildContext } of columns) {
     const rows = await tx.$queryRawUnsafe<{ id: string; encrypted: string }[]>(
       `SELECT "id", "${column}" AS "encrypted" FROM "${table}" WHERE "${column}" IS NOT NULL`,
     );
     for (const { id, encrypted } of rows) {
-      const plain = openIfFits(from, encrypted, contextOf(id));
+      const plain = openIfFits(from, encrypted, buildContext(id));
       if (plain === null) {
         counts.lost += 1;
         continue;
       }
-      const isKeys = contextOf === encryptedColumns.Destination.sealedKeys;
+      const isKeys = buildContext === encryptedColumns.Destination.sealedKeys;
       const next = isKeys ? JSON.stringify(await withNewIdentity(readKeys(plain))) : plain;
       const update = `UPDATE "${table}" SET "${column}" = ? WHERE "id" = ?`;
-      await tx.$executeRawUnsafe(update, to.encrypt(next, contextOf(id)), id);
+      await tx.$executeRawUnsafe(update, to.encrypt(next, buildContext(id)), id);
       counts.secrets += 1;
     }
   }

@@ -59,7 +59,7 @@ export function assertKeyMatchesMark(installation: Installation, keyMark: string
 }
 
 /**
- * The same for a command, which neither creates nor changes the key.
+ * Loads the keyring for a command, which neither creates nor changes the key.
  * @throws AppError `conflict`
  */
 export const keyOfCommand = async (installation: Installation & { db: Database }): Promise<Keyring> =>

@@ -23,19 +23,22 @@ it.each([
   ["4ff0517", 8, rotatedKey],
   ["ea169f9", 8, rotatedKey],
   ["8831639", 8, firstKey],
-])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
-  const folder = makeTempFolder("snapkeep-released-");
-  onTestFinished(() => removeTempFolder(folder));
-  execFileSync("tar", ["xzf", `testing/released-data/${release}.tgz`, "--no-same-owner", "-C", folder]);
-  const options = (keys: Record<string, string>) => ({
-    env: readEnv({ SNAPKEEP_DATA: path.join(folder, "data"), ...keys }),
-    log: createLogger("silent"),
-    migrationsFolder,
-  });
+])(
+  "the key of a data folder of release %s can be rotated, and its audit log still verifies",
+  async (release, secrets, oldKey) => {
+    const folder = makeTempFolder("snapkeep-released-");
+    onTestFinished(() => removeTempFolder(folder));
+    execFileSync("tar", ["xzf", `testing/released-data/${release}.tgz`, "--no-same-owner", "-C", folder]);
+    const options = (keys: Record<string, string>) => ({
+      env: readEnv({ SNAPKEEP_DATA: path.join(folder, "data"), ...keys }),
+      log: createLogger("silent"),
+      migrationsFolder,
+    });
 
-  const { counts } = await rotateKey(options({ SNAPKEEP_SECRET: oldKey, SNAPKEEP_NEW_SECRET: newKey }));
-  expect(counts).toMatchObject({ secrets, lost: 0 });
-  await expect(openLocal(options({ SNAPKEEP_SECRET: oldKey }))).rejects.toThrow("another key");
-  const local = await openLocal(options({ SNAPKEEP_SECRET: newKey }));
-  expect(await local.execute("audit.verify", {}).finally(local.close)).toMatchObject({ state: "intact" });
-});
+    const { counts } = await rotateKey(options({ SNAPKEEP_SECRET: oldKey, SNAPKEEP_NEW_SECRET: newKey }));
+    expect(counts).toMatchObject({ secrets, lost: 0 });
+    await expect(openLocal(options({ SNAPKEEP_SECRET: oldKey }))).rejects.toThrow("another key");
+    const local = await openLocal(options({ SNAPKEEP_SECRET: newKey }));
+    expect(await local.execute("audit.verify", {}).finally(local.close)).toMatchObject({ state: "intact" });
+  },
+);

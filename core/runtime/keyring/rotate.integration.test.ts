@@ -97,7 +97,7 @@ function decrypts(copy: Buffer, identities: string[]): Promise<boolean> {
   );
 }
 
-it("the old key opens nothing new, and everything still works with the new one", async () => {
+it("the old key decrypts nothing new, and everything still works with the new one", async () => {
   await openFixture();
   await writeKey(consul.target(), "app/password", "the same in both snapshots");
   const before = await takeAndCopy();
@@ -255,7 +255,7 @@ it("a running server prevents a rotation, and a command that has the old key can
   expect((await next.execute("audit.verify", {}).finally(next.stop)).state).toBe("intact");
 });
 
-it("SNAPKEEP_KEY_LOST works after a rotation, keeps what a found key needs, and allows another rotation", async () => {
+it("SNAPKEEP_KEY_LOST works after a rotation, keeps the keyring in case the key is found, and allows another rotation", async () => {
   await openFixture();
   const file = path.join(fixture.dataFolder, "secret.key");
   const elsewhere = path.join(folder, "instance.key");

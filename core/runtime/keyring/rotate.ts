@@ -44,13 +44,13 @@ export function rotateKey(options: { env: Env; migrationsFolder: string; log: Lo
   return runWhileStopped({ ...options, dataFolder }, async (db) => {
     const installation = { ...options, dataFolder, db };
     const key = env.SNAPKEEP_NEW_SECRET ?? newKey();
-    const counts = (await isDone(db, key)) ? null : await rotateToKey(key, installation);
+    const counts = (await isAlreadyRotated(db, key)) ? null : await rotateToKey(key, installation);
     const compactFault = await compactDatabase(db);
     return { counts, compactFault, ...(await readConsequences(installation, await readKeyring(db, key))) };
   });
 }
 
-async function isDone(db: Database, key: string): Promise<boolean> {
+async function isAlreadyRotated(db: Database, key: string): Promise<boolean> {
   if ((await readKeyMark(db)) !== markOfKey(key)) return false;
   return (await readKeyring(db, key)).generations.earlier.length > 0;
 }
@@ -59,7 +59,7 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
   const { env, dataFolder, db } = installation;
   const old = await readVerifiedInstanceKey(installation);
   const before = await readKeyring(db, old);
-  assertNew(key, before, env);
+  assertKeyIsUnused(key, before, env);
   const { audit } = createRecords({ ...installation, box: before, clock: systemClock, version });
   await audit.prepare();
   if (env.SNAPKEEP_NEW_SECRET === undefined) prepareKeyFile(dataFolder, { old, next: key });
@@ -78,7 +78,7 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
   return counts;
 }
 
-function assertNew(key: string, before: Keyring, env: Env): void {
+function assertKeyIsUnused(key: string, before: Keyring, env: Env): void {
   const refuse = (userMessage: string) => new AppError({ code: "invalid_input", userMessage });
   const example = "Create one with: openssl rand -base64 32";
   if (env.SNAPKEEP_SECRET !== undefined && env.SNAPKEEP_NEW_SECRET === undefined)

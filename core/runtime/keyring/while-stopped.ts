@@ -26,10 +26,10 @@ const leaseWaitMs = 8_000;
  */
 export function runWhileStopped<T>(options: Options, work: Work<T>): Promise<T> {
   const url = readDatabaseUrl(options.env);
-  return url === null ? withFile(options, work) : withLease({ ...options, url }, work);
+  return url === null ? runWithInstanceLock(options, work) : runWithLease({ ...options, url }, work);
 }
 
-async function withFile<T>(options: Options, work: Work<T>): Promise<T> {
+async function runWithInstanceLock<T>(options: Options, work: Work<T>): Promise<T> {
   const { db, isAlone, close } = await openBesideServer({ ...options, mayMigrate: true });
   try {
     if (!isAlone)
@@ -53,7 +53,7 @@ function lockOutBackups(dataFolder: string): () => void {
   }
 }
 
-async function withLease<T>(options: Options & { url: string }, work: Work<T>): Promise<T> {
+async function runWithLease<T>(options: Options & { url: string }, work: Work<T>): Promise<T> {
   const { env, url, log } = options;
   const source = createPostgresqlSource(env, url);
   const refused = new AbortController();

@@ -26,15 +26,15 @@ const other = noteSecret("a key of another Snapkeep, long enough");
 beforeEach(async () => {
   dataFolder = makeTempFolder("snapkeep-key-");
   keyFile = path.join(dataFolder, "secret.key");
-  await chainOf();
+  await startAndVerifyChain();
 });
 afterEach(() => removeTempFolder(dataFolder));
 
 const start = (env: Record<string, string> = {}) =>
   startRuntime({ consulAddress: "http://127.0.0.1:1", dataFolder, env });
 
-/** Starts, leaves an entry in the audit log, looks at its chain and stops. */
-async function chainOf(env: Record<string, string> = {}): Promise<string> {
+/** Starts Snapkeep, writes an audit entry, verifies the hash chain and stops. */
+async function startAndVerifyChain(env: Record<string, string> = {}): Promise<string> {
   const snapkeep = await start(env);
   try {
     await snapkeep.execute("audit.verify", {});
@@ -53,7 +53,7 @@ async function refusal(env: Record<string, string> = {}): Promise<string> {
   return "started";
 }
 
-describe("without the key of its records, the server doesn't start, and the audit log stays whole", () => {
+describe("without the key of its database, the server doesn't start, and the audit log stays intact", () => {
   it("if the key file is missing: it shows the expected path, and creates no other key", async () => {
     const aside = `${keyFile}.aside`;
     renameSync(keyFile, aside);
@@ -63,25 +63,25 @@ describe("without the key of its records, the server doesn't start, and the audi
     expect(text).toContain("SNAPKEEP_KEY_LOST=true");
     expect(existsSync(keyFile)).toBe(false);
     renameSync(aside, keyFile);
-    expect(await chainOf()).toBe("intact");
+    expect(await startAndVerifyChain()).toBe("intact");
   });
 
-  it("when the key file is another one", async () => {
+  it("if the key file has another key", async () => {
     const right = readFileSync(keyFile);
     writeFileSync(keyFile, other);
     expect(await refusal()).toContain(`the key in ${keyFile} doesn't match`);
     writeFileSync(keyFile, right);
-    expect(await chainOf()).toBe("intact");
+    expect(await startAndVerifyChain()).toBe("intact");
   });
 
-  it("when SNAPKEEP_SECRET is set beside the right file: it says that this one is right", async () => {
+  it("if SNAPKEEP_SECRET hides the right key file: it says that the file has the right key", async () => {
     expect(await refusal({ SNAPKEEP_SECRET: other })).toContain(
       `The key in SNAPKEEP_SECRET doesn't match. The correct key is in ${keyFile}. Unset SNAPKEEP_SECRET.`,
     );
-    expect(await chainOf()).toBe("intact");
+    expect(await startAndVerifyChain()).toBe("intact");
   });
 
-  it("and doesn't change records of an older version, which can go on with them", async () => {
+  it("and doesn't migrate the database of an older version, so that version can still use it", async () => {
     const newer = path.join(dataFolder, "migrations");
     cpSync(migrationsFolder, newer, { recursive: true });
     mkdirSync(path.join(newer, "29990101000000_newer"));
@@ -94,13 +94,13 @@ describe("without the key of its records, the server doesn't start, and the audi
     await expect(upgrade).rejects.toThrow("The key in SNAPKEEP_SECRET doesn't match.");
     expect(readdirSync(dataFolder).filter((name) => name.includes(".before-"))).toEqual([]);
     // This version starts only if the newer migration wasn't applied.
-    expect(await chainOf()).toBe("intact");
+    expect(await startAndVerifyChain()).toBe("intact");
   });
 });
 
 it("without the old key, one confirmation is enough: it starts, shows the break, and doesn't ask again", async () => {
   rmSync(keyFile);
-  expect(await chainOf({ SNAPKEEP_KEY_LOST: "true" })).toBe("broken");
+  expect(await startAndVerifyChain({ SNAPKEEP_KEY_LOST: "true" })).toBe("broken");
   const again = await start();
   expect((await again.execute("audit.verify", {})).state).toBe("broken");
   await again.stop();

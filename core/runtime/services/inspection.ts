@@ -14,7 +14,7 @@ import { createFolderStore } from "./stores.ts";
 
 export type InspectionServices = ReturnType<typeof wireInspection>;
 
-/** What has changed between snapshots, and what is missing now. */
+/** Changes between snapshots, losses, outages and comparisons. */
 export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
   const { audit, clock, dataFolder, db, events, log } = deps;
   const { bytesPerDay, clusters, contents, deletion, findEarlierSnapshots, health } = deps;

@@ -16,7 +16,7 @@ type Deps = SnapshotServices &
   DestinationServices &
   DatabaseBackupServices & { findToRestore: FindToRestore };
 
-/** Alerts, the protection of each datacenter, and its verdict. */
+/** Alerts, the protection of each datacenter, and its status. */
 export function wireMonitoring(deps: Deps) {
   const { box, clock, db, env, log } = deps;
   const { archivesFolder, changes, clusters, contents, deliveries, drivers, findToRestore } = deps;

@@ -75,7 +75,9 @@ export function createOwnWrites(
     async findLastWriteTime(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
       const restored = await restoreStore.lastReplacing(dc, since, until);
       const applied = await partialRestoreStore.lastApplied(dc, since);
-      const times = [restored?.firstByteSentAt, applied?.appliedAt].flatMap((at) => at?.getTime() ?? []);
+      const times = [restored?.firstByteSentAt, applied?.appliedAt]
+        .filter((at) => at != null)
+        .map((at) => at.getTime());
       return times.length === 0 ? null : new Date(Math.max(...times));
     },
   };

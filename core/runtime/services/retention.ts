@@ -5,7 +5,7 @@ import type { SnapshotServices } from "./snapshots.ts";
 
 export type RetentionServices = ReturnType<typeof wireRetention>;
 
-/** When snapshots are taken, and how long they stay. */
+/** Schedules and retention. */
 export function wireRetention(deps: SnapshotServices) {
   const { usualCounts, clusters, health, managed, clock, snapshots, lossHolds, log } = deps;
   const { copyStore, retentionStore, scheduleStore } = deps;

@@ -20,7 +20,7 @@ import { createStores, getPlansFolder } from "./stores.ts";
 
 export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 
-/** The datacenters, their snapshots, and which of those a loss needs. Every other group builds on these. */
+/** The datacenters, their snapshots, and the holds that losses put on snapshots. Every other group builds on these. */
 export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const { audit, clock, db, env, events, log, runner } = deps;
   const { clusters, deletion, fingerprintKey, mayBeNew, recordsFault } = deps;

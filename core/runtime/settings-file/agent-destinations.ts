@@ -49,7 +49,7 @@ const otherKeys: Record<string, { isNeeded: boolean; text: string }> = {
   tenant_id: { isNeeded: true, text: noPrincipal },
 };
 
-/** Clouds of their own have addresses of their own. */
+/** Azure's national clouds have their own domains. */
 const azureClouds: Record<string, string> = {
   AZURECHINACLOUD: "core.chinacloudapi.cn",
   AZUREUSGOVERNMENTCLOUD: "core.usgovcloudapi.net",
@@ -67,12 +67,12 @@ export function isInUse(kind: string, agentSettings: Record<string, string>): bo
 }
 
 /** Ignores keys that need a session token, because they expire within hours. */
-export function omitTemporaryCredentials({ ...found }: Record<string, string>): Record<string, string> {
-  if (found.session_token) {
-    delete found.access_key_id;
-    delete found.secret_access_key;
+export function omitTemporaryCredentials({ ...settings }: Record<string, string>): Record<string, string> {
+  if (settings.session_token) {
+    delete settings.access_key_id;
+    delete settings.secret_access_key;
   }
-  return found;
+  return settings;
 }
 
 export const isKnownOf = (kind: string, key: string): boolean => Object.hasOwn(knownKeys[kind] ?? {}, key);
@@ -88,9 +88,9 @@ export function convertAgentDestination(
   agentSettings: Record<string, string>,
 ): DriverConfig | string {
   const driverFields = Object.fromEntries(
-    Object.entries(knownKeys[kind] ?? {}).flatMap(([key, name]) =>
-      agentSettings[key] ? [[name, agentSettings[key]]] : [],
-    ),
+    Object.entries(knownKeys[kind] ?? {})
+      .filter(([key]) => agentSettings[key])
+      .map(([key, name]) => [name, agentSettings[key]]),
   );
   const read = (config: object): DriverConfig => {
     const parsed = readInput(driverConfig, config);
@@ -103,7 +103,7 @@ export function convertAgentDestination(
   switch (kind) {
     case "local_storage": {
       const { path: folder = "" } = driverFields;
-      // From which folder the agent was started isn't known here, so a relative path is refused.
+      // The agent's working directory is unknown, so a relative path is refused.
       return read({ kind: "folder", path: path.isAbsolute(folder) ? path.resolve(folder) : folder });
     }
     case "aws_storage": {

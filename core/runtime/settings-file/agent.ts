@@ -71,10 +71,10 @@ export function readAgentFile(file: string, name: string, knownCluster?: KnownCl
   const { snapshot_agent: agent, ...others } = isRecord(json.value) ? json.value : {};
   if (!isRecord(agent)) throw refuse("has no snapshot_agent object.");
   try {
-    const translation = new Translation(name, knownCluster);
-    for (const [key, value] of flattenSettings(agent)) translation.read(key, value);
+    const converter = new AgentFileConverter(name, knownCluster);
+    for (const [key, value] of flattenSettings(agent)) converter.read(key, value);
     const lines: AgentLine[] = [
-      ...translation.lines,
+      ...converter.lines,
       ...Object.keys(others).map(
         (key) => ({ key, verdict: "unknown", text: "It is outside of snapshot_agent." }) as const,
       ),
@@ -89,13 +89,17 @@ export function readAgentFile(file: string, name: string, knownCluster?: KnownCl
     ];
     const isNeeded = ({ key, verdict }: AgentLine) =>
       verdict === "not supported" && (agentDestinations.includes(key) || key === "login.auth_method");
-    return { settings: translation.settings(), lines, leftOut: lines.filter(isNeeded).map(({ key }) => key) };
+    return {
+      settings: converter.buildSettings(),
+      lines,
+      leftOut: lines.filter(isNeeded).map(({ key }) => key),
+    };
   } catch (error) {
     throw isAppError(error) ? refuse(`can't be taken over: ${error.userMessage}`) : error;
   }
 }
 
-/** `snapshot.interval` and its value. Lists stay complete. */
+/** Flattens nested settings into pairs such as `snapshot.interval` and its value. Lists aren't split. */
 function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
   return Object.entries(agent).flatMap(([key, value]): [string, unknown][] => {
     const name = `${prefix}${normalizeKey(key)}`;
@@ -108,7 +112,7 @@ function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
   });
 }
 
-class Translation {
+class AgentFileConverter {
   readonly lines: AgentLine[] = [];
   readonly #cluster: Settings["clusters"][number];
   /** null: something else starts the agent for each snapshot. */
@@ -130,24 +134,24 @@ class Translation {
 
   read(key: string, value: unknown): void {
     const shortKey = key.replace(/^backup_destinations\./, "");
-    if (isUnset(value)) this.#say(shortKey, "not needed", empty);
+    if (isUnset(value)) this.#addLine(shortKey, "not needed", empty);
     else if (agentDestinations.includes(shortKey))
       for (const destination of Array.isArray(value) ? value : [value])
-        this.#takeDestination(shortKey, destination);
+        this.#convertDestination(shortKey, destination);
     else {
-      const taken = this.#take(key, value);
-      if (taken !== null) this.#say(key, "taken over", taken);
-      else if (Object.hasOwn(notNeeded, key)) this.#say(key, "not needed", notNeeded[key] ?? "");
-      else if (key.startsWith("login.")) this.#say(key, "not supported", noLogin);
-      else this.#say(key, "unknown", unknownText);
+      const taken = this.#convertSetting(key, value);
+      if (taken !== null) this.#addLine(key, "taken over", taken);
+      else if (Object.hasOwn(notNeeded, key)) this.#addLine(key, "not needed", notNeeded[key] ?? "");
+      else if (key.startsWith("login.")) this.#addLine(key, "not supported", noLogin);
+      else this.#addLine(key, "unknown", unknownText);
     }
   }
 
-  #say(key: string, verdict: AgentLine["verdict"], text: string): void {
+  #addLine(key: string, verdict: AgentLine["verdict"], text: string): void {
     this.lines.push({ key, verdict, text });
   }
 
-  #takeDestination(kind: string, rawSettings: unknown): void {
+  #convertDestination(kind: string, rawSettings: unknown): void {
     if (!isRecord(rawSettings))
       throw new AppError({
         code: "invalid_input",
@@ -164,13 +168,13 @@ class Translation {
         ]),
     );
     if (!isInUse(kind, agentSettings)) {
-      this.#say(kind, "not needed", empty);
+      this.#addLine(kind, "not needed", empty);
       return;
     }
-    const lasting = omitTemporaryCredentials(agentSettings);
-    const config = convertAgentDestination(kind, lasting);
+    const permanentSettings = omitTemporaryCredentials(agentSettings);
+    const config = convertAgentDestination(kind, permanentSettings);
     if (typeof config === "string") {
-      this.#say(kind, "not supported", config);
+      this.#addLine(kind, "not supported", config);
       return;
     }
     const name = suggestDestinationName(config);
@@ -188,15 +192,15 @@ class Translation {
     });
     for (const key of Object.keys(agentSettings)) {
       const other = findUnmappedSetting(key);
-      if (isKnownOf(kind, key) && key in lasting)
-        this.#say(`${kind}.${key}`, "taken over", `Used for destination ${name}.`);
-      else if (other === undefined) this.#say(`${kind}.${key}`, "unknown", unknownText);
-      else this.#say(`${kind}.${key}`, other.isNeeded ? "not supported" : "not needed", other.text);
+      if (isKnownOf(kind, key) && key in permanentSettings)
+        this.#addLine(`${kind}.${key}`, "taken over", `Used for destination ${name}.`);
+      else if (other === undefined) this.#addLine(`${kind}.${key}`, "unknown", unknownText);
+      else this.#addLine(`${kind}.${key}`, other.isNeeded ? "not supported" : "not needed", other.text);
     }
   }
 
   /** @returns a description of the converted setting; null if Snapkeep has no equivalent */
-  #take(key: string, value: unknown): string | null {
+  #convertSetting(key: string, value: unknown): string | null {
     const text = () => parseAgentText(key, value);
     switch (key) {
       case "http_addr":
@@ -225,7 +229,7 @@ class Translation {
         this.#cluster.tlsServerName = text();
         return "TLS server name.";
       case "snapshot.interval":
-        return this.#takeInterval(parseAgentMinutes(key, value));
+        return this.#convertInterval(parseAgentMinutes(key, value));
       case "snapshot.retain":
         this.#last = parseAgentCount(key, value);
         return this.#last > 0 ? `Retention keeps the last ${this.#last}.` : "Nothing is deleted.";
@@ -237,7 +241,7 @@ class Translation {
     }
   }
 
-  #takeInterval(minutes: number): string {
+  #convertInterval(minutes: number): string {
     if (minutes === 0) {
       this.#cron = null;
       return "No schedule: the agent takes one snapshot each time it is started. Add a schedule to replace the job that starts the agent.";
@@ -249,7 +253,7 @@ class Translation {
     return `Schedule ${cron.text}${isSame ? "" : ` (every ${cron.minutes} min, because the interval must divide a day evenly)`}.`;
   }
 
-  settings(): Settings {
+  buildSettings(): Settings {
     const cluster = this.#cluster.name;
     const scope = { cluster, datacenter: this.#datacenter };
     return {

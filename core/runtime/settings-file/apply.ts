@@ -26,7 +26,7 @@ export type ApplyDeps = {
 };
 type Execute = ApplyDeps["execute"];
 
-const noted = "settings-file";
+const marksSettingKey = "settings-file";
 
 /**
  * Applies the settings file and blocks changes to these settings. Unchanged entries aren't saved again, because saving
@@ -46,10 +46,10 @@ export async function applySettingsFile(
   },
 ): Promise<void> {
   const { db, managed, box, clusters } = deps;
-  const before = await readSetting(db.prisma, noted);
+  const before = await readSetting(db.prisma, marksSettingKey);
   if (file === null) {
     if (before === null) return;
-    await writeSetting(db.prisma, noted, "");
+    await writeSetting(db.prisma, marksSettingKey, "");
     await writeLastApplied(db.prisma, null);
     return;
   }
@@ -57,7 +57,7 @@ export async function applySettingsFile(
   const { settings, written, text, doubts } = read;
   const emptyFields = read.fileFields.filter(({ isEmpty }) => isEmpty);
   for (const { setting } of emptyFields) deps.log.warn({ setting }, "credential file is empty");
-  const { sign, renewed } = createMarks(box);
+  const { sign, translateMark } = createMarks(box);
   const signEntry = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
   const marks = Object.entries(settings).flatMap(([kind, entries]) =>
     entries.map((entry) => signEntry(kind, entry)),
@@ -65,10 +65,11 @@ export async function applySettingsFile(
   const textMark = sign(written);
   const applied = await readLastApplied(db.prisma);
   const hasRun =
-    applied === null ? hasRunBeforeUpgrade(before, marks) : renewed(applied.textMark) === textMark;
+    applied === null ? hasRunBeforeUpgrade(before, marks) : translateMark(applied.textMark) === textMark;
   if (doubts.length > 0 && !hasRun) throw createInvalidSettingsError(file, doubts.join("; "));
-  const stored = new Set([...parseAppliedMarks(before, text, marks)].map(renewed));
-  // Of two entries, the one that is left may never have been applied. Earlier versions didn't record their doubts.
+  const stored = new Set([...parseAppliedMarks(before, text, marks)].map(translateMark));
+  // If the file had duplicate entries, the remaining one may never have been applied. Earlier versions didn't record
+  // that.
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
   const appliedMarks = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
   // If only a file has become empty, saving the entry would do nothing but erase a secret.
@@ -82,7 +83,7 @@ export async function applySettingsFile(
     ) === at;
   const saved = await clusters.list();
   const configs = emptyFields.length === 0 ? null : await deps.savedConfigs();
-  const newWithSecrets = <Configured extends Settings["destinations" | "channels"][number]>(
+  const listNewWithSecrets = <Configured extends Settings["destinations" | "channels"][number]>(
     kind: keyof SavedConfigs,
     configuredEntries: Configured[],
   ) =>
@@ -103,8 +104,8 @@ export async function applySettingsFile(
       .map((cluster) => withoutEmptyFiles(cluster, read, saved)),
     schedules: settings.schedules.filter(isNew("schedules")),
     retention: settings.retention.filter(isNew("retention")),
-    destinations: newWithSecrets("destinations", settings.destinations),
-    channels: newWithSecrets("channels", settings.channels),
+    destinations: listNewWithSecrets("destinations", settings.destinations),
+    channels: listNewWithSecrets("channels", settings.channels),
   };
   await deps.together(async (execute) => {
     await applySettings(changed, { clusters, execute });
@@ -112,7 +113,7 @@ export async function applySettingsFile(
     managed.hold(file, ids, doubts);
     managed.follow(followCredentials(read, await readEntryIds(settings, { clusters, execute })));
     await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
-    await writeSetting(db.prisma, noted, JSON.stringify(marks));
+    await writeSetting(db.prisma, marksSettingKey, JSON.stringify(marks));
   });
 }
 
@@ -147,7 +148,7 @@ function createMarks({ boxes: [newest, ...earlier] }: Keyring) {
       return mark;
     },
     /** Translates a mark from before a rotation, if its text was signed again. */
-    renewed: (mark: string): string => successors.get(mark) ?? mark,
+    translateMark: (mark: string): string => successors.get(mark) ?? mark,
   };
 }
 
@@ -174,16 +175,16 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
     if (before === undefined) await execute("clusters.create", wanted);
     else await execute("clusters.update", { objectiveFollows: false, ...wanted, id: before.id });
   }
-  const idOf = await loadClusterIdLookup(clusters);
+  const getClusterId = await loadClusterIdLookup(clusters);
   for (const { cluster, ...rest } of settings.schedules)
-    await execute("schedules.save", { ...rest, clusterId: idOf(cluster) });
+    await execute("schedules.save", { ...rest, clusterId: getClusterId(cluster) });
   for (const { cluster, ...rest } of settings.retention)
-    await execute("retention.save", { ...rest, clusterId: idOf(cluster) });
+    await execute("retention.save", { ...rest, clusterId: getClusterId(cluster) });
   const destinations =
     settings.destinations.length === 0 ? null : await readIdsByName("destinations", execute);
   for (const { cluster, ...rest } of settings.destinations) {
     const id = destinations?.get(rest.name);
-    const clusterId = cluster === undefined ? null : idOf(cluster);
+    const clusterId = cluster === undefined ? null : getClusterId(cluster);
     // The file is complete, so rules removed from it are removed here, too.
     const whole = { ...rest, clusterId, rules: rest.rules ?? null };
     await execute("copies.saveDestination", { ...whole, ...(id === undefined ? {} : { id }) });
@@ -192,7 +193,7 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
   const channels = await readIdsByName("channels", execute);
   for (const { cluster, ...rest } of settings.channels) {
     const id = channels.get(rest.name);
-    const clusterId = cluster === undefined ? null : idOf(cluster);
+    const clusterId = cluster === undefined ? null : getClusterId(cluster);
     await execute("alerts.saveChannel", { ...rest, clusterId, ...(id === undefined ? {} : { id }) });
   }
 }
@@ -234,7 +235,7 @@ async function readIdsByName(
 
 async function listConfiguredIds(settings: Settings, { clusters, execute }: ApplyDeps): Promise<string[]> {
   type Scoped = { id: string; clusterId: string; datacenter: string | null };
-  const idOf = await loadClusterIdLookup(clusters);
+  const getClusterId = await loadClusterIdLookup(clusters);
   const { schedules } = (await execute("schedules.list", {})) as { schedules: Scoped[] };
   const { retentions } = (await execute("retention.list", {})) as { retentions: Scoped[] };
   const { channels, destinations } = await readEntryIds(settings, { clusters, execute });
@@ -245,15 +246,16 @@ async function listConfiguredIds(settings: Settings, { clusters, execute }: Appl
     wanted.flatMap(({ cluster, datacenter }) =>
       savedEntries
         .filter(
-          (savedEntry) => savedEntry.clusterId === idOf(cluster) && savedEntry.datacenter === datacenter,
+          (savedEntry) =>
+            savedEntry.clusterId === getClusterId(cluster) && savedEntry.datacenter === datacenter,
         )
         .map(({ id }) => id),
     );
   return [
-    ...settings.clusters.map(({ name }) => idOf(name)),
+    ...settings.clusters.map(({ name }) => getClusterId(name)),
     ...findMatchingIds(schedules, settings.schedules),
     ...findMatchingIds(retentions, settings.retention),
-    ...settings.destinations.flatMap(({ name }) => destinations.get(name) ?? []),
-    ...settings.channels.flatMap(({ name }) => channels.get(name) ?? []),
+    ...settings.destinations.map(({ name }) => destinations.get(name)).filter((id) => id !== undefined),
+    ...settings.channels.map(({ name }) => channels.get(name)).filter((id) => id !== undefined),
   ];
 }

@@ -3,7 +3,7 @@ import type { JsonFile } from "./read-json.ts";
 
 export type Entry = { name: string } | { cluster: string; datacenter: string | null };
 
-/** What an entry sets. Two entries of a kind with the same words replace each other. */
+/** The name or scope that an entry configures. Of two entries of a kind with the same one, the last counts. */
 export function getSettingsEntryName(entry: Entry): string {
   if ("name" in entry) return entry.name;
   return entry.datacenter === null ? entry.cluster : `${entry.cluster}/${entry.datacenter}`;

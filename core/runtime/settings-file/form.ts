@@ -56,10 +56,10 @@ export const filterEntryFileFields = (
 
 export type SettingsFile = {
   settings: Settings;
-  /** As it is written, and as JSON with its secrets. */
+  /** `written` is the file's own text. `text` is its JSON, with the secrets from their files. */
   written: string;
   text: string;
-  /** What would be lost or ignored, as parts of sentences. Earlier versions accepted it. */
+  /** Duplicate or unknown settings and similar mistakes, as parts of sentences. Earlier versions accepted them. */
   doubts: string[];
   fileFields: FileField[];
 };
@@ -77,7 +77,7 @@ export function readSettings(file: string): SettingsFile {
     const { value, text: written, lines, repeats } = readJson(file);
     const doubts = [...repeats];
     const fileFields: FileField[] = [];
-    const rawSettings = withFiles(value, { doubts, fileFields });
+    const rawSettings = resolveFileFields(value, { doubts, fileFields });
     const read = readInput(settings, rawSettings);
     if (read.fault !== null)
       throw new Error(`${read.fault.path.join(".") || "the file"}: ${read.fault.words}`);
@@ -95,20 +95,20 @@ export function readSettings(file: string): SettingsFile {
 const paths: readonly string[] = ["caFile"];
 
 /** @param at the position of the value, for errors */
-function withFiles(
+function resolveFileFields(
   value: unknown,
   notes: Pick<SettingsFile, "doubts" | "fileFields">,
   at: readonly string[] = [],
 ): unknown {
   const { doubts, fileFields } = notes;
   if (Array.isArray(value))
-    return value.map((inner, index) => withFiles(inner, notes, [...at, String(index)]));
+    return value.map((inner, index) => resolveFileFields(inner, notes, [...at, String(index)]));
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => {
       const here = [...at, name];
       const isFile = name.endsWith("File") && !paths.includes(name);
-      if (!isFile || typeof inner !== "string") return [name, withFiles(inner, notes, here)];
+      if (!isFile || typeof inner !== "string") return [name, resolveFileFields(inner, notes, here)];
       const setting = here.join(".");
       const field = name.slice(0, -"File".length);
       const secret = readSecretFile(setting, inner, { mayBeEmpty: true });

@@ -30,7 +30,7 @@ it.each([
   ["a text behind the end", '{"token": "x"} hunter2', "line 1, column 16"],
   ["nothing", "", "line 1, column 1"],
 ])(
-  "a settings file with %s is answered with the position and never with the text",
+  "the error for a settings file with %s has the position, but never the file's text",
   (_words, text, position) => {
     const file = path.join(folder, "settings.json");
     writeFileSync(file, text);

@@ -48,7 +48,7 @@ export function followCredentials(
 
 /** @param check returns the whole entry with these texts, as it would be saved. */
 function followFields(fields: readonly FileField[], check: (texts: FieldTexts) => object): FileCredentials {
-  function next(before: FieldTexts): FieldTexts {
+  function readNext(before: FieldTexts): FieldTexts {
     const texts: Record<string, string> = {};
     for (const { setting, field, file } of fields) {
       // A file that had a secret and is empty now is being written.
@@ -60,15 +60,15 @@ function followFields(fields: readonly FileField[], check: (texts: FieldTexts) =
     }
     return Object.fromEntries(Object.entries(check(texts)).filter(([field]) => field in texts));
   }
-  function first(): FieldTexts {
+  function readFirst(): FieldTexts {
     try {
-      return next({});
+      return readNext({});
     } catch {
-      // What the start has accepted and saved stays in use.
+      // The credentials that were saved at the start stay in use.
       return {};
     }
   }
-  return followFiles({ files: () => fields.map(({ file }) => file), first, next });
+  return followFiles({ files: () => fields.map(({ file }) => file), first: readFirst, next: readNext });
 }
 
 function validateRenewedCluster(entry: object): object {

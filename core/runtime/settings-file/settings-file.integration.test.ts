@@ -135,7 +135,7 @@ it.each([
   ],
   [{ schedule: [] }, /Invalid settings in .*settings\.json: .*schedule/],
   [{ clusters: [{ name: "a b", addresses: ["x"] }] }, /clusters\.0\.name: Use letters/],
-])("%j is refused at the start, by its position", async (settings, words) => {
+])("%j is refused at the start, with its position", async (settings, words) => {
   await expect(start(settings)).rejects.toThrow(words);
 });
 
@@ -324,7 +324,7 @@ it("a file with two entries for a cluster is refused, unless the installation al
   expect(retentions.find(({ datacenter }) => datacenter === "dc1")).toMatchObject({ monthly: 1 });
 });
 
-it("the entry that is left of two is applied, also if the file is corrected with the upgrade", async () => {
+it("the remaining one of two duplicate entries is applied, also if the file is corrected with the upgrade", async () => {
   const clusters = [{ name: "prod", addresses: ["127.0.0.1:1"] }];
   const year = { cluster: "prod", monthly: 12 };
   await start({ clusters, retention: [year, { cluster: "prod", datacenter: "dc2", last: 2 }] });

@@ -12,13 +12,13 @@ import { readLastApplied } from "./last-applied.ts";
 /** A setting that an import replaces. */
 type SettingChange = { setting: string; before: unknown; after: unknown };
 /** `reductions`: how the changes reduce backups, as parts of a sentence. */
-type TakeOver = { changes: SettingChange[]; reductions: string[] };
+type SettingsImportResult = { changes: SettingChange[]; reductions: string[] };
 
 type Deps = {
   executing: Parameters<typeof executeAllOrNone>[0];
   services: BackupServices;
   caller: Caller;
-  requestHere: () => RequestContext;
+  createLocalRequest: () => RequestContext;
 };
 
 const rolledBack = new Error("The settings were only tried.");
@@ -27,17 +27,20 @@ const rolledBack = new Error("The settings were only tried.");
  * Applies settings from the command line: all or none. A running server uses them within a minute. They are always
  * applied in a transaction first, so a dry run finds the same changes and errors as a real one.
  */
-export function createTakeOver({ executing, services, caller, requestHere }: Deps) {
+export function createTakeOver({ executing, services, caller, createLocalRequest }: Deps) {
   const { clock, clusters, managed, readSettings } = services;
-  const plans = assignOperationNames(createLocalPlans(services)) as Operations;
+  const operations = assignOperationNames(createLocalPlans(services)) as Operations;
   /** @param isWanted decides whether the changes stay. */
-  return async (settings: Settings, isWanted: (takeOver: TakeOver) => boolean): Promise<TakeOver> => {
+  return async (
+    settings: Settings,
+    isWanted: (result: SettingsImportResult) => boolean,
+  ): Promise<SettingsImportResult> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
     const applied = await readLastApplied(services.db.prisma);
     if (applied !== null) managed.hold(applied.file, applied.ids);
     const changes: SettingChange[] = [];
     let reductions: string[] = [];
-    const getTakeOver = () => ({ changes, reductions });
+    const getImportResult = () => ({ changes, reductions });
     const { audit } = executing;
     const write: typeof audit.write = (subject, outcome, ...rest) => {
       if (outcome === "ok") changes.push(...extractSettingChanges(subject));
@@ -47,15 +50,15 @@ export function createTakeOver({ executing, services, caller, requestHere }: Dep
       const before = await readSettings();
       await applySettings(settings, {
         clusters,
-        execute: (name, input) => run(plans[name], caller, input, requestHere()),
+        execute: (name, input) => run(operations[name], caller, input, createLocalRequest()),
       });
-      // `describeSurprisingChanges` has its own words for the cluster.
+      // `describeSurprisingChanges` describes the changes of the cluster itself.
       const weaker = findWeakenings(before, await readSettings(), new Date(clock.nowMs()));
       const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);
       reductions = [...new Set([...texts, ...describeSurprisingChanges(changes)])];
-      if (!isWanted(getTakeOver())) throw rolledBack;
+      if (!isWanted(getImportResult())) throw rolledBack;
     }).catch((error: unknown) => (error === rolledBack ? undefined : Promise.reject(error)));
-    return getTakeOver();
+    return getImportResult();
   };
 }
 
@@ -84,7 +87,7 @@ function describeSurprisingChanges(changes: readonly SettingChange[]): string[] 
         : ["replace the addresses of the cluster"];
     if (setting === "cluster.objectiveMinutes")
       return Number(after) > Number(before) ? ["alert later if snapshots stop"] : [];
-    const isOfCopies = setting.startsWith("destination.") && setting !== "destination.adopts";
-    return isOfCopies ? ["replace the settings of a destination"] : [];
+    const isDestinationSetting = setting.startsWith("destination.") && setting !== "destination.adopts";
+    return isDestinationSetting ? ["replace the settings of a destination"] : [];
   });
 }

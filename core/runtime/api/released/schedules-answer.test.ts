@@ -56,7 +56,7 @@ it("is good only when every datacenter has a schedule, a good last run and no al
   expect(answer([dc("dc1", null)])).toMatch(/^idle: dc1 waits for the first run\./);
 });
 
-it("names the worst first: a failed run before a datacenter without a schedule", () => {
+it("reports the worst problem first: a failed run before a datacenter without a schedule", () => {
   const unplanned = dc("new", null, { scheduleId: null, nextAt: null });
   expect(answer([dc("dc1", "verified"), unplanned])).toBe(
     "warn: new has no schedule. Snapshots are only taken manually there. Next: dc1 at 03:22.",

@@ -47,26 +47,26 @@ export function buildSchedulesAnswer(
   alerts: readonly AlertView[],
   now: number,
 ): SchedulesAnswer {
-  const nameOf = createDatacenterLabeler(datacenters);
-  const { names, onTime, next } = buildScheduleTexts(datacenters, nameOf, now);
+  const labelDatacenter = createDatacenterLabeler(datacenters);
+  const { names, onTime, next } = buildScheduleTexts(datacenters, labelDatacenter, now);
   const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const findOpenAlert = (dc: ScheduledDatacenter): AlertView | null =>
     open.find((alert) => alert.clusterId === dc.clusterId && alert.datacenter === dc.datacenter) ?? null;
   const nothing = { alarm: null, without: null };
-  const is = (...states: RunState[]) =>
+  const filterByLastRun = (...states: RunState[]) =>
     datacenters.filter(({ lastRun }) => states.some((state) => state === lastRun?.state));
 
-  const failed = is("failed", "retrying");
+  const failed = filterByLastRun("failed", "retrying");
   const [first] = failed;
   if (first !== undefined) {
     const why = first.lastRun?.text ?? "";
     const title =
       failed.length === 1
-        ? `The last run of ${nameOf(first)} failed`
+        ? `The last run of ${labelDatacenter(first)} failed`
         : `The last runs of ${failed.length} datacenters failed`;
     const at = formatUtcShort(first.lastRun?.dueAt, now);
     const detail = [`${why === "" ? "It failed" : withoutStop(why)} at ${at}.`, onTime, next];
-    return { ...nothing, tone: "bad", title, detail: joinIntoSentence(detail), alarm: findOpenAlert(first) };
+    return { ...nothing, tone: "bad", title, detail: joinDetail(detail), alarm: findOpenAlert(first) };
   }
   const [worst] = open.filter(({ severity, clusterId }) => severity === "critical" || clusterId !== null);
   if (worst !== undefined) {
@@ -75,7 +75,7 @@ export function buildSchedulesAnswer(
       ...nothing,
       tone,
       title: withoutStop(worst.title),
-      detail: joinIntoSentence([worst.detail, next]),
+      detail: joinDetail([worst.detail, next]),
       alarm: worst,
     };
   }
@@ -83,9 +83,9 @@ export function buildSchedulesAnswer(
   if (unplanned !== undefined) {
     const title =
       others.length === 0
-        ? `${nameOf(unplanned)} has no schedule`
+        ? `${labelDatacenter(unplanned)} has no schedule`
         : `${others.length + 1} datacenters have no schedule`;
-    const detail = joinIntoSentence(["Snapshots are only taken manually there.", next]);
+    const detail = joinDetail(["Snapshots are only taken manually there.", next]);
     return { ...nothing, tone: "warn", title, detail, without: unplanned };
   }
   const off = datacenters.filter((dc) =>
@@ -93,13 +93,13 @@ export function buildSchedulesAnswer(
   );
   if (off.length > 0) {
     const title = `Snapshots of ${names(off)} are paused`;
-    const detail = joinIntoSentence(["The schedule is disabled.", next]);
+    const detail = joinDetail(["The schedule is disabled.", next]);
     return { ...nothing, tone: "warn", title, detail };
   }
-  const poor = is("stale", "missed", "skipped");
+  const poor = filterByLastRun("stale", "missed", "skipped");
   if (poor.length > 0) {
     const title = `The last run of ${names(poor)} left no good snapshot`;
-    return { ...nothing, tone: "warn", title, detail: joinIntoSentence([onTime, next]) };
+    return { ...nothing, tone: "warn", title, detail: joinDetail([onTime, next]) };
   }
   const waiting = datacenters.filter(({ lastRun }) => lastRun === null);
   if (datacenters.length === 0 || waiting.length > 0) {
@@ -116,17 +116,21 @@ export function buildSchedulesAnswer(
   return { ...nothing, tone: "good", title, detail: next };
 }
 
-const joinIntoSentence = (texts: readonly string[]): string => joinSentences(...texts);
+const joinDetail = (texts: readonly string[]): string => joinSentences(...texts);
 
-function buildScheduleTexts(datacenters: readonly ScheduledDatacenter[], nameOf: LabelOf, now: number) {
+function buildScheduleTexts(
+  datacenters: readonly ScheduledDatacenter[],
+  labelDatacenter: LabelOf,
+  now: number,
+) {
   const names = (some: readonly ScheduledDatacenter[]): string =>
-    (some.length > namesMax ? formatShortList : formatAndList)(some.map(nameOf));
+    (some.length > namesMax ? formatShortList : formatAndList)(some.map(labelDatacenter));
   const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");
   const coming = datacenters
     .filter(({ nextAt }) => nextAt !== null)
     .sort((a, b) => Date.parse(a.nextAt ?? "") - Date.parse(b.nextAt ?? ""))
     .slice(0, 2)
-    .map((dc) => `${nameOf(dc)} at ${formatUtcShort(dc.nextAt, now)}`);
+    .map((dc) => `${labelDatacenter(dc)} at ${formatUtcShort(dc.nextAt, now)}`);
   return {
     names,
     onTime: fine.length === 0 ? "" : `${names(fine)} ran on time.`,
