@@ -31,9 +31,9 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
   const { remove: removeArchive, ...archives } = deps.archives;
   const removers = new WeakMap<Driver, RemovableDriver & { location: Location }>();
   /** Copies that this process has read in full, with their locations. After a restart, they are read again. */
-  const readings = createFresh<Location>(clock);
+  const verifiedCopies = createFresh<Location>(clock);
   /** Archives that were read in full here, with the time of their file then. */
-  const wholeArchives = createFresh<number>(clock);
+  const verifiedArchives = createFresh<number>(clock);
 
   function getRemover(driver: Driver) {
     const remover = removers.get(driver);
@@ -45,22 +45,22 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     copy: { id: string; objectName: string; sha256: string; version: string | null },
   ): Promise<CopyCondition> {
     const condition = await readBack(driver, copy).catch((error: unknown) => {
-      readings.delete(copy.id);
+      verifiedCopies.delete(copy.id);
       throw error;
     });
-    if (condition === "good") readings.set(copy.id, getRemover(driver).location);
-    else readings.delete(copy.id);
+    if (condition === "good") verifiedCopies.set(copy.id, getRemover(driver).location);
+    else verifiedCopies.delete(copy.id);
     return condition;
   }
 
   /** Whether the local archive is complete and undamaged. */
-  async function isArchiveWhole(id: string): Promise<boolean> {
+  async function verifyLocalArchive(id: string): Promise<boolean> {
     const row = await store.snapshot(id);
     const file = await archives.stat(id);
     if (row === null || row.awayAt !== null || file === null) return false;
-    if (wholeArchives.get(id) === file.changedAtMs) return true;
+    if (verifiedArchives.get(id) === file.changedAtMs) return true;
     if ((await hashStream(await archives.open(id))) !== row.archiveSha256) return false;
-    wholeArchives.set(id, file.changedAtMs);
+    verifiedArchives.set(id, file.changedAtMs);
     return true;
   }
 
@@ -75,7 +75,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     },
     readCopy,
     /** Whether a copy was read in full within the last day. */
-    isFresh: (copyId: string): boolean => readings.get(copyId) !== null,
+    isFresh: (copyId: string): boolean => verifiedCopies.get(copyId) !== null,
 
     /** Finishes a deletion that a user or a rule has started: the row must have the state `deleting`. */
     async removeSnapshot(id: string): Promise<void> {
@@ -91,7 +91,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       for (const id of await archives.list()) {
         const deletedAt = await store.findDeletionTime(id);
         const file = deletedAt === null ? null : await archives.stat(id);
-        // A later file was put back on purpose.
+        // A file that is newer than the deletion was put back on purpose.
         if (deletedAt === null || file === null || file.changedAtMs >= deletedAt.getTime()) continue;
         await removeArchive(id);
         removed.push(id);
@@ -106,7 +106,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
 
     /** Deletes the local archive if a copy was read within the last day. @returns false if the archive must stay. */
     async removeLocalArchive({ id, snapshotId }: Pick<CopyToDelete, "id" | "snapshotId">): Promise<boolean> {
-      const location = readings.get(id);
+      const location = verifiedCopies.get(id);
       if (location === null || !(await store.markRemoteOnly(id, location, new Date(clock.nowMs()))))
         return false;
       try {
@@ -121,17 +121,20 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
 
     /**
      * Marks a copy as deleted if its snapshot was deleted or another complete copy exists.
-     * @param readOther checks the location of a copy in another destination, and reads it with `readCopy` unless that
+     * @param verifyOtherCopy checks the location of a copy in another destination, and reads it with `readCopy` unless that
      * happened within the last day. @returns whether the copy can be deleted.
      */
-    async claimCopy(copy: CopyToDelete, readOther: (copy: CopyRecord) => Promise<void>): Promise<boolean> {
+    async claimCopy(
+      copy: CopyToDelete,
+      verifyOtherCopy: (copy: CopyRecord) => Promise<void>,
+    ): Promise<boolean> {
       if (await store.claimLeft(copy)) return true;
       if ((await store.snapshot(copy.snapshotId)) === null) return false;
-      if (await isArchiveWhole(copy.snapshotId).catch(() => false)) return store.claimBesideArchive(copy);
+      if (await verifyLocalArchive(copy.snapshotId).catch(() => false)) return store.claimBesideArchive(copy);
       for (const other of await store.others(copy)) {
-        const [read] = await Promise.allSettled([readOther(other)]);
+        const [read] = await Promise.allSettled([verifyOtherCopy(other)]);
         if (read.status === "rejected") continue;
-        const location = readings.get(other.id);
+        const location = verifiedCopies.get(other.id);
         if (location !== null && (await store.claimBesideCopy(copy, other.id, location))) return true;
       }
       return false;
@@ -147,7 +150,8 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       copyId: string,
       old: { objectName: string; version?: string | null },
     ): Promise<void> {
-      if (readings.get(copyId) === null) throw createConflictError("The new copy hasn't been verified.");
+      if (verifiedCopies.get(copyId) === null)
+        throw createConflictError("The new copy hasn't been verified.");
       await getRemover(driver).remove(old.objectName, old.version);
     },
     async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {
@@ -164,7 +168,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       await getRemover(driver).remove(name);
     },
     /** Removes unfinished uploads and old test objects. @returns how many uploads there were. */
-    removeLeftovers: async (driver: Driver, which: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
-      (await getRemover(driver).tidyUp?.({ ...which, trialPrefix })) ?? 0,
+    removeLeftovers: async (driver: Driver, criteria: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
+      (await getRemover(driver).tidyUp?.({ ...criteria, trialPrefix })) ?? 0,
   };
 }

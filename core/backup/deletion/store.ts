@@ -7,15 +7,15 @@ export type CopyRecord = Copy;
 export type CopyToDelete = Pick<Copy, "id" | "snapshotId" | "state" | "objectName" | "version">;
 
 /** For destination "d": the settings haven't changed since a copy was read there. */
-const isSame = `"d"."heldFor" IS NULL AND "d"."sealedConfig" = ? AND "d"."sealedKeys" IS NOT DISTINCT FROM ?`;
-const listed = ["verified", "stale", "corrupt"] as const;
+const hasSameSettingsSql = `"d"."heldFor" IS NULL AND "d"."sealedConfig" = ? AND "d"."sealedKeys" IS NOT DISTINCT FROM ?`;
+const listedStates = ["verified", "stale", "corrupt"] as const;
 
 /**
  * Each statement contains the conditions for its change, because a separate check could be outdated by the time of the
  * deletion.
  */
 export function createDeletionStore({ prisma, transaction }: Database) {
-  const isDone = async (text: string, ...values: unknown[]): Promise<boolean> =>
+  const updateOneRow = async (text: string, ...values: unknown[]): Promise<boolean> =>
     (await prisma.$executeRawUnsafe(text, ...values)) === 1;
 
   return {
@@ -37,18 +37,18 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     },
     /** Whether the history contains an archive with this ID. */
     isListed: async (id: string): Promise<boolean> =>
-      (await prisma.snapshot.count({ where: { id, state: { in: listed } } })) > 0,
+      (await prisma.snapshot.count({ where: { id, state: { in: listedStates } } })) > 0,
 
     /**
      * Records that an archive exists only as this copy. Copies managed by another program are only accepted for that
      * program's own archives.
      */
     markRemoteOnly: (copyId: string, location: Location, now: Date): Promise<boolean> =>
-      isDone(
+      updateOneRow(
         `UPDATE "Snapshot" AS "s" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND NOT "pinned"
           AND EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "c"."destinationId"
             WHERE "c"."id" = ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
-              AND (NOT "c"."isFound" OR "s"."foundIn" = "d"."id") AND ${isSame})`,
+              AND (NOT "c"."isFound" OR "s"."foundIn" = "d"."id") AND ${hasSameSettingsSql})`,
         now,
         copyId,
         location.sealedConfig,
@@ -58,7 +58,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
 
     /** Marks a copy as deleted whose snapshot a user or a rule has deleted. */
     claimLeft: (copy: CopyToDelete): Promise<boolean> =>
-      isDone(
+      updateOneRow(
         `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
@@ -67,7 +67,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
       ),
     /** Marks a copy as deleted whose archive is here, and was read a moment ago. */
     claimBesideArchive: (copy: CopyToDelete): Promise<boolean> =>
-      isDone(
+      updateOneRow(
         `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
           AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
             AND "s"."awayAt" IS NULL AND NOT "s"."pinned")
@@ -77,12 +77,12 @@ export function createDeletionStore({ prisma, transaction }: Database) {
       ),
     /** Marks a copy as deleted if another one exists that was read completely. */
     claimBesideCopy: (copy: CopyToDelete, otherId: string, location: Location): Promise<boolean> =>
-      isDone(
+      updateOneRow(
         `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
           AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."id" = ? AND "o"."id" <> "c"."id" AND "o"."snapshotId" = "c"."snapshotId" AND "o"."state" = 'good'
-              AND NOT "o"."isFound" AND ${isSame})
+              AND NOT "o"."isFound" AND ${hasSameSettingsSql})
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
         copy.id,
         copy.state,

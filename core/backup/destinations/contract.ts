@@ -82,7 +82,7 @@ export const destination = z.object({
   outliveDays: z.number(),
   giveUpDays: z.number().nullable(),
   adopts: z.boolean(),
-  /** When other programs' archives were last searched there, and the error. */
+  /** When Snapkeep last searched the destination for other programs' archives. `searchText` is the error. */
   searchedAt: z.string().nullable(),
   searchText: z.string().nullable(),
   /** The folders that the last listing left out, because Snapkeep has no permission to read them. */
@@ -97,7 +97,10 @@ export const destination = z.object({
   byName: z.string(),
   /** Whether the copies would be lost together with the archive disk or this host. null: neither. */
   lostWith: z.enum(lostWith).nullable(),
-  /** Of a folder, as Linux names it: `nfs4`, `fuse.rclone`. null: it is unknown, or no folder. */
+  /**
+   * The folder's file system, as Linux names it: `nfs4`, `fuse.rclone`. null: unknown, or the destination isn't a
+   * folder.
+   */
   fileSystem: z.string().nullable(),
   counts: z.object({ good: z.number(), waiting: z.number(), bad: z.number() }),
   bytes: z.number(),
@@ -120,7 +123,7 @@ export const destination = z.object({
   unaccepted: z.number(),
   /** When the latest copy was made. */
   copiedAt: z.string().nullable(),
-  /** When the copy was read back that has waited longest. */
+  /** The oldest verification time among the good copies. */
   checkedAt: z.string().nullable(),
   /** The latest end of all locks. */
   lockedUntil: z.string().nullable(),
@@ -168,7 +171,7 @@ export const coverage = z.object({
       isSealed: z.boolean(),
     }),
   ),
-  /** Each that has snapshots. `datacenter` null: uploaded archives that name none. */
+  /** Each datacenter that has snapshots. `datacenter` is null for uploaded archives without one. */
   datacenters: z.array(
     z.object({
       clusterId: z.string().nullable(),

@@ -26,7 +26,7 @@ export function createDestinationView(deps: {
   lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
   findMount: (folder: string) => Promise<{ type: string } | null>;
 }) {
-  const { store, drivers, listingTimes, managed, backups, lostWith, findMount } = deps;
+  const { store, drivers, listingTimes, managed, backups, lostWith: detectSharedLoss, findMount } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
     const {
       sealedConfig: _,
@@ -45,15 +45,15 @@ export function createDestinationView(deps: {
     } = record;
     const counts = await store.counts(record.id);
     const config = drivers.tryDecryptConfig(record);
-    const plain = await store.unencrypted(record.id);
-    const isHeld = isOnHold(record);
+    const unencryptedFiles = await store.unencrypted(record.id);
+    const isDestinationOnHold = isOnHold(record);
     const lostText =
       config === null ? lostConfigText : drivers.decryptKeys(record)?.areLost ? lostKeysText : null;
-    const count = (...states: CopyState[]) =>
+    const countCopies = (...states: CopyState[]) =>
       counts.filter(({ state }) => states.includes(state)).reduce((sum, group) => sum + group._count, 0);
     const good = counts.find(({ state }) => state === "good");
     const [sharedLoss, mount] = await Promise.all([
-      lostWith(record),
+      detectSharedLoss(record),
       config?.kind === "folder" ? findMount(config.path) : null,
     ]);
     return {
@@ -67,9 +67,9 @@ export function createDestinationView(deps: {
       lostWith: sharedLoss,
       fileSystem: mount?.type ?? null,
       counts: {
-        good: isHeld ? 0 : count("good"),
-        waiting: count("waiting", "copying") + (isHeld ? count("good") : 0),
-        bad: count(...badCopyStates),
+        good: isDestinationOnHold ? 0 : countCopies("good"),
+        waiting: countCopies("waiting", "copying") + (isDestinationOnHold ? countCopies("good") : 0),
+        bad: countCopies(...badCopyStates),
       },
       searchedAt: record.searchedAt?.toISOString() ?? null,
       skippedFolders: listingTimes.getSkippedFolders(record),
@@ -80,8 +80,8 @@ export function createDestinationView(deps: {
       checkedAt: good?._min.checkedAt?.toISOString() ?? null,
       lockedUntil: good?._max.lockedUntil?.toISOString() ?? null,
       ...(await backups.readBackupStatus(record)),
-      unencrypted: { copies: plain?.copies ?? 0, backupFiles: plain?.backupFiles ?? 0 },
-      hold: !isHeld
+      unencrypted: { copies: unencryptedFiles?.copies ?? 0, backupFiles: unencryptedFiles?.backupFiles ?? 0 },
+      hold: !isDestinationOnHold
         ? null
         : {
             reason: heldFor as HeldReason,

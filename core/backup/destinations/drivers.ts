@@ -32,12 +32,12 @@ export function createDrivers({
   managed: Pick<Managed, "withRenewed">;
   isRehearsal: boolean;
 }) {
-  const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
+  const { sealedConfig: buildConfigContext, sealedKeys: buildKeysContext } = encryptedColumns.Destination;
   const decryptConfig = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
-    storedConfig(box.decrypt(sealedConfig, contextOf(id)));
-  /** null where the key of its settings is lost. */
+    storedConfig(box.decrypt(sealedConfig, buildConfigContext(id)));
+  /** @returns null if the instance key that encrypted the settings is lost. */
   function tryDecryptConfig({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
-    const text = openIfFits(box, sealedConfig, contextOf(id));
+    const text = openIfFits(box, sealedConfig, buildConfigContext(id));
     return text === null ? null : storedConfig(text);
   }
   const decryptKeys = ({
@@ -45,12 +45,14 @@ export function createDrivers({
     sealedKeys,
   }: Pick<DestinationRecord, "id" | "sealedKeys">): DestinationKeys | null => {
     if (sealedKeys === null) return null;
-    const text = openIfFits(box, sealedKeys, keysContextOf(id));
+    const text = openIfFits(box, sealedKeys, buildKeysContext(id));
     return text === null ? lostKeys : readKeys(text);
   };
   async function connect(config: DriverConfig, signal: AbortSignal) {
-    const whole = await openDriver(config, { targets, signal });
-    return isRehearsal ? createReadOnlyDriver(whole, () => createRehearsalError("destinations")) : whole;
+    const writableDriver = await openDriver(config, { targets, signal });
+    return isRehearsal
+      ? createReadOnlyDriver(writableDriver, () => createRehearsalError("destinations"))
+      : writableDriver;
   }
   return {
     decryptConfig,
@@ -68,7 +70,7 @@ export function createDrivers({
         : createHash("sha256").update(recipient).digest("hex").slice(0, 8);
     },
     tryDecryptConfig,
-    /** Says that its folder doesn't respond right now, or null. */
+    /** The error text if the destination's folder doesn't respond right now, or null. */
     noResponseText(destination: DestinationRecord): string | null {
       const config = tryDecryptConfig(destination);
       return config?.kind === "folder" ? describeUnresponsiveFolder(config.path) : null;
@@ -79,8 +81,9 @@ export function createDrivers({
       return "lockBy" in config && config.lockBy === "rules";
     },
     encryptKeys: (id: string, keys: DestinationKeys): string =>
-      box.encrypt(JSON.stringify(keys), keysContextOf(id)),
-    encrypt: (id: string, config: DriverConfig): string => box.encrypt(JSON.stringify(config), contextOf(id)),
+      box.encrypt(JSON.stringify(keys), buildKeysContext(id)),
+    encrypt: (id: string, config: DriverConfig): string =>
+      box.encrypt(JSON.stringify(config), buildConfigContext(id)),
     /** Opens a location that no destination has yet. */
     async openUnsaved(config: DriverConfig, signal: AbortSignal): Promise<Driver> {
       return deletion.guardDriver(await connect(config, signal), {

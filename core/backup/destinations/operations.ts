@@ -35,7 +35,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     id,
     label: (await destinationService.find(id)).name,
   });
-  const managing = { permission: "destination.manage", output: destinationRef } as const;
+  const manageDefaults = { permission: "destination.manage", output: destinationRef } as const;
   return {
     "copies.destinations": defineOperation({
       api: ["GET /destinations", "List destinations"],
@@ -59,7 +59,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
-      ...managing,
+      ...manageDefaults,
       input: saveDestinationInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
@@ -90,7 +90,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.removeDestination": defineOperation({
       api: ["DELETE /destinations/{id}", "Remove a destination; existing copies are kept"],
-      ...managing,
+      ...manageDefaults,
       input: destinationRef,
       output: savedRef,
       whileWaiting: toWaitingResponse,
@@ -106,7 +106,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.copyOlder": defineOperation({
       api: ["POST /destinations/{id}/copy-older", "Copy existing snapshots to a destination"],
-      ...managing,
+      ...manageDefaults,
       input: copyOlderInput,
       detail: ({ onlyLatest }) =>
         onlyLatest ? "Only the latest snapshot of each datacenter" : "All snapshots",
@@ -121,7 +121,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.retry": defineOperation({
       api: ["POST /destinations/{id}/retry", "Retry the waiting copies of a destination now"],
-      ...managing,
+      ...manageDefaults,
       input: destinationRef,
       audit: "change",
       auditAction: "destination.retry",
@@ -133,7 +133,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.confirmDestination": defineOperation({
       api: ["POST /destinations/{id}/confirm", "Confirm the location of a destination on hold"],
-      ...managing,
+      ...manageDefaults,
       input: destinationRef,
       audit: "change",
       signIn: "recent",
@@ -149,7 +149,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
         "POST /destinations/{id}/database",
         "Decide whether a destination for one cluster gets Snapkeep's database, which has data of all clusters",
       ],
-      ...managing,
+      ...manageDefaults,
       input: chooseDatabaseInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
@@ -169,7 +169,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
         "POST /destinations/{id}/recovery-kit",
         "Create encryption keys; the recovery key is returned only once",
       ],
-      ...managing,
+      ...manageDefaults,
       input: destinationRef,
       output: recoveryKit,
       audit: "change",
@@ -180,7 +180,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.confirmKeys": defineOperation({
       api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
-      ...managing,
+      ...manageDefaults,
       input: confirmKitInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
@@ -200,7 +200,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
         "POST /destinations/{id}/test",
         "Test a destination by writing, reading, listing and deleting a small file",
       ],
-      ...managing,
+      ...manageDefaults,
       uses: "answer",
       input: destinationRef,
       audit: "act",

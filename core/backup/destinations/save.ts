@@ -36,14 +36,17 @@ export function createSave(deps: {
   const { store, drivers, own, clusters, managed, clock, find } = deps;
 
   /** The entered location, if any, and whether it differs from the saved one. */
-  function resolveLocation({ config: typed, placeChanges }: SaveInput, before: DestinationRecord | null) {
+  function resolveLocation(
+    { config: enteredConfig, placeChanges }: SaveInput,
+    before: DestinationRecord | null,
+  ) {
     const savedConfig = before === null ? null : drivers.tryDecryptConfig(before);
     const config =
       before === null || placeChanges === undefined
-        ? typed && keepSavedAddressingStyle(savedConfig, typed)
+        ? enteredConfig && keepSavedAddressingStyle(savedConfig, enteredConfig)
         : applyConfigChanges(drivers.decryptConfig(before), placeChanges);
     return {
-      known: savedConfig,
+      savedConfig,
       config,
       isMoved: savedConfig !== null && config !== undefined && !isSameLocation(savedConfig, config),
     };
@@ -57,8 +60,8 @@ export function createSave(deps: {
      */
     async checkLocation(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
       const before = input.id === undefined ? null : await find(input.id);
-      const { known, config, isMoved } = resolveLocation(input, before);
-      if (config === undefined || (known !== null && !isMoved)) return;
+      const { savedConfig, config, isMoved } = resolveLocation(input, before);
+      if (config === undefined || (savedConfig !== null && !isMoved)) return;
       await assertNoOverlap(config, deps.archivesFolder, { isSystem });
       if (before === null || !isMoved || isSystem) return;
       await assertNothingLeftBehind(deps, before, {
@@ -73,7 +76,7 @@ export function createSave(deps: {
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
-      const { known, config, isMoved } = resolveLocation(input, before);
+      const { savedConfig, config, isMoved } = resolveLocation(input, before);
       const id = before?.id ?? newDestinationId();
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
       if (sealedConfig === undefined)
@@ -112,7 +115,7 @@ export function createSave(deps: {
       if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
       if (isMoved) await store.readAllAgain(id, { isMoved }, tx);
       // After a lost key, the old location is unknown.
-      const mayBeMoved = isMoved || (before !== null && known === null && config !== undefined);
+      const mayBeMoved = isMoved || (before !== null && savedConfig === null && config !== undefined);
       // A destination that no longer gets the database keeps its warning, because a replica has the backups, too.
       if (mayBeMoved && isDatabaseRecipient(after)) await store.forgetBackup(id, tx);
       return { before, after };

@@ -29,11 +29,11 @@ export function createCopyStore({ prisma, dialect }: Database) {
      */
     async create(rows: Prisma.CopyCreateManyInput[]): Promise<void> {
       const where = { id: { in: rows.map(({ snapshotId }) => snapshotId) } };
-      const came = await prisma.snapshot.findMany({
+      const snapshotTimes = await prisma.snapshot.findMany({
         where,
         select: { id: true, startedAt: true, seenAt: true },
       });
-      const times = new Map(came.map(({ id, ...its }) => [id, its]));
+      const times = new Map(snapshotTimes.map(({ id, ...arrivalTimes }) => [id, arrivalTimes]));
       const foundRows = await prisma.copy.findMany({
         where: { id: { in: rows.map(({ id }) => id) }, isFound: true },
         select: { id: true, snapshotId: true },
@@ -74,7 +74,10 @@ export function createCopyStore({ prisma, dialect }: Database) {
         orderBy: newestFirst,
         select: { text: true, said: true },
       }),
-    /** Bad copies, and those that should have been written before a time. Asking for older snapshots starts it again. */
+    /**
+     * Bad copies, and those that should have been written before a time. A request to copy older snapshots restarts that
+     * time.
+     */
     late: (before: Date) =>
       prisma.$queryRawUnsafe<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>(
         `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
@@ -99,15 +102,15 @@ export function createCopyStore({ prisma, dialect }: Database) {
         orderBy: { attempts: "desc" },
         take: atOnce,
       }),
-    /** Locks that couldn't be extended are no longer needed. */
+    /** Clears the failures to extend locks, when the destination no longer needs them. */
     async forgetLocks(destinationId: string): Promise<void> {
       // Few copies have failed attempts, so only their index is used.
-      const failed = await prisma.$queryRawUnsafe<{ id: string }[]>(
+      const failedCopies = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_attempts_idx")}
           WHERE "attempts" > 0 AND "destinationId" = ? AND "state" = 'good' LIMIT 1`,
         destinationId,
       );
-      if (failed.length === 0) return;
+      if (failedCopies.length === 0) return;
       await prisma.copy.updateMany({
         where: { destinationId, state: "good", attempts: { gt: 0 } },
         data: { attempts: 0, text: null, said: null },

@@ -8,26 +8,26 @@ export const isOnHold = ({ heldFor }: Pick<DestinationRecord, "heldFor">): boole
 
 export const describeCopyFault = (
   fault: Pick<CopyRecord, "text" | "said"> | null,
-  isInFull: boolean,
+  includesProviderText: boolean,
 ): string | null =>
   fault === null || fault.text === null
     ? null
-    : formatFullMessage({ userMessage: fault.text, said: isInFull ? (fault.said ?? "") : "" });
+    : formatFullMessage({ userMessage: fault.text, said: includesProviderText ? (fault.said ?? "") : "" });
 
 /** A good copy in a destination on hold doesn't count, and shows the reason. */
 export function toCopy(
   row: ListedCopy,
   holder: { record: DestinationRecord; isElsewhere: boolean } | undefined,
-  /** Whether to include the destination's own words. */
-  isInFull: boolean,
+  /** Whether to include the error message of the storage provider. */
+  includesProviderText: boolean,
 ): CopyPage["rows"][number] {
   const destination = holder?.record;
-  const isHeld = destination !== undefined && isOnHold(destination);
+  const isDestinationOnHold = destination !== undefined && isOnHold(destination);
   return toJson(copy, {
     ...row,
     destinationName: destination?.name ?? "",
     isElsewhere: holder?.isElsewhere ?? false,
-    state: isHeld && row.state === "good" ? "waiting" : row.state,
-    text: isHeld ? destination.heldText : describeCopyFault(row, isInFull),
+    state: isDestinationOnHold && row.state === "good" ? "waiting" : row.state,
+    text: isDestinationOnHold ? destination.heldText : describeCopyFault(row, includesProviderText),
   });
 }

@@ -41,7 +41,7 @@ function live(steps: readonly Step[], rules: Rules): number[][] {
 }
 
 const hours = fc.integer({ min: 1, max: 30 });
-/** Right for most of the time, and then wrong for a while or for good. */
+/** A clock that is right most of the time, and then wrong for a while or permanently. */
 const stepsWith = (wrong: fc.Arbitrary<number>, off: fc.Arbitrary<number> = fc.constant(0)) =>
   fc
     .array(

@@ -22,11 +22,11 @@ const rules = {
   yearly: count,
   /** The minimum age for a deletion. */
   leastDays: z.number().int().min(0).max(leastDaysMax).default(0),
-  /** By whose clocks hours, days, weeks and so on begin. */
+  /** The time zone in which hours, days, weeks and so on begin. */
   timeZone: z.string().trim().min(1).max(100).default("UTC"),
 };
 
-/** For other uses of such rules. */
+/** The rules without a scope, as destinations use them. */
 export const keepRules = z.object(rules);
 export type KeepRules = z.output<typeof keepRules>;
 
@@ -73,16 +73,16 @@ export type RetentionList = z.infer<typeof retentionList>;
 
 export const retentionRef = z.object({ id: z.string().min(1).max(60) });
 
-const typed = z.coerce.number().int().min(0).max(ruleMax).default(0);
+const countInUrl = z.coerce.number().int().min(0).max(ruleMax).default(0);
 /** Rules in a URL, where numbers are text. */
 export const typedRules = {
-  last: typed,
-  hourly: typed,
-  daily: typed,
-  weekly: typed,
-  monthly: typed,
-  yearly: typed,
-  leastDays: typed,
+  last: countInUrl,
+  hourly: countInUrl,
+  daily: countInUrl,
+  weekly: countInUrl,
+  monthly: countInUrl,
+  yearly: countInUrl,
+  leastDays: countInUrl,
   timeZone: rules.timeZone,
 };
 /** An empty datacenter means all of them. */
@@ -102,7 +102,7 @@ export type PreviewInput = z.input<typeof previewInput>;
 export const effect = z.object({ kept: z.number(), deleted: z.number(), freedBytes: z.number() });
 export type Effect = z.infer<typeof effect>;
 export const preview = z.object({
-  /** A year of this timetable in which every run went well; null: the timetable can't be read. */
+  /** A year of this schedule in which every run succeeds. null: the cron expression is invalid. */
   year: z
     .object({
       runs: z.number(),
@@ -139,7 +139,7 @@ export const whyKept = z.object({
 export type WhyKept = z.infer<typeof whyKept>;
 
 export const outlookInput = z.object({ limit: z.coerce.number().int().min(1).max(200).default(50) });
-const somewhere = { clusterId: z.string(), clusterName: z.string(), datacenter: z.string() };
+const datacenterFields = { clusterId: z.string(), clusterName: z.string(), datacenter: z.string() };
 /** The snapshots that stay because Snapkeep's database may be outdated. */
 export const oldDatabaseView = z.object({ text: z.string(), since: z.string(), snapshots: z.number() });
 export type OldDatabaseView = z.infer<typeof oldDatabaseView>;
@@ -149,7 +149,7 @@ export const outlook = z.object({
   /** Every datacenter that has snapshots. */
   places: z.array(
     z.object({
-      ...somewhere,
+      ...datacenterFields,
       /** Whether rules delete anything there. */
       isOn: z.boolean(),
       kept: z.number(),
@@ -162,7 +162,7 @@ export const outlook = z.object({
   /** The next deletions, then the snapshots on hold. */
   rows: z.array(
     z.object({
-      ...somewhere,
+      ...datacenterFields,
       snapshotId: z.string(),
       takenAt: z.string(),
       archiveBytes: z.number(),

@@ -13,32 +13,32 @@ const units: Record<Periodic, string> = {
 
 /**
  * Explains why no rule keeps a snapshot: `Not among the latest 48 hourly snapshots, and another one is kept for that day`.
- * @param good the times of past and future good snapshots of its datacenter.
+ * @param goodTimes the times of past and future good snapshots of its datacenter.
  */
 export function explainRetentionDeletion(
   { takenAt, state }: Pick<Candidate, "takenAt" | "state">,
   rules: Rules,
-  good: readonly number[],
+  goodTimes: readonly number[],
 ): string {
   const zone = createZone(rules.timeZone);
-  const next = Math.min(...good.filter((time) => time > takenAt));
+  const next = Math.min(...goodTimes.filter((time) => time > takenAt));
   // Any good snapshot of the same period replaces a stale one.
-  const before = state === "stale" ? Math.max(...good.filter((time) => time < takenAt)) : Number.NaN;
-  const rivals = [next, before].filter(Number.isFinite);
+  const before = state === "stale" ? Math.max(...goodTimes.filter((time) => time < takenAt)) : Number.NaN;
+  const neighborTimes = [next, before].filter(Number.isFinite);
   const isLast = (rule: Periodic): boolean =>
-    rivals.every((time) => toPeriodNumber(rule, time, zone) !== toPeriodNumber(rule, takenAt, zone));
-  const active = ruleNames.filter((rule): rule is Periodic => rule !== "last" && rules[rule] > 0);
-  const counted = active.findLast(isLast);
-  const yields = active.find((rule) => !isLast(rule));
+    neighborTimes.every((time) => toPeriodNumber(rule, time, zone) !== toPeriodNumber(rule, takenAt, zone));
+  const activeRules = ruleNames.filter((rule): rule is Periodic => rule !== "last" && rules[rule] > 0);
+  const countingRule = activeRules.findLast(isLast);
+  const replacingRule = activeRules.find((rule) => !isLast(rule));
   const latest =
-    counted !== undefined
-      ? `the latest ${formatCountedNoun(rules[counted], `${counted} snapshot`)}`
+    countingRule !== undefined
+      ? `the latest ${formatCountedNoun(rules[countingRule], `${countingRule} snapshot`)}`
       : rules.last > 0
         ? `the latest ${formatCountedNoun(rules.last, "snapshot")}`
         : null;
-  if (yields !== undefined) {
+  if (replacingRule !== undefined) {
     const other = latest === null ? "Another snapshot" : `Not among ${latest}, and another one`;
-    return `${other} is kept for that ${units[yields]}`;
+    return `${other} is kept for that ${units[replacingRule]}`;
   }
   return latest === null
     ? `Retention keeps snapshots for ${pluralize(rules.leastDays, "day")}`

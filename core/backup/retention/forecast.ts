@@ -5,16 +5,16 @@ import { type Candidate, planRetention, type Rules } from "./plan.ts";
 export type Going = { id: string; at: number };
 export type Forecast = { ids: readonly string[]; first: readonly Going[] };
 
-type Dated = Candidate & { nowByItsClock: number };
-type Coming = {
+type ClockedCandidate = Candidate & { nowByItsClock: number };
+type ForecastOptions = {
   now: number;
   /** The end of the forecast. */
   until: number;
   /** When snapshots will be taken until then, in order. */
   runs: readonly number[];
-  /** How many need an exact time, because finding each takes several plans. */
+  /** How many deletions need an exact time. Finding each takes several plans. */
   most: number;
-  /** Those that go at this time or later need no exact time either. */
+  /** Deletions at this time or later need no exact time either. */
   before?: number;
 };
 
@@ -23,9 +23,9 @@ type Coming = {
  * the first ones will be deleted.
  */
 export function forecastDeletions(
-  candidates: readonly Dated[],
+  candidates: readonly ClockedCandidate[],
   rules: Rules,
-  { now, until, runs, most, before = Number.POSITIVE_INFINITY }: Coming,
+  { now, until, runs, most, before = Number.POSITIVE_INFINITY }: ForecastOptions,
 ): Forecast {
   const ageEnds = candidates.map(
     ({ takenAt, receivedAt, nowByItsClock }) =>
@@ -34,47 +34,55 @@ export function forecastDeletions(
   const moments = [now, ...runs, ...ageEnds].filter((time) => time >= now && time <= until);
   const times = [...new Set(moments)].sort((a, b) => a - b);
 
-  const older = candidates.map((candidate) => ({ ...candidate }));
-  const coming = runs.map(toCandidate);
+  const existingSnapshots = candidates.map((candidate) => ({ ...candidate }));
+  const futureSnapshots = runs.map(toCandidate);
   // While nothing is lost, the next run takes over as the latest snapshot without a loss.
-  const whole = older.find(({ lacksNone }) => lacksNone);
+  const latestWithoutLoss = existingSnapshots.find(({ lacksNone }) => lacksNone);
   const isReplaced =
-    whole !== undefined &&
-    older.every(({ state, takenAt }) => state !== "verified" || takenAt <= whole.takenAt);
+    latestWithoutLoss !== undefined &&
+    existingSnapshots.every(
+      ({ state, takenAt }) => state !== "verified" || takenAt <= latestWithoutLoss.takenAt,
+    );
   const listIdsExpiredBy = (time: number): string[] => {
-    if (isReplaced) whole.lacksNone = runs.every((run) => run > time);
-    older.forEach((candidate, at) => {
+    if (isReplaced) latestWithoutLoss.lacksNone = runs.every((run) => run > time);
+    existingSnapshots.forEach((candidate, at) => {
       candidate.nowByItsClock = (candidates[at]?.nowByItsClock ?? now) + time - now;
     });
     const reasons = planRetention(
-      [...older, ...coming.filter(({ takenAt }) => takenAt <= time)],
+      [...existingSnapshots, ...futureSnapshots.filter(({ takenAt }) => takenAt <= time)],
       rules,
       time,
     );
-    return older.filter(({ id }) => reasons.get(id)?.length === 0).map(({ id }) => id);
+    return existingSnapshots.filter(({ id }) => reasons.get(id)?.length === 0).map(({ id }) => id);
   };
 
   const first: Going[] = [];
   /** A deleted snapshot never returns, so a period with the same result at both ends needs no search. */
-  const search = (from: number, gone: readonly string[], to: number, goneThen: readonly string[]): void => {
-    if (first.length >= most || goneThen.length === gone.length) return;
+  const bisectExpiries = (
+    from: number,
+    expiredAtStart: readonly string[],
+    to: number,
+    expiredAtEnd: readonly string[],
+  ): void => {
+    if (first.length >= most || expiredAtEnd.length === expiredAtStart.length) return;
     if (to - from > 1) {
       const middle = Math.floor((from + to) / 2);
-      const goneMeanwhile = listIdsExpiredBy(times[middle] ?? now);
-      search(from, gone, middle, goneMeanwhile);
-      search(middle, goneMeanwhile, to, goneThen);
+      const expiredAtMiddle = listIdsExpiredBy(times[middle] ?? now);
+      bisectExpiries(from, expiredAtStart, middle, expiredAtMiddle);
+      bisectExpiries(middle, expiredAtMiddle, to, expiredAtEnd);
       return;
     }
-    const alreadyExpired = new Set(gone);
+    const alreadyExpired = new Set(expiredAtStart);
     first.push(
-      ...goneThen.filter((id) => !alreadyExpired.has(id)).map((id) => ({ id, at: times[to] ?? now })),
+      ...expiredAtEnd.filter((id) => !alreadyExpired.has(id)).map((id) => ({ id, at: times[to] ?? now })),
     );
   };
   const last = times.length - 1;
-  const goneAtLast = listIdsExpiredBy(times[last] ?? now);
+  const finallyExpired = listIdsExpiredBy(times[last] ?? now);
   const end = times.findLastIndex((time) => time < before);
-  if (end >= 0) search(-1, [], end, end === last ? goneAtLast : listIdsExpiredBy(times[end] ?? now));
-  return { ids: goneAtLast, first: first.slice(0, most) };
+  if (end >= 0)
+    bisectExpiries(-1, [], end, end === last ? finallyExpired : listIdsExpiredBy(times[end] ?? now));
+  return { ids: finallyExpired, first: first.slice(0, most) };
 }
 
 const toCandidate = (takenAt: number): Candidate => ({

@@ -73,7 +73,7 @@ it("snapshots without a first copy stay for two weeks, or until they have one", 
   expect(await left()).toEqual(ids.slice(-2));
 });
 
-it("two weeks without a copy are enough", async () => {
+it("a snapshot is deleted after two weeks without a copy", async () => {
   passedMs += 14 * dayMs;
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual(ids.slice(-2));

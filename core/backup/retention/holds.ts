@@ -14,11 +14,11 @@ const copyWaitMs = 14 * 24 * 3_600_000;
  */
 export type Hold = "copy" | "failure" | "loss" | "notice" | "old database" | "outage";
 type Attempt = { state: SnapshotState } | null;
-type Dated = Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt">;
+type SnapshotTimes = Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt">;
 /** Whether a loss or an outage keeps a snapshot and its copies. */
 export type LossHolds = (
   scope: Scope,
-  snapshot: Pick<Dated, "id" | "takenAt">,
+  snapshot: Pick<SnapshotTimes, "id" | "takenAt">,
 ) => "loss" | "notice" | "outage" | null;
 
 export type SharedHoldDeps = {
@@ -40,12 +40,12 @@ export async function loadSharedHoldFinder(
   scope: Scope,
   attempt: Attempt,
   deps: SharedHoldDeps,
-): Promise<(snapshot: Dated) => Hold[]> {
-  const lossHoldOf = await deps.lossHolds(scope);
+): Promise<(snapshot: SnapshotTimes) => Hold[]> {
+  const findLossHold = await deps.lossHolds(scope);
   const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
   return ({ id, takenAt, receivedAt, seenAt }) => {
-    const byLoss = lossHoldOf(scope, { id, takenAt });
-    const holds: Hold[] = byLoss === null ? [] : [byLoss];
+    const lossHold = findLossHold(scope, { id, takenAt });
+    const holds: Hold[] = lossHold === null ? [] : [lossHold];
     // An archive that is imported later can be from before, too.
     if (seenAt - Math.max(0, receivedAt - takenAt) <= oldUntil) holds.push("old database");
     if (attempt !== null && attempt.state !== "verified") holds.push("failure");
@@ -56,15 +56,18 @@ export async function loadSharedHoldFinder(
 /** Finds what protects each of these snapshots besides the rules. */
 export async function loadSnapshotHolds(
   dc: Datacenter,
-  unwanted: readonly Dated[],
+  expiredSnapshots: readonly SnapshotTimes[],
   attempt: Attempt,
   deps: HoldDeps,
 ): Promise<Map<string, Hold[]>> {
-  const shared = await loadSharedHoldFinder(dc, attempt, deps);
-  const young = unwanted.filter(({ seenAt }) => deps.clock.seenMs() - seenAt < copyWaitMs);
-  const waiting = young.length === 0 ? new Set() : await deps.waitingForFirstCopy(young.map(({ id }) => id));
-  const holds = new Map(unwanted.map((snapshot) => [snapshot.id, shared(snapshot)]));
-  for (const { id } of young) if (waiting.has(id)) holds.get(id)?.push("copy");
+  const listSharedHolds = await loadSharedHoldFinder(dc, attempt, deps);
+  const recentSnapshots = expiredSnapshots.filter(({ seenAt }) => deps.clock.seenMs() - seenAt < copyWaitMs);
+  const awaitingCopyIds =
+    recentSnapshots.length === 0
+      ? new Set()
+      : await deps.waitingForFirstCopy(recentSnapshots.map(({ id }) => id));
+  const holds = new Map(expiredSnapshots.map((snapshot) => [snapshot.id, listSharedHolds(snapshot)]));
+  for (const { id } of recentSnapshots) if (awaitingCopyIds.has(id)) holds.get(id)?.push("copy");
   return holds;
 }
 

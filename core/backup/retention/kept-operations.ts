@@ -18,15 +18,19 @@ type Deps = {
 };
 
 const rowsMax = 200;
-const nothing: KeptList = { count: 0, bytes: 0, rows: [] };
+const emptyList: KeptList = { count: 0, bytes: 0, rows: [] };
 const target = { kind: "retention", id: null, label: "retention" };
 
 async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promise<KeptList> {
-  const old = await oldDatabase.read();
+  const oldDatabaseFinding = await oldDatabase.read();
   // The list reads all snapshots and copies, and is usually empty.
-  const unknown = await Promise.all((await retentionStore.destinationIds()).map(copyStore.unaccepted));
-  if (old === null && unknown.every((count) => count === 0)) return nothing;
-  const rows = await retentionStore.kept(new Date(old?.atMs ?? -1), new Date(old?.seenMs ?? -1), rowsMax);
+  const unacceptedCounts = await Promise.all((await retentionStore.destinationIds()).map(copyStore.unaccepted));
+  if (oldDatabaseFinding === null && unacceptedCounts.every((count) => count === 0)) return emptyList;
+  const rows = await retentionStore.kept(
+    new Date(oldDatabaseFinding?.atMs ?? -1),
+    new Date(oldDatabaseFinding?.seenMs ?? -1),
+    rowsMax,
+  );
   return {
     count: Number(rows[0]?.count ?? 0),
     bytes: Number(rows[0]?.allBytes ?? 0),
@@ -38,7 +42,9 @@ async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promi
       bytes: Number(bytes),
       isInHistory: Number(inHistory) > 0,
       reason:
-        foundIn === null ? (old?.text ?? "") : `Found in ${foundIn}, but unknown to Snapkeep's database.`,
+        foundIn === null
+          ? (oldDatabaseFinding?.text ?? "")
+          : `Found in ${foundIn}, but unknown to Snapkeep's database.`,
     })),
   };
 }
@@ -46,9 +52,10 @@ async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promi
 async function releaseKept({ retentionStore, copyStore, oldDatabase }: Deps, tx: Tx): Promise<void> {
   const isOld = (await oldDatabase.read(tx)) !== null;
   if (isOld) await oldDatabase.release(tx);
-  let accepted = 0;
-  for (const id of await retentionStore.destinationIds()) accepted += await copyStore.accept(id, tx);
-  if (!isOld && accepted === 0) throw createConflictError("No snapshots are waiting to be released.");
+  let acceptedCount = 0;
+  for (const id of await retentionStore.destinationIds())
+    acceptedCount += await copyStore.accept(id, tx);
+  if (!isOld && acceptedCount === 0) throw createConflictError("No snapshots are waiting to be released.");
 }
 
 /** Lists and releases what an outdated database keeps, together with the unknown snapshots in destinations. */
@@ -61,7 +68,7 @@ export const createKeptOperations = (deps: Deps) => ({
     auditAction: "retention.kept",
     target: () => target,
     // The list covers all clusters.
-    run: async ({ reach }) => (reach === null ? listKept(deps) : nothing),
+    run: async ({ reach }) => (reach === null ? listKept(deps) : emptyList),
   }),
   "retention.releaseKept": defineOperation({
     api: ["POST /retention/kept/release", "Apply the rules to all snapshots that are kept beyond them"],

@@ -48,7 +48,10 @@ export function createOldDatabase(deps: {
   log: Logger;
 }) {
   const { store, clock, log } = deps;
-  /** Findings are told apart by their time, so this one keeps that of the start. */
+  /**
+   * Used if the stored finding is unreadable. Findings are identified by their time, so this one has the time of the
+   * start.
+   */
   const unreadable = finding.parse({
     text: causeTexts.unreadable,
     atMs: clock.nowMs(),
@@ -67,7 +70,7 @@ export function createOldDatabase(deps: {
 
   async function note(cause: OldDatabaseCause): Promise<void> {
     const before = await read();
-    // That it is a copy explains everything that it finds later.
+    // If the database is a copy, that explains all later findings, so their causes don't replace it.
     const { text, isCopy } = before?.isCopy
       ? before
       : { text: causeTexts[cause], isCopy: cause === "restored" || cause === "copied" };

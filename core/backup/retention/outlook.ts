@@ -25,60 +25,68 @@ type Row = Outlook["rows"][number];
 export function createOutlook(deps: OutlookDeps) {
   const { retention, snapshots, clock } = deps;
 
-  /** What is the same for all datacenters. */
-  async function prepare(datacenters: readonly Held[]) {
+  /** Loads the inputs that all datacenters share. */
+  async function loadSharedInputs(datacenters: readonly Held[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
     const lossHolds = deps.lossHolds();
-    const old = deps.oldDatabase.read();
-    const waiting = deps.waitingForFirstCopy(null);
-    const [candidatesOf, runsOf, attempts] = await Promise.all([
+    const oldDatabaseFinding = deps.oldDatabase.read();
+    const awaitingCopyIds = deps.waitingForFirstCopy(null);
+    const [loadCandidates, getRunTimes, attempts] = await Promise.all([
       retention.prepareCandidateLoader(datacenters.filter(({ retention }) => retention?.enabled)),
       deps.runsUntil(new Date(until)),
       snapshots.lastAttempts(datacenters),
       lossHolds,
-      old,
-      waiting,
+      oldDatabaseFinding,
+      awaitingCopyIds,
     ]);
     const holdDeps = {
       clock: deps.clock,
       lossHolds: () => lossHolds,
-      oldDatabase: { read: () => old },
-      waitingForFirstCopy: () => waiting,
+      oldDatabase: { read: () => oldDatabaseFinding },
+      waitingForFirstCopy: () => awaitingCopyIds,
     };
-    return { now, until, candidatesOf, runsOf, attempts, holdDeps };
+    return { now, until, candidatesOf: loadCandidates, runsOf: getRunTimes, attempts, holdDeps };
   }
 
   /** @param before later deletions aren't shown, because other datacenters have enough earlier ones */
   async function loadUpcomingDeletions(
     dc: Held,
-    { now, until, candidatesOf, runsOf, attempts, holdDeps }: Awaited<ReturnType<typeof prepare>>,
+    {
+      now,
+      until,
+      candidatesOf: loadCandidates,
+      runsOf: getRunTimes,
+      attempts,
+      holdDeps,
+    }: Awaited<ReturnType<typeof loadSharedInputs>>,
     { most, before }: { most: number; before: number },
   ): Promise<{ count: number; rows: Row[] }> {
     const { clusterId, clusterName, datacenter, retention: rules } = dc;
     if (!rules?.enabled) return { count: 0, rows: [] };
-    const runs = runsOf(dc);
-    const rows = await candidatesOf(dc);
-    const coming = { now, until, runs, most };
-    const early = forecastDeletions(rows, rules, { ...coming, before });
-    const ids = new Set(early.ids);
-    const unwanted = rows.filter(({ id }) => ids.has(id));
+    const runs = getRunTimes(dc);
+    const rows = await loadCandidates(dc);
+    const forecastOptions = { now, until, runs, most };
+    const earlyForecast = forecastDeletions(rows, rules, { ...forecastOptions, before });
+    const ids = new Set(earlyForecast.ids);
+    const expiredSnapshots = rows.filter(({ id }) => ids.has(id));
     const attempt = attempts.get(toScopeKey(dc)) ?? null;
-    const holds = await loadSnapshotHolds(dc, unwanted, attempt, holdDeps);
+    const holds = await loadSnapshotHolds(dc, expiredSnapshots, attempt, holdDeps);
     // A snapshot on hold is shown whatever its time.
     const hasHolds = [...holds.values()].some((snapshotHolds) => snapshotHolds.length > 0);
-    const { first } = hasHolds && before <= until ? forecastDeletions(rows, rules, coming) : early;
+    const { first } =
+      hasHolds && before <= until ? forecastDeletions(rows, rules, forecastOptions) : earlyForecast;
     const byId = new Map(rows.map((row) => [row.id, row]));
-    const going = first.flatMap(({ id, at }) => {
+    const upcomingDeletions = first.flatMap(({ id, at }) => {
       const row = byId.get(id);
       return row === undefined ? [] : [{ row, at }];
     });
-    const good = rows.filter(({ state }) => state === "verified").map(({ takenAt }) => takenAt);
+    const goodTimes = rows.filter(({ state }) => state === "verified").map(({ takenAt }) => takenAt);
     const beginsAt = retention.computeGracePeriodEnd(rules).getTime();
     return {
       count: ids.size,
-      rows: going.map(({ row, at }) => {
-        const words = describeRetentionHolds(holds.get(row.id) ?? [], attempt);
+      rows: upcomingDeletions.map(({ row, at }) => {
+        const holdText = describeRetentionHolds(holds.get(row.id) ?? [], attempt);
         return {
           clusterId,
           clusterName,
@@ -86,9 +94,9 @@ export function createOutlook(deps: OutlookDeps) {
           snapshotId: row.id,
           takenAt: new Date(row.takenAt).toISOString(),
           archiveBytes: row.archiveBytes,
-          at: words === null ? new Date(Math.max(at, beginsAt)).toISOString() : null,
-          why: explainRetentionDeletion(row, rules, [...good, ...runs.filter((run) => run <= at)]),
-          held: words,
+          at: holdText === null ? new Date(Math.max(at, beginsAt)).toISOString() : null,
+          why: explainRetentionDeletion(row, rules, [...goodTimes, ...runs.filter((run) => run <= at)]),
+          held: holdText,
         };
       }),
     };
@@ -103,24 +111,24 @@ export function createOutlook(deps: OutlookDeps) {
   }
 
   async function withForecast({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
-    const seen = await listReachableDatacenters(reach);
-    const shared = await prepare(seen);
+    const visibleDatacenters = await listReachableDatacenters(reach);
+    const shared = await loadSharedInputs(visibleDatacenters);
     let count = 0;
     const rows: Row[] = [];
     /** The earliest deletions so far. */
     const times: number[] = [];
-    for (const dc of seen) {
+    for (const dc of visibleDatacenters) {
       // Each datacenter takes a moment, so other requests get a turn.
       await nextTurn();
       const before = times[limit - 1] ?? Number.POSITIVE_INFINITY;
-      const going = await loadUpcomingDeletions(dc, shared, { most: limit, before });
-      count += going.count;
-      rows.push(...going.rows);
-      for (const { at } of going.rows) if (at !== null) times.push(Date.parse(at));
+      const upcomingDeletions = await loadUpcomingDeletions(dc, shared, { most: limit, before });
+      count += upcomingDeletions.count;
+      rows.push(...upcomingDeletions.rows);
+      for (const { at } of upcomingDeletions.rows) if (at !== null) times.push(Date.parse(at));
       times.sort((a, b) => a - b).splice(limit);
     }
     return {
-      places: await loadStorageSummaries(seen),
+      places: await loadStorageSummaries(visibleDatacenters),
       count,
       rows: pickFirstRows(rows, limit),
     };
@@ -135,10 +143,10 @@ export function createOutlook(deps: OutlookDeps) {
 /** The next deletions first, then the snapshots on hold. At least one of those is always included. */
 function pickFirstRows(rows: readonly Row[], limit: number): Row[] {
   const rowsOnHold = rows.filter(({ at }) => at === null);
-  const timed = rows
+  const scheduledRows = rows
     .filter(({ at }) => at !== null)
     .sort((a, b) => Date.parse(a.at ?? "") - Date.parse(b.at ?? ""));
-  const first = timed.slice(0, rowsOnHold.length === 0 ? limit : Math.max(1, limit - 1));
+  const first = scheduledRows.slice(0, rowsOnHold.length === 0 ? limit : Math.max(1, limit - 1));
   return [...first, ...rowsOnHold].slice(0, limit);
 }
 

@@ -1,23 +1,23 @@
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import type { Candidate } from "./plan.ts";
 
-/** More than a clock gains or loses without being set. */
-const setMs = 60_000;
+/** A larger difference means that the clock was set, because no clock drifts that far. */
+const clockChangeMsMin = 60_000;
 
 export type Now = {
   /** The current wall-clock time. */
   wallMs: number;
-  /** The time that Snapkeep saw pass, see core/engine/db/seen-time.ts. */
+  /** Snapkeep's running time, see core/engine/db/seen-time.ts. */
   seenMs: number;
 };
 
 /**
- * The current time of a clock that showed `wallMs` at a moment and was never changed, if it had only run together with
- * Snapkeep.
+ * What a clock that showed `atMs` at the running time `seenAtMs` would show now, if it was never set and only ran while
+ * Snapkeep did.
  */
 export function projectClockToNow(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now): number {
   const ownMs = atMs + seenMs - seenAtMs;
-  return Math.abs(ownMs - wallMs) < setMs ? wallMs : ownMs;
+  return Math.abs(ownMs - wallMs) < clockChangeMsMin ? wallMs : ownMs;
 }
 
 /**
@@ -33,24 +33,24 @@ export function withOwnClocks<
   const byArrival = rows.toSorted((a, b) => b.seenAt - a.seenAt);
   const setBacks = new Map<string, number>();
   /** The first arrival after each set-back of the clock, beginning with the latest set-back. */
-  const begins = [wallMs];
-  let ahead = wallMs - seenMs;
+  const periodStarts = [wallMs];
+  let lastOffsetMs = wallMs - seenMs;
   for (const { id, receivedAt, seenAt } of byArrival) {
     const clockOffsetMs = receivedAt - seenAt;
-    if (clockOffsetMs > ahead + setMs) begins.push(receivedAt);
-    ahead = clockOffsetMs;
-    begins[begins.length - 1] = receivedAt;
-    setBacks.set(id, begins.length - 1);
+    if (clockOffsetMs > lastOffsetMs + clockChangeMsMin) periodStarts.push(receivedAt);
+    lastOffsetMs = clockOffsetMs;
+    periodStarts[periodStarts.length - 1] = receivedAt;
+    setBacks.set(id, periodStarts.length - 1);
   }
   /** A file contains its own creation time, so it counts the set-backs since then. */
-  const setBacksOfFile = (takenAt: number): number => {
-    const beginIndex = begins.findIndex((begin) => takenAt >= begin);
-    return beginIndex === -1 ? begins.length - 1 : beginIndex;
+  const countSetBacksSince = (takenAt: number): number => {
+    const beginIndex = periodStarts.findIndex((begin) => takenAt >= begin);
+    return beginIndex === -1 ? periodStarts.length - 1 : beginIndex;
   };
   // The spread comes last: with fields after it, Node 20 needs ten times as long.
   return rows.map((row) => ({
     nowByItsClock: projectClockToNow(row.receivedAt, row.seenAt, { wallMs, seenMs }),
-    clockSetBacks: row.isFile ? setBacksOfFile(row.takenAt) : (setBacks.get(row.id) ?? 0),
+    clockSetBacks: row.isFile ? countSetBacksSince(row.takenAt) : (setBacks.get(row.id) ?? 0),
     ...row,
   }));
 }

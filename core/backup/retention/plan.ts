@@ -99,10 +99,11 @@ export function planRetention(
 ): Map<string, readonly Reason[]> {
   const reasons = collectKeepReasons(candidates, rules, now);
   if (!candidates.some(({ isUpload }) => isUpload)) return reasons;
-  const taken = candidates.filter(({ isUpload }) => !isUpload);
-  for (const [id, ownReasons] of collectKeepReasons(taken, rules, now)) {
-    const further = reasons.get(id)?.filter(({ by }) => !ownReasons.some((reason) => reason.by === by)) ?? [];
-    reasons.set(id, [...ownReasons, ...further]);
+  const takenSnapshots = candidates.filter(({ isUpload }) => !isUpload);
+  for (const [id, ownReasons] of collectKeepReasons(takenSnapshots, rules, now)) {
+    const otherReasons =
+      reasons.get(id)?.filter(({ by }) => !ownReasons.some((reason) => reason.by === by)) ?? [];
+    reasons.set(id, [...ownReasons, ...otherReasons]);
   }
   return reasons;
 }
@@ -149,7 +150,10 @@ type Keep = (snapshot: Candidate, by: Reason["by"], until?: number | null, isCer
 
 /** Until when a snapshot will certainly stay. null: new snapshots can replace it at any time. */
 export function findGuaranteedKeepTime(reasons: readonly Reason[]): number | null {
-  const times = reasons.flatMap(({ until, isCertain }) => (isCertain && until !== null ? [until] : []));
+  const times = reasons
+    .filter(({ isCertain }) => isCertain)
+    .map(({ until }) => until)
+    .filter((until) => until !== null);
   return times.length === 0 ? null : Math.max(...times);
 }
 
@@ -205,31 +209,31 @@ function keepPeriods(
   let count = 0;
   const setBacks = counted.reduce((highest, snapshot) => Math.max(highest, countClockSetBacks(snapshot)), 0);
   let oldestMs = 0;
-  let keeper: Candidate | null = null;
+  let periodSnapshot: Candidate | null = null;
   let period = Number.NaN;
   const closePeriod = () => {
-    if (keeper === null) return;
-    const runningPeriod = toPeriod(now - computeAgeMs(keeper));
+    if (periodSnapshot === null) return;
+    const runningPeriod = toPeriod(now - computeAgeMs(periodSnapshot));
     if (keptPeriods.size >= limit && !keptPeriods.has(runningPeriod)) return;
     if (count >= limit + wrongPeriods * (1 + setBacks)) return;
     keptPeriods.add(runningPeriod);
     count += 1;
-    oldestMs = Math.max(oldestMs, computeAgeMs(keeper));
-    const openPeriod = toPeriod((keeper.nowByItsClock ?? now) - lateMs);
-    keep(keeper, rule, zone.toUtc(begin(period + limit)), period < openPeriod);
+    oldestMs = Math.max(oldestMs, computeAgeMs(periodSnapshot));
+    const openPeriod = toPeriod((periodSnapshot.nowByItsClock ?? now) - lateMs);
+    keep(periodSnapshot, rule, zone.toUtc(begin(period + limit)), period < openPeriod);
   };
   for (const snapshot of counted) {
     // Most of a long history is too old for the rule, and asking the zone is slow.
     if (keptPeriods.size >= limit && computeAgeMs(snapshot) > oldestMs + longestMs) continue;
     const snapshotPeriod = toPeriod(snapshot.takenAt);
     if (
-      keeper === null ||
+      periodSnapshot === null ||
       snapshotPeriod !== period ||
-      countClockSetBacks(snapshot) !== countClockSetBacks(keeper)
+      countClockSetBacks(snapshot) !== countClockSetBacks(periodSnapshot)
     ) {
       closePeriod();
-      [period, keeper] = [snapshotPeriod, snapshot];
-    } else if (keeper.state === "stale" && snapshot.state === "verified") keeper = snapshot;
+      [period, periodSnapshot] = [snapshotPeriod, snapshot];
+    } else if (periodSnapshot.state === "stale" && snapshot.state === "verified") periodSnapshot = snapshot;
   }
   closePeriod();
 }

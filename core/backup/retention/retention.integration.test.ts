@@ -123,7 +123,7 @@ it("a month of failed snapshots deletes nothing, and shows the reason", async ()
   await expect.poll(kept).toEqual([id]);
 });
 
-it("a pin with an end is taken away when it comes, with an entry in the log", async () => {
+it("a pin with an end date is removed at that time, with an audit entry", async () => {
   const [first = ""] = ids;
   const until = new Date(nowMs + dayMs).toISOString();
   await snapkeep.execute("snapshots.pin", { id: first, pinned: true, until });

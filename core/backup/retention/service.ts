@@ -44,7 +44,7 @@ export type RetentionServiceDeps = {
    * For each of some datacenters, the latest snapshot with the usual number of records, and the latest one that
    * doesn't even lack a few. A slow drain is restored from them.
    */
-  loadFullSnapshotFinder: (datacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
+  loadFullSnapshotFinder: (listDatacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
   lossHolds: SharedHoldDeps["lossHolds"];
   managed: Managed;
   clock: SeenClock;
@@ -65,13 +65,13 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   const { store, clusters, snapshots, managed, clock } = deps;
 
   /** Leaves out snapshots of removed clusters, which have no rules. */
-  async function datacenters(): Promise<Held[]> {
-    const [retentions, names, seen] = await Promise.all([
+  async function listDatacenters(): Promise<Held[]> {
+    const [retentions, names, snapshotDatacenters] = await Promise.all([
       store.list(),
       clusters.names(),
       snapshots.datacenters(),
     ]);
-    return seen.flatMap(({ clusterId, datacenter }) => {
+    return snapshotDatacenters.flatMap(({ clusterId, datacenter }) => {
       const clusterName = names.get(clusterId);
       if (clusterName === undefined) return [];
       return [
@@ -81,10 +81,10 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   /** @returns a function that reads all snapshots of one of these datacenters, with what the rules need to know. */
-  async function prepareCandidateLoader(datacenters: readonly Datacenter[], now = readClocks(clock)) {
-    const fullOf = await deps.loadFullSnapshotFinder(datacenters);
+  async function prepareCandidateLoader(listDatacenters: readonly Datacenter[], now = readClocks(clock)) {
+    const findFullSnapshots = await deps.loadFullSnapshotFinder(listDatacenters);
     return async (dc: Datacenter) => {
-      const { latest, withoutLoss } = fullOf(dc);
+      const { latest, withoutLoss } = findFullSnapshots(dc);
       return withOwnClocks(await snapshots.listKeptSnapshots(dc), now).map((row) =>
         Object.assign(row, { isFull: row.id === latest, lacksNone: row.id === withoutLoss }),
       );
@@ -94,16 +94,19 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
   async function judge(dc: Datacenter, rules: Rules) {
     const now = readClocks(clock);
-    const candidatesOf = await prepareCandidateLoader([dc], now);
-    const rows = await candidatesOf(dc);
+    const loadCandidates = await prepareCandidateLoader([dc], now);
+    const rows = await loadCandidates(dc);
     const reasons = planRetention(rows, rules, now.wallMs);
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
   }
 
-  /** The same, and whether a loss keeps each, for answers about what will be deleted. */
+  /** Like `loadKeepReasons`, and also says whether a loss keeps each snapshot. */
   async function judgeWithLosses(dc: Datacenter, rules: Rules) {
-    const holdOf = await deps.lossHolds(dc);
-    return (await judge(dc, rules)).map((judgement) => ({ ...judgement, hold: holdOf(dc, judgement.row) }));
+    const findLossHold = await deps.lossHolds(dc);
+    return (await judge(dc, rules)).map((judgement) => ({
+      ...judgement,
+      hold: findLossHold(dc, judgement.row),
+    }));
   }
 
   /** Until when a change can be reverted, by the current clock. */
@@ -115,7 +118,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   return {
-    datacenters,
+    datacenters: listDatacenters,
     prepareCandidateLoader,
     judge,
     computeGracePeriodEnd,
@@ -134,14 +137,14 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     },
 
     async list(reach: Reach): Promise<RetentionList> {
-      const seen = (await datacenters()).filter((dc) => isPartlyInReach(reach, dc));
+      const snapshotDatacenters = (await listDatacenters()).filter((dc) => isPartlyInReach(reach, dc));
       const names = await clusters.names();
-      const lastRuns = await store.lastRuns(seen);
-      const used = new Set(seen.map(({ retention }) => retention?.id));
+      const lastRuns = await store.lastRuns(snapshotDatacenters);
+      const usedRetentionIds = new Set(snapshotDatacenters.map(({ retention }) => retention?.id));
       return {
         retentions: (await store.list()).flatMap((record) => {
           const clusterName = names.get(record.clusterId);
-          const isShown = used.has(record.id) || isPartlyInReach(reach, record);
+          const isShown = usedRetentionIds.has(record.id) || isPartlyInReach(reach, record);
           return clusterName === undefined || !isShown
             ? []
             : [
@@ -152,7 +155,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
                 },
               ];
         }),
-        places: seen.map(({ retention, ...dc }) => ({
+        places: snapshotDatacenters.map(({ retention, ...dc }) => ({
           ...dc,
           retentionId: retention?.enabled ? retention.id : null,
           lastRun: toRun(lastRuns.get(toScopeKey(dc)) ?? null),
@@ -183,7 +186,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         id: before?.id ?? newRetentionId(),
         byName,
         createdAt: before?.createdAt ?? now,
-        // Its hour of grace begins with a change, and saving the same again is none.
+        // The grace period starts with a change, so saving the same rules again keeps the old time.
         ...(before !== null && isAlreadySaved(before, input)
           ? { updatedAt: before.updatedAt, seenAt: before.seenAt }
           : { updatedAt: now, seenAt: new Date(clock.seenMs()) }),
@@ -205,7 +208,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const datacenterOverrides = (await store.list()).filter(
         (retention) => retention.clusterId === clusterId && retention.datacenter !== null,
       );
-      const concerned = (await datacenters()).filter(
+      const affectedDatacenters = (await listDatacenters()).filter(
         (dc) =>
           dc.clusterId === clusterId &&
           isPartlyInReach(reach, dc) &&
@@ -213,9 +216,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             ? datacenterOverrides.every((override) => override.datacenter !== dc.datacenter)
             : dc.datacenter === datacenter),
       );
-      const byDatacenter = await Promise.all(concerned.map((dc) => judgeWithLosses(dc, rules)));
+      const byDatacenter = await Promise.all(affectedDatacenters.map((dc) => judgeWithLosses(dc, rules)));
       const judged = byDatacenter.flat();
-      const timetable = isReadable({ cron, timeZone }, now) ? { cron, timeZone } : null;
+      const timetable = isValidTimetable({ cron, timeZone }, now) ? { cron, timeZone } : null;
       const until = now + dayMs;
       const runs =
         timetable === null ? [] : listRunTimesUntil(timetable, new Date(now), new Date(until)).map(Number);
@@ -229,16 +232,16 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             ).ids,
         ),
       );
-      const going = judged
+      const expiredSnapshots = judged
         .filter(({ reasons, hold }) => reasons.length === 0 && hold === null)
         .map(({ row }) => row);
       const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
       return {
         year: timetable && (await simulateInThread(timetable, rules, now)),
         now: {
-          kept: judged.length - going.length,
-          deleted: going.length,
-          freedBytes: sumKeptBytes(going),
+          kept: judged.length - expiredSnapshots.length,
+          deleted: expiredSnapshots.length,
+          freedBytes: sumKeptBytes(expiredSnapshots),
         },
         expiring: judged.filter(
           ({ row, reasons, hold }) => reasons.length > 0 && hold === null && expiredIds.has(row.id),
@@ -249,7 +252,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async why(id: string): Promise<WhyKept> {
       const { clusterId, datacenter } = await snapshots.get(id);
-      const ownDatacenter = (await datacenters()).find(
+      const ownDatacenter = (await listDatacenters()).find(
         (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
       );
       if (!ownDatacenter?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
@@ -282,7 +285,7 @@ const toView = ({ by, until }: Reason) => ({
   until: until === null ? null : new Date(until).toISOString(),
 });
 
-function isReadable(table: { cron: string; timeZone: string }, now: number): boolean {
+function isValidTimetable(table: { cron: string; timeZone: string }, now: number): boolean {
   try {
     assertTimetable(table, new Date(now));
     return true;

@@ -52,8 +52,8 @@ it("runs every minute are combined, with the same result", () => {
     isProven: false,
   }));
   const whole = planRetention(candidates, rules, now);
-  expect(kept.flatMap(({ at, by }) => (by.includes("hourly") ? [at] : []))).toEqual(
-    candidates.flatMap(({ id }) => (whole.get(id)?.some(({ by }) => by === "hourly") ? [id] : [])),
+  expect(kept.filter(({ by }) => by.includes("hourly")).map(({ at }) => at)).toEqual(
+    candidates.filter(({ id }) => whole.get(id)?.some(({ by }) => by === "hourly")).map(({ id }) => id),
   );
 });
 

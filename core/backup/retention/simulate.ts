@@ -54,11 +54,11 @@ function listPastYearRuns(
   table: Timetable,
   { last, hourly, leastDays }: Omit<Rules, "timeZone">,
 ) {
-  const clocks = createZone(table.timeZone);
-  const nowThere = clocks.toLocal(now);
-  const { dates, minutes } = listRunsOfPastYear(table, Math.floor(nowThere / dayMs) * dayMs);
+  const zone = createZone(table.timeZone);
+  const localNowMs = zone.toLocal(now);
+  const { dates, minutes } = listRunsOfPastYear(table, Math.floor(localNowMs / dayMs) * dayMs);
   const latestFirst = minutes.toReversed();
-  const youngest = nowThere - leastDays * dayMs;
+  const minimumAgeStartMs = localNowMs - leastDays * dayMs;
   const times: number[] = [];
   let runs = 0;
   let hours = 0;
@@ -67,28 +67,29 @@ function listPastYearRuns(
   let hour = Number.NaN;
   let offsetMs = 0;
   for (const date of dates.reverse()) {
-    const isFar = runs >= last && hours >= hourly && date < nowThere - 2 * dayMs;
-    const isWhole = date > nowThere - 364 * dayMs && (date > youngest || date + dayMs <= youngest);
+    const isFar = runs >= last && hours >= hourly && date < localNowMs - 2 * dayMs;
+    const isWhole =
+      date > localNowMs - 364 * dayMs && (date > minimumAgeStartMs || date + dayMs <= minimumAgeStartMs);
     if (isFar && isWhole) {
-      const there = date + (latestFirst[0] ?? 0) * minuteMs;
-      times.push(clocks.toUtc(there));
-      if (date > youngest) leftOut += minutes.length - 1;
+      const localMs = date + (latestFirst[0] ?? 0) * minuteMs;
+      times.push(zone.toUtc(localMs));
+      if (date > minimumAgeStartMs) leftOut += minutes.length - 1;
       runs += minutes.length;
       continue;
     }
     for (const minute of latestFirst) {
-      const there = date + minute * minuteMs;
-      if (there > nowThere || there <= nowThere - 365 * dayMs) continue;
+      const localMs = date + minute * minuteMs;
+      if (localMs > localNowMs || localMs <= localNowMs - 365 * dayMs) continue;
       const hourBefore = hour;
-      const runQuarter = Math.floor(there / quarterMs);
+      const runQuarter = Math.floor(localMs / quarterMs);
       // In every time zone, an hour starts at a quarter hour, and calculating the offset is slow.
       if (runQuarter !== quarter) {
-        offsetMs = clocks.toUtc(there) - there;
-        hour = Math.floor(clocks.toLocal(there + offsetMs) / hourMs);
+        offsetMs = zone.toUtc(localMs) - localMs;
+        hour = Math.floor(zone.toLocal(localMs + offsetMs) / hourMs);
         quarter = runQuarter;
       }
-      if (runs < last || hour !== hourBefore) times.push(there + offsetMs);
-      else if (there > youngest) leftOut += 1;
+      if (runs < last || hour !== hourBefore) times.push(localMs + offsetMs);
+      else if (localMs > minimumAgeStartMs) leftOut += 1;
       if (hour !== hourBefore) hours += 1;
       runs += 1;
     }

@@ -51,7 +51,10 @@ export function createRetentionStore({ prisma, dialect }: Database) {
             AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})) AS "before"`;
       return Number(row?.count ?? 0n);
     },
-    /** Those snapshots, and the unknown ones with Snapkeep's names that destinations have. Each row has the totals. */
+    /**
+     * The snapshots from before a time, and the unknown ones with Snapkeep's names in destinations. Each row has the
+     * totals.
+     */
     kept: (at: Date, seenAt: Date, limit: number) => prisma.$queryRaw<KeptRow[]>`
       SELECT "id", MAX("clusterName") AS "clusterName", MAX("datacenter") AS "datacenter", MAX("takenAt") AS "takenAt",
         MAX("bytes") AS "bytes", MAX("foundIn") AS "foundIn",

@@ -238,7 +238,7 @@ describe("a running sweep", () => {
     ["a restore starts", restore, ["01", "02", "new"]],
     ["Snapkeep stops", (r) => r.sweep.stop(), ["01", "02", "new"]],
     ["the next snapshot is pinned", (r) => r.setSnapshot("01", { pinned: true }), ["01", "new"]],
-  ])("deletes the oldest first, and leaves what it must if %s", async (_, change, left) => {
+  ])("deletes the oldest first, and keeps the snapshots that must stay if %s", async (_, change, left) => {
     expect(await leftAfter(series(3), meanwhile(change))).toEqual(left);
   });
 

@@ -16,8 +16,8 @@ const checkEveryMs = 600_000;
 /**
  * After this many deletions, the rules are applied again, because the latest good snapshot may turn out to be damaged.
  */
-const atOnce = 50;
-const failuresMost = 5;
+const deletionsPerBatch = 50;
+const failuresMax = 5;
 const runsKeptMs = 400 * 24 * 3_600_000;
 
 export type SweepDeps = HoldDeps & {
@@ -36,14 +36,14 @@ export type SweepDeps = HoldDeps & {
   log: Logger;
 };
 
-type Swept = { deleted: number; freedBytes: number; kept: number; text: string | null };
-type Round = { held: Held; rules: RetentionRecord; swept: Swept };
+type SweepResult = { deleted: number; freedBytes: number; kept: number; text: string | null };
+type DatacenterSweep = { held: Held; rules: RetentionRecord; swept: SweepResult };
 
 /** Deletes the snapshots that no rule keeps, one datacenter after the other, and records the result. */
 export function createSweep(deps: SweepDeps) {
   const { store, retention, snapshots, clock, log } = deps;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
-  let relievedAt = new Date(0);
+  let holdsIgnoredAt = new Date(0);
   const isRestoring = async (dc: Held): Promise<boolean> =>
     (await deps.restoringDatacenters()).has(toScopeKey(dc));
 
@@ -54,7 +54,7 @@ export function createSweep(deps: SweepDeps) {
         log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
       });
     await deps.endHolds?.().catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
-    const rounds: Round[] = [];
+    const rounds: DatacenterSweep[] = [];
     for (const dc of await retention.datacenters()) {
       const rules = dc.retention;
       if (signal.aborted || rules === null || !rules.enabled || retention.computeGracePeriodEnd(rules) > now)
@@ -66,36 +66,38 @@ export function createSweep(deps: SweepDeps) {
     }
     await keepReserve(rounds);
     await freeDiskSpace(rounds);
-    for (const { held, swept } of rounds) await note(held, swept, now);
+    for (const { held, swept } of rounds) await recordRun(held, swept, now);
     await store.removeRunsBefore(getExpiryCutoff(clock, runsKeptMs));
   }
 
-  /** Notices give up their snapshots before the disk is full, so that they never make a new one fail. */
-  async function keepReserve(rounds: readonly Round[]): Promise<void> {
-    let missing = await snapshots.missingReserve();
-    for (const round of rounds) if (missing > 0) missing -= await sweep(round, ["notice"], missing);
+  /** Deletes the snapshots that only a notice keeps before the disk is full, so that they never make a new snapshot fail. */
+  async function keepReserve(rounds: readonly DatacenterSweep[]): Promise<void> {
+    let missingBytes = await snapshots.missingReserve();
+    for (const round of rounds)
+      if (missingBytes > 0) missingBytes -= await sweep(round, ["notice"], missingBytes);
   }
 
   /**
    * A full disk could stop backups forever: no snapshot succeeds, and nothing is deleted until one does. So holds are
    * ignored, one kind after the other, until the next snapshot fits.
    */
-  async function freeDiskSpace(rounds: readonly Round[]): Promise<void> {
+  async function freeDiskSpace(rounds: readonly DatacenterSweep[]): Promise<void> {
     const attempts = await Promise.all(rounds.map(({ held }) => snapshots.newestAttempt(held)));
     // A quota doesn't show in the free space.
     const hasFailed = attempts.some(
-      (attempt) => attempt?.failureCode === "storage_full" && attempt.takenAt > relievedAt,
+      (attempt) => attempt?.failureCode === "storage_full" && attempt.takenAt > holdsIgnoredAt,
     );
-    let missing = await snapshots.missingBytes(hasFailed);
-    if (missing <= 0) return;
-    const endings: readonly (readonly Hold[])[] = [
+    let missingBytes = await snapshots.missingBytes(hasFailed);
+    if (missingBytes <= 0) return;
+    const holdsToIgnoreInOrder: readonly (readonly Hold[])[] = [
       ["notice"],
       ["notice", "copy"],
       ["notice", "copy", "failure"],
     ];
-    for (const ended of endings)
-      for (const round of rounds) if (missing > 0) missing -= await sweep(round, ended, missing);
-    relievedAt = new Date(clock.nowMs());
+    for (const ignoredHolds of holdsToIgnoreInOrder)
+      for (const round of rounds)
+        if (missingBytes > 0) missingBytes -= await sweep(round, ignoredHolds, missingBytes);
+    holdsIgnoredAt = new Date(clock.nowMs());
   }
 
   /**
@@ -103,12 +105,12 @@ export function createSweep(deps: SweepDeps) {
    * or slightly more.
    */
   async function sweep(
-    round: Round,
-    ended: readonly Hold[],
-    mostBytes = Number.POSITIVE_INFINITY,
+    round: DatacenterSweep,
+    ignoredHolds: readonly Hold[],
+    bytesToFree = Number.POSITIVE_INFINITY,
   ): Promise<number> {
     try {
-      return await deleteUnwanted(round, ended, mostBytes);
+      return await deleteExpired(round, ignoredHolds, bytesToFree);
     } catch (error) {
       noteFailure();
       log.warn({ err: error, datacenter: round.held.datacenter }, "retention check of a datacenter failed");
@@ -116,39 +118,42 @@ export function createSweep(deps: SweepDeps) {
     }
   }
 
-  async function deleteUnwanted(
-    { held, rules, swept }: Round,
-    ended: readonly Hold[],
-    mostBytes: number,
+  async function deleteExpired(
+    { held, rules, swept }: DatacenterSweep,
+    ignoredHolds: readonly Hold[],
+    bytesToFree: number,
   ): Promise<number> {
-    const left = new Map<string, string>();
+    const failuresById = new Map<string, string>();
     let freedBytes = 0;
     for (;;) {
       const judged = await retention.judge(held, rules);
-      const unwanted = judged.flatMap(({ row, reasons }) =>
-        reasons.length === 0 && !left.has(row.id) ? [row] : [],
-      );
-      // The snapshot that has displaced one of these may lack its records.
-      if (unwanted.length > 0 && !(await deps.searchLosses(held))) return freedBytes;
+      const expiredSnapshots = judged
+        .filter(({ row, reasons }) => reasons.length === 0 && !failuresById.has(row.id))
+        .map(({ row }) => row);
+      // Search for losses first: a newer snapshot may lack records that only an expired one still has.
+      if (expiredSnapshots.length > 0 && !(await deps.searchLosses(held))) return freedBytes;
       const attempt = await snapshots.newestAttempt(held);
-      const holds = await loadSnapshotHolds(held, unwanted, attempt, deps);
-      const going = unwanted.filter(
+      const holds = await loadSnapshotHolds(held, expiredSnapshots, attempt, deps);
+      const snapshotsToDelete = expiredSnapshots.filter(
         ({ id, archiveBytes }) =>
-          (holds.get(id) ?? []).every((hold) => ended.includes(hold)) &&
+          (holds.get(id) ?? []).every((hold) => ignoredHolds.includes(hold)) &&
           // If only copies have the archive, deleting it frees no space.
-          (ended.length === 0 || archiveBytes > 0),
+          (ignoredHolds.length === 0 || archiveBytes > 0),
       );
       swept.kept = judged.length;
-      if (ended.length === 0)
+      if (ignoredHolds.length === 0)
         swept.text =
-          describeUndeletedSnapshots([...left.values()]) ??
+          describeUndeletedSnapshots([...failuresById.values()]) ??
           describeRetentionHolds([...holds.values()].flat(), attempt);
-      if (going.length === 0) return freedBytes;
+      if (snapshotsToDelete.length === 0) return freedBytes;
       // Snapshots without a copy are deleted last.
       const rankForDeletion = (id: string): number => (holds.get(id)?.includes("copy") ? 1 : 0);
-      going.sort((a, b) => rankForDeletion(a.id) - rankForDeletion(b.id) || a.takenAt - b.takenAt);
-      for (const { id, archiveBytes } of going.slice(0, atOnce)) {
-        if (signal.aborted || left.size >= failuresMost || freedBytes >= mostBytes) return freedBytes;
+      snapshotsToDelete.sort(
+        (a, b) => rankForDeletion(a.id) - rankForDeletion(b.id) || a.takenAt - b.takenAt,
+      );
+      for (const { id, archiveBytes } of snapshotsToDelete.slice(0, deletionsPerBatch)) {
+        if (signal.aborted || failuresById.size >= failuresMax || freedBytes >= bytesToFree)
+          return freedBytes;
         // A restore can start at any time, and a long history takes minutes to delete.
         if (await isRestoring(held)) return freedBytes;
         try {
@@ -157,17 +162,21 @@ export function createSweep(deps: SweepDeps) {
           swept.kept -= 1;
           swept.freedBytes += archiveBytes;
           freedBytes += archiveBytes;
-          if (ended.length > 0) swept.text = diskSpaceWords;
+          if (ignoredHolds.length > 0) swept.text = diskSpaceText;
         } catch (error) {
-          left.set(id, toAppError(error).userMessage);
-          swept.text = describeUndeletedSnapshots([...left.values()]);
+          failuresById.set(id, toAppError(error).userMessage);
+          swept.text = describeUndeletedSnapshots([...failuresById.values()]);
         }
       }
     }
   }
 
   /** Doesn't record runs without a change. */
-  async function note({ clusterId, clusterName, datacenter }: Held, swept: Swept, at: Date): Promise<void> {
+  async function recordRun(
+    { clusterId, clusterName, datacenter }: Held,
+    swept: SweepResult,
+    at: Date,
+  ): Promise<void> {
     const before = (await store.lastRuns([{ clusterId, datacenter }])).get(
       toScopeKey({ clusterId, datacenter }),
     );
@@ -188,7 +197,7 @@ export function createSweep(deps: SweepDeps) {
   return { runRound, start, stop };
 }
 
-const diskSpaceWords =
+const diskSpaceText =
   "The archive disk was full or almost full. Expired snapshots were deleted early to make space for the next snapshot.";
 
 function describeUndeletedSnapshots(reasons: readonly string[]): string | null {

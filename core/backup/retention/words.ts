@@ -2,7 +2,7 @@ import { formatAndList } from "#core/kernel/words.ts";
 import type { GuardName, RuleName } from "./names.ts";
 import type { Reason } from "./plan.ts";
 
-const guardWords: Record<Exclude<GuardName, "age">, string> = {
+const guardTexts: Record<Exclude<GuardName, "age">, string> = {
   pinned: "it is pinned",
   newest: "it is the latest good snapshot",
   proven: "it is the latest snapshot proven by a restore or drill",
@@ -12,7 +12,7 @@ const guardWords: Record<Exclude<GuardName, "age">, string> = {
   damaged: "its archive is damaged or missing",
 };
 
-const ruleWords: Record<RuleName | "age", string> = {
+const ruleLabels: Record<RuleName | "age", string> = {
   last: "the “Last” rule",
   hourly: "the hourly rule",
   daily: "the daily rule",
@@ -22,14 +22,18 @@ const ruleWords: Record<RuleName | "age", string> = {
   age: "the minimum age",
 };
 
-const isRule = (by: Reason["by"]): by is RuleName | "age" => !(by in guardWords);
+const isRule = (by: Reason["by"]): by is RuleName | "age" => !(by in guardTexts);
 
 /** Explains why a snapshot stays: `Kept until at least 7 Mar 2027 because of the daily rule.` */
 export function explainWhyKept(reasons: readonly Pick<Reason, "by" | "until">[]): string {
   if (reasons.length === 0) return "No retention rule keeps it. It will be deleted soon.";
-  const guards = reasons.flatMap(({ by }) => (isRule(by) ? [] : [guardWords[by]]));
+  const guards = reasons
+    .map(({ by }) => by)
+    .filter((by) => !isRule(by))
+    .map((by) => guardTexts[by]);
   if (guards.length > 0) return `Kept because ${guards[0]}.`;
-  const why = `because of ${formatAndList(reasons.flatMap(({ by }) => (isRule(by) ? [ruleWords[by]] : [])))}`;
+  const rules = reasons.map(({ by }) => by).filter(isRule);
+  const why = `because of ${formatAndList(rules.map((by) => ruleLabels[by]))}`;
   const latest = Math.max(...reasons.map(({ until }) => until ?? Number.NEGATIVE_INFINITY));
   if (!Number.isFinite(latest)) return `Kept ${why}.`;
   const day = new Date(latest).toLocaleDateString("en-GB", {

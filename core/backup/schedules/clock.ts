@@ -17,7 +17,7 @@ import {
 import type { NewRun, RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
 const checkEveryMs = 250;
-/** New datacenters are planned for within this time; a changed schedule at once. */
+/** A new datacenter is added to the plan within this time. A changed schedule is added at once. */
 const planMaxMs = 60_000;
 /** More than a wall clock drifts between two checks. */
 const jumpMs = 5_000;
@@ -34,7 +34,7 @@ export type ScheduleClockDeps = Omit<ScheduleRunDeps, "stopping"> & {
 };
 
 /** A datacenter with its schedule and the time of its next check. */
-type Appointment = Planned & {
+type PlanEntry = Planned & {
   schedule: ScheduleRecord;
   atMs: number;
   /** The next run, if known. */
@@ -42,11 +42,11 @@ type Appointment = Planned & {
   /** The latest time that was handled. undefined: not read yet. */
   lastDueAt: Date | undefined;
 };
-type Due = { one: Appointment; slot: Slot; missed: Missed | null; next: Date | null };
+type DueRun = { dueEntry: PlanEntry; slot: Slot; missed: Missed | null; next: Date | null };
 
-function settle(appointment: Appointment, next: Date | null): void {
-  appointment.startsAt = next;
-  appointment.atMs = next?.getTime() ?? Number.POSITIVE_INFINITY;
+function setNextStart(entry: PlanEntry, next: Date | null): void {
+  entry.startsAt = next;
+  entry.atMs = next?.getTime() ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -64,8 +64,8 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     log,
     stopping: stopping.signal,
   };
-  const underWay = new Set<Promise<void>>();
-  let plan = new Map<string, Appointment>();
+  const runsInProgress = new Set<Promise<void>>();
+  let plan = new Map<string, PlanEntry>();
   let plannedAtMs = Number.NEGATIVE_INFINITY;
   /** When a run that failed is to be tried again, at the earliest. */
   let tryAgainAtMs = Number.NEGATIVE_INFINITY;
@@ -73,8 +73,8 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   let last: { wallMs: number; monotonicMs: number } | null = null;
 
   /** New entries are checked immediately, because a run may already be due. */
-  async function makePlan(previousPlan: ReadonlyMap<string, Appointment>, nowMs: number) {
-    const next = new Map<string, Appointment>();
+  async function makePlan(previousPlan: ReadonlyMap<string, PlanEntry>, nowMs: number) {
+    const next = new Map<string, PlanEntry>();
     for (const { schedule, ...dc } of await schedules.datacenters()) {
       if (!schedule?.enabled) continue;
       const key = toScopeKey(dc);
@@ -101,11 +101,11 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   async function tick(): Promise<void> {
     const now = new Date(clock.nowMs());
     const monotonicMs = clock.monotonicMs();
-    const isNewTime = hasJumped(now.getTime(), monotonicMs);
-    if (isNewTime || monotonicMs - plannedAtMs > planMaxMs) {
+    const hasClockJumped = hasJumped(now.getTime(), monotonicMs);
+    if (hasClockJumped || monotonicMs - plannedAtMs > planMaxMs) {
       // Set before planning, so that changes in the meantime cause another plan.
       plannedAtMs = monotonicMs;
-      plan = await makePlan(isNewTime ? new Map() : plan, now.getTime()).catch((error: unknown) => {
+      plan = await makePlan(hasClockJumped ? new Map() : plan, now.getTime()).catch((error: unknown) => {
         plannedAtMs = Number.NEGATIVE_INFINITY;
         throw error;
       });
@@ -115,29 +115,29 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
       await store.removeRunsBefore(getExpiryCutoff(clock, runsKeptMs));
     }
     const due = [...plan.values()].filter(({ atMs }) => atMs <= now.getTime());
-    if (due.length > 0 && !stopping.signal.aborted) await keep(due, now);
-    if (now.getTime() >= tryAgainAtMs || isNewTime)
-      await tryAgain(now).catch((error: unknown) => {
+    if (due.length > 0 && !stopping.signal.aborted) await startDueRuns(due, now);
+    if (now.getTime() >= tryAgainAtMs || hasClockJumped)
+      await retryDueRuns(now).catch((error: unknown) => {
         tryAgainAtMs = Number.NEGATIVE_INFINITY;
         throw error;
       });
   }
 
   /** Finds the run of a datacenter that is due, if any. An error doesn't affect other datacenters. */
-  async function findDueRun(appointment: Appointment, now: Date): Promise<Due | null> {
-    const { schedule, datacenter } = appointment;
+  async function findDueRun(entry: PlanEntry, now: Date): Promise<DueRun | null> {
+    const { schedule, datacenter } = entry;
     try {
       const expected =
-        appointment.startsAt === null
+        entry.startsAt === null
           ? null
-          : findExpectedSlot(schedule, datacenter, { startsAt: appointment.startsAt, now });
+          : findExpectedSlot(schedule, datacenter, { startsAt: entry.startsAt, now });
       if (expected !== null)
-        return { one: appointment, slot: expected.slot, missed: null, next: expected.next };
-      appointment.lastDueAt ??= (await store.lastRun(schedule.id, datacenter, now))?.dueAt ?? never;
-      const due = findDueSlot(schedule, datacenter, { now, lastDueAt: appointment.lastDueAt });
+        return { dueEntry: entry, slot: expected.slot, missed: null, next: expected.next };
+      entry.lastDueAt ??= (await store.lastRun(schedule.id, datacenter, now))?.dueAt ?? beforeAnyRun;
+      const due = findDueSlot(schedule, datacenter, { now, lastDueAt: entry.lastDueAt });
       const next = computeNextStart(schedule, datacenter, now);
-      if (due === null) settle(appointment, next);
-      return due === null ? null : { one: appointment, ...due, next };
+      if (due === null) setNextStart(entry, next);
+      return due === null ? null : { dueEntry: entry, ...due, next };
     } catch (error) {
       noteFailure();
       log.warn({ err: error, datacenter }, "schedule could not be checked");
@@ -146,62 +146,69 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   }
 
   /** Writes all runs that are due in one transaction, because separate ones would delay the last of many. */
-  async function keep(datacenters: readonly Appointment[], now: Date): Promise<void> {
+  async function startDueRuns(datacenters: readonly PlanEntry[], now: Date): Promise<void> {
     const restoring = await deps.restoringDatacenters();
     // During a restore, the run stays due until a newer one replaces it.
-    const free = datacenters.filter((appointment) => !restoring.has(toScopeKey(appointment)));
-    const due: Due[] = [];
-    for (const appointment of free)
-      due.push(...[await findDueRun(appointment, now)].filter((dueRun) => dueRun !== null));
+    const notRestoring = datacenters.filter((entry) => !restoring.has(toScopeKey(entry)));
+    const due: DueRun[] = [];
+    for (const entry of notRestoring)
+      due.push(...[await findDueRun(entry, now)].filter((dueRun) => dueRun !== null));
     if (due.length === 0) return;
-    const begun = await store.transaction(async (tx) => {
+    const createdRuns = await store.transaction(async (tx) => {
       const slots = due.flatMap(({ slot, missed }) => (missed === null ? [slot] : [slot, missed]));
-      const freeId = createRunIdAllocator(await store.listRunsForSlots(slots, tx), clock.seenMs());
-      const open = await store.openRuns(tx);
+      const allocateRunId = createRunIdAllocator(await store.listRunsForSlots(slots, tx), clock.seenMs());
+      const openRuns = await store.openRuns(tx);
       const rows: NewRun[] = [];
-      for (const { one, slot, missed } of due) {
-        const { clusterId, clusterName, datacenter, schedule } = one;
+      for (const { dueEntry, slot, missed } of due) {
+        const { clusterId, clusterName, datacenter, schedule } = dueEntry;
         const seenAt = new Date(clock.seenMs());
-        const about = { scheduleId: schedule.id, clusterId, clusterName, datacenter, seenAt };
-        const id = freeId(slot);
+        const runFields = { scheduleId: schedule.id, clusterId, clusterName, datacenter, seenAt };
+        const id = allocateRunId(slot);
         if (id === null) continue;
-        const missedId = missed === null ? null : freeId(missed);
+        const missedId = missed === null ? null : allocateRunId(missed);
         if (missed !== null && missedId !== null)
           rows.push({
-            ...about,
+            ...runFields,
             ...missed,
             id: missedId,
             state: "missed",
             text: missedText,
             finishedAt: now,
           });
-        const before = open.filter((run) => run.clusterId === clusterId && run.datacenter === datacenter);
+        const before = openRuns.filter((run) => run.clusterId === clusterId && run.datacenter === datacenter);
         const running = before.find(({ state }) => state === "running");
         // A new run replaces the retries of an old one.
         for (const { id } of before.filter(({ state }) => state === "retrying"))
           await store.updateRun(id, { state: "failed", nextTryAt: null, finishedAt: now }, tx);
         rows.push(
           running === undefined
-            ? { ...about, ...slot, id, state: "running", requestId: newRequestId() }
-            : { ...about, ...slot, id, state: "skipped", text: describeSkipReason(running), finishedAt: now },
+            ? { ...runFields, ...slot, id, state: "running", requestId: newRequestId() }
+            : {
+                ...runFields,
+                ...slot,
+                id,
+                state: "skipped",
+                text: describeSkipReason(running),
+                finishedAt: now,
+              },
         );
       }
       return store.createRuns(rows, tx);
     });
-    for (const { one, slot, next } of due) {
-      one.lastDueAt = slot.dueAt;
-      settle(one, next);
+    for (const { dueEntry, slot, next } of due) {
+      dueEntry.lastDueAt = slot.dueAt;
+      setNextStart(dueEntry, next);
     }
-    for (const run of begun) {
-      const schedule = due.find(({ one }) => one.schedule.id === run.scheduleId)?.one.schedule;
+    for (const run of createdRuns) {
+      const schedule = due.find(({ dueEntry }) => dueEntry.schedule.id === run.scheduleId)?.dueEntry.schedule;
       if (run.state === "missed")
         log.warn({ run: run.id, times: run.times }, "scheduled snapshots were missed");
-      if (run.state === "running" && schedule !== undefined) begin(run, schedule);
+      if (run.state === "running" && schedule !== undefined) startRun(run, schedule);
     }
   }
 
   /** Only reads the database if a retry may be due. */
-  async function tryAgain(now: Date): Promise<void> {
+  async function retryDueRuns(now: Date): Promise<void> {
     const waiting = (await store.openRuns()).filter(({ state }) => state === "retrying");
     const getRetryTimeMs = ({ nextTryAt }: RunRecord): number =>
       Math.min(nextTryAt?.getTime() ?? 0, now.getTime() + longestWaitMs);
@@ -221,21 +228,21 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
         tryAgainAtMs = now.getTime();
         continue;
       }
-      const again = { state: "running", nextTryAt: null, requestId: newRequestId() } as const;
-      begin(await store.updateRun(run.id, again), schedule);
+      const retryFields = { state: "running", nextTryAt: null, requestId: newRequestId() } as const;
+      startRun(await store.updateRun(run.id, retryFields), schedule);
     }
   }
 
-  function begin(run: RunRecord, schedule: ScheduleRecord): void {
+  function startRun(run: RunRecord, schedule: ScheduleRecord): void {
     const work = runOnce(runDeps, run, schedule)
       .catch((error: unknown) =>
         log.info({ err: error, runId: run.id }, "run will continue after the next start"),
       )
       .finally(() => {
-        underWay.delete(work);
+        runsInProgress.delete(work);
         tryAgainAtMs = Number.NEGATIVE_INFINITY;
       });
-    underWay.add(work);
+    runsInProgress.add(work);
   }
 
   const rounds = createRounds(tick, {
@@ -256,9 +263,9 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     },
     /** Runs once at start, after the snapshots were handled: finishes runs of ended processes. */
     async cleanUpAfterCrash(): Promise<number> {
-      const left = (await store.openRuns()).filter(({ state }) => state === "running");
-      for (const run of left) await endInterruptedRun(runDeps, run);
-      return left.length;
+      const interruptedRuns = (await store.openRuns()).filter(({ state }) => state === "running");
+      for (const run of interruptedRuns) await endInterruptedRun(runDeps, run);
+      return interruptedRuns.length;
     },
     start: rounds.start,
     /** Starts no further runs. */
@@ -267,12 +274,12 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
       await rounds.stop();
     },
     /** Call it after the snapshots have ended: waits until all results are saved. */
-    stop: (): Promise<unknown> => Promise.all(underWay),
+    stop: (): Promise<unknown> => Promise.all(runsInProgress),
   };
 }
 
 /** Earlier than any run. */
-const never = new Date(0);
+const beforeAnyRun = new Date(0);
 const describeSkipReason = ({ dueAt }: RunRecord): string =>
   `The ${dueAt.toISOString().slice(11, 16)} UTC snapshot was still running.`;
 const missedText = "Snapkeep wasn't running, a restore was in progress, or the clock was changed.";

@@ -74,7 +74,7 @@ export const scheduledDatacenter = z.object({
   datacenter: z.string(),
   /** null: no automatic snapshots. */
   scheduleId: z.string().nullable(),
-  /** null: none is coming. */
+  /** null: no run is scheduled. */
   nextAt: z.string().nullable(),
   lastRun: scheduleRun.nullable(),
 });

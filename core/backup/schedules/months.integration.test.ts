@@ -137,7 +137,7 @@ async function live(schedules: readonly ScheduleRecord[], begin: number, end: nu
 /** The date in a time zone, calculated without croner. */
 const dayIn = (timeZone: string, at: Date): string => at.toLocaleDateString("sv", { timeZone });
 
-it.each(begins)("no time is taken twice or lost in silence, from %s on", async (first) => {
+it.each(begins)("no run is done twice or dropped without a record, from %s on", async (first) => {
   const begin = Date.parse(first);
   const end = begin + days * dayMs;
   const daily = planned("berlin", "30 2 * * *", "Europe/Berlin", begin);

@@ -12,5 +12,5 @@ export const badStates: readonly RunState[] = ["retrying", "stale", "failed", "m
 
 export const spreadSecondsMax = 3_600;
 
-/** What an objective that follows a schedule adds to its longest gap: time for the snapshot and its retries. */
+/** What an RPO that follows a schedule adds to its longest interval: time for the snapshot and its retries. */
 export const runAllowanceMinutes = 60;

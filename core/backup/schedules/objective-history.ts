@@ -3,11 +3,11 @@ import { type Database, readSetting, writeSetting } from "#core/engine/db/index.
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const settingKey = "schedules.objectiveHistory";
-const objectiveRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
-export type ObjectiveRecord = z.infer<typeof objectiveRecord>;
-/** By `keyOf`, in the order of writing. Removed datacenters stay, because reports still cover them. */
+const rpoRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
+export type ObjectiveRecord = z.infer<typeof rpoRecord>;
+/** By `toScopeKey`, in the order of writing. Removed datacenters stay, because reports still cover them. */
 export type ObjectiveHistory = Readonly<Record<string, readonly ObjectiveRecord[]>>;
-const storedHistory = defineStoredJson("the history of RPOs", z.record(z.string(), z.array(objectiveRecord)));
+const storedHistory = defineStoredJson("the history of RPOs", z.record(z.string(), z.array(rpoRecord)));
 
 /** The RPOs that alerts have used, so that a report can judge the past by them. */
 export function createObjectiveHistory(db: Database) {

@@ -3,11 +3,11 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { MonitoringSettings } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
 
-/** Going through a year takes milliseconds, and every page needs the objectives of all datacenters. */
+/** Going through a year takes milliseconds, and every page needs the RPOs of all datacenters. */
 const cachedGaps = new Map<string, number>();
 const cachedGapsMax = 5_000;
 
-/** The longest time between two runs. The margin of an objective covers the day on which the clocks change. */
+/** The longest time between two runs. The RPO's margin covers the day on which the clocks change. */
 export function computeLongestGapMinutes({ cron }: Timetable, now: Date): number {
   const key = `${Math.floor(now.getTime() / dayMs)} ${cron}`;
   const minutes =

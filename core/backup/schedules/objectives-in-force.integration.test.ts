@@ -57,7 +57,7 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-it("a shorter objective applies with the next snapshot, and a longer one at once", async () => {
+it("a shorter RPO applies with the next snapshot, and a longer one at once", async () => {
   const { id } = await schedule(hourly, "dc1");
   expect(await standing()).toBe("25 h, met");
   hours = 20.5;

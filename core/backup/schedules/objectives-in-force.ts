@@ -15,24 +15,24 @@ import { computeNextStart } from "./slots.ts";
 import type { ScheduleRecord, ScheduleStore } from "./store.ts";
 
 const settingKey = "schedules.objectives";
-const inForce = z.object({
+const currentRpo = z.object({
   minutes: z.number(),
-  /** The run that a shorter objective waits for, and when its schedule was saved. */
+  /** The run that a shorter RPO waits for, and when its schedule was saved. */
   firstRun: z.object({ atMs: z.number(), savedMs: z.number() }).optional(),
 });
-type InForce = z.infer<typeof inForce>;
-/** By `toScopeKey`, for the datacenters whose objective follows a schedule. */
-type AllInForce = Record<string, InForce>;
+type CurrentRpo = z.infer<typeof currentRpo>;
+/** By `toScopeKey`, for the datacenters whose RPO follows a schedule. */
+type CurrentRpos = Record<string, CurrentRpo>;
 export const storedObjectives = defineStoredJson(
   "the RPOs that follow schedules",
-  z.record(z.string(), inForce),
+  z.record(z.string(), currentRpo),
 );
 
 type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; clock: Clock; log: Logger };
 
 /**
- * Gives datacenters the objective that applies now. A schedule can't meet a shorter objective before its first run, so
- * the previous one is stored, and applies until then. A change therefore neither raises an alert nor hides one.
+ * Gives datacenters the RPO that applies now. A schedule can't meet a shorter RPO before its first run, so the previous
+ * one is stored, and applies until then. A change therefore neither raises an alert nor hides one.
  */
 export function createObjectives({ db, store, clock, log }: Deps) {
   const history = createObjectiveHistory(db);
@@ -40,7 +40,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   const warn = (error: unknown): void => log.warn({ err: error }, "RPOs could not be saved");
 
   /** When an RPO that is new now began. The wait for a first run also ends while Snapkeep is stopped. */
-  function computeRpoStartMs(firstRun: InForce["firstRun"], schedule: ScheduleRecord | null): number {
+  function computeRpoStartMs(firstRun: CurrentRpo["firstRun"], schedule: ScheduleRecord | null): number {
     if (firstRun === undefined || firstRun.savedMs !== schedule?.updatedAt.getTime()) return clock.nowMs();
     return Math.min(clock.nowMs(), firstRun.atMs + runAllowanceMinutes * minuteMs);
   }
@@ -49,8 +49,8 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     dc: DatacenterHealth,
     schedule: ScheduleRecord,
     minutes: number,
-    before: InForce,
-  ): Promise<InForce> {
+    before: CurrentRpo,
+  ): Promise<CurrentRpo> {
     if (minutes >= before.minutes) return { minutes };
     const now = new Date(clock.nowMs());
     const savedMs = schedule.updatedAt.getTime();
@@ -67,26 +67,26 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     return applies ? { minutes } : { minutes: before.minutes, firstRun: { atMs, savedMs } };
   }
 
-  async function withObjective(
+  async function withCurrentRpo(
     dc: DatacenterHealth,
     cluster: ClusterView,
     schedule: ScheduleRecord | null,
-    objectives: AllInForce,
+    rpos: CurrentRpos,
   ): Promise<DatacenterHealth> {
     const key = toScopeKey(dc);
     const now = new Date(clock.nowMs());
     const targetMinutes = computeRpoMinutes(cluster, schedule, now);
     if (cluster.objectiveFollows && schedule?.enabled)
-      objectives[key] = await resolveCurrentRpo(
+      rpos[key] = await resolveCurrentRpo(
         dc,
         schedule,
         targetMinutes,
-        objectives[key] ?? { minutes: cluster.objectiveMinutes },
+        rpos[key] ?? { minutes: cluster.objectiveMinutes },
       );
-    else delete objectives[key];
+    else delete rpos[key];
     return {
       ...dc,
-      objectiveMinutes: objectives[key]?.minutes ?? targetMinutes,
+      objectiveMinutes: rpos[key]?.minutes ?? targetMinutes,
       ...(schedule?.enabled && { scheduleGapMinutes: computeLongestGapMinutes(schedule, now) }),
     };
   }
@@ -100,26 +100,26 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     const current = new Map<string, ObjectiveRecord[]>();
     const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
-    const objectives = storedObjectives.readOr(before, {});
+    const rpos = storedObjectives.readOr(before, {});
     const byId = new Map(clusters.map((cluster) => [cluster.id, cluster]));
-    const withObjectives: DatacenterHealth[] = [];
+    const withRpos: DatacenterHealth[] = [];
     for (const dc of datacenters) {
       const cluster = byId.get(dc.clusterId);
       const schedule = holdsFor(schedules.get(dc.clusterId) ?? [], dc);
-      const wait = cluster?.objectiveFollows ? objectives[toScopeKey(dc)]?.firstRun : undefined;
-      const health = cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives);
-      withObjectives.push(health);
-      const record = { sinceMs: computeRpoStartMs(wait, schedule), minutes: health.objectiveMinutes };
+      const awaitedRun = cluster?.objectiveFollows ? rpos[toScopeKey(dc)]?.firstRun : undefined;
+      const health = cluster === undefined ? dc : await withCurrentRpo(dc, cluster, schedule, rpos);
+      withRpos.push(health);
+      const record = { sinceMs: computeRpoStartMs(awaitedRun, schedule), minutes: health.objectiveMinutes };
       // After an upgrade, the first record judges all earlier time, where the longer RPO of a wait would hide misses.
       const beforeWait =
-        cluster && wait && recorded[toScopeKey(dc)] === undefined
+        cluster && awaitedRun && recorded[toScopeKey(dc)] === undefined
           ? [{ ...record, minutes: computeRpoMinutes(cluster, schedule, new Date(clock.nowMs())) }]
           : [];
       current.set(toScopeKey(dc), [...beforeWait, record]);
     }
-    const after = JSON.stringify(objectives);
+    const after = JSON.stringify(rpos);
     if (after !== before) await writeSetting(db.prisma, settingKey, after).catch(warn);
     await history.extend(recorded, current).catch(warn);
-    return withObjectives;
+    return withRpos;
   };
 }

@@ -33,7 +33,7 @@ const ruleFields = [...ruleNames, "leastDays", "timeZone", "enabled"] as const;
 type Rules = Awaited<ReturnType<RetentionService["findOwnRules"]>>;
 
 /** A schedule and the retention rules that change with it, for the audit log. */
-function toEntry(schedule: object | null, rules: Rules): object | null {
+function toAuditedSchedule(schedule: object | null, rules: Rules): object | null {
   if (rules === null) return schedule;
   return { ...schedule, retention: Object.fromEntries(ruleFields.map((field) => [field, rules[field]])) };
 }
@@ -46,7 +46,7 @@ export function createScheduleOperations(deps: {
   reschedule: () => void;
 }) {
   const { schedules, clusters, retention, reschedule } = deps;
-  const reading = {
+  const readDefaults = {
     permission: "snapshot.read" as const,
     audit: "none" as const,
     target: () => schedulesTarget,
@@ -56,7 +56,7 @@ export function createScheduleOperations(deps: {
       api: ["GET /schedules", "List schedules"],
       sharesRun: true,
       output: scheduleList,
-      ...reading,
+      ...readDefaults,
       auditAction: "schedule.list",
       run: (context) => schedules.list(context.reach),
     }),
@@ -64,7 +64,7 @@ export function createScheduleOperations(deps: {
       api: ["GET /schedules/runs", "List scheduled runs, newest first"],
       input: runListInput,
       output: scheduleRunPage,
-      ...reading,
+      ...readDefaults,
       auditAction: "schedule.runs",
       run: (context, input) => schedules.runs(input, context.reach),
     }),
@@ -72,7 +72,7 @@ export function createScheduleOperations(deps: {
       api: ["GET /schedules/recent", "Summarize the scheduled runs of the last 30 days"],
       sharesRun: true,
       output: recentRuns,
-      ...reading,
+      ...readDefaults,
       auditAction: "schedule.recent",
       run: (context) => schedules.recent(context.reach),
     }),
@@ -81,7 +81,7 @@ export function createScheduleOperations(deps: {
       uses: "preview",
       input: previewInput,
       output: preview,
-      ...reading,
+      ...readDefaults,
       auditAction: "schedule.preview",
       run: async (_, input) => schedules.preview(input),
     }),
@@ -104,8 +104,8 @@ export function createScheduleOperations(deps: {
         const savedRetention =
           rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
         context.changed(
-          toEntry(before, savedRetention?.before ?? null),
-          toEntry(after, savedRetention?.after ?? null),
+          toAuditedSchedule(before, savedRetention?.before ?? null),
+          toAuditedSchedule(after, savedRetention?.after ?? null),
         );
         context.afterCommit(reschedule);
         return { id: after.id };
@@ -132,7 +132,7 @@ export function createScheduleOperations(deps: {
         const rules = input.retention === "keep" ? null : await retention.findOwnRules(scope, context.tx);
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);
-        context.changed(toEntry(removed, rules), null);
+        context.changed(toAuditedSchedule(removed, rules), null);
         context.afterCommit(reschedule);
         return { id };
       },

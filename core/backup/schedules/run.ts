@@ -22,8 +22,8 @@ export type ScheduleRunDeps = {
   stopping: AbortSignal;
 };
 
-type Ended = Pick<SnapshotDetail, "id" | "state" | "failureCode" | "failureText">;
-type End = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapshotId" | "text">>;
+type SnapshotResult = Pick<SnapshotDetail, "id" | "state" | "failureCode" | "failureText">;
+type RunResult = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapshotId" | "text">>;
 
 /** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
 export async function runOnce(
@@ -53,7 +53,7 @@ async function attemptSnapshot(
   { clusterId, datacenter }: RunRecord,
   { maxStaleMs }: ScheduleRecord,
   { mode, request }: { mode: "consistent" | "stale"; request: RequestContext },
-): Promise<Ended> {
+): Promise<SnapshotResult> {
   try {
     const { id } = await take({ clusterId, datacenter, mode, maxStaleMs }, request);
     return await snapshots.ended(id);
@@ -73,10 +73,10 @@ export async function endInterruptedRun(deps: ScheduleRunDeps, run: RunRecord): 
 async function saveResult(
   { store, clock, log, stopping }: ScheduleRunDeps,
   run: RunRecord,
-  ended: Ended,
+  snapshotResult: SnapshotResult,
 ): Promise<void> {
   const now = new Date(clock.nowMs());
-  const end = toRunResult(run, ended, now);
+  const end = toRunResult(run, snapshotResult, now);
   const isOver = end.state !== "retrying";
   if (end.state === "failed")
     log.error({ runId: run.id, datacenter: run.datacenter, reason: end.text }, "a scheduled snapshot failed");
@@ -84,7 +84,7 @@ async function saveResult(
     () =>
       store.updateRun(run.id, {
         ...end,
-        snapshotId: ended.id === "" ? run.snapshotId : ended.id,
+        snapshotId: snapshotResult.id === "" ? run.snapshotId : snapshotResult.id,
         finishedAt: isOver ? now : null,
       }),
     {
@@ -94,7 +94,11 @@ async function saveResult(
   );
 }
 
-function toRunResult(run: RunRecord, { state, failureCode, failureText }: Ended, now: Date): End {
+function toRunResult(
+  run: RunRecord,
+  { state, failureCode, failureText }: SnapshotResult,
+  now: Date,
+): RunResult {
   if (state === "verified" || state === "stale") return { state, text: null, nextTryAt: null };
   // A stop of Snapkeep doesn't count as a failed attempt.
   if (failureCode === "stopping" || state === "taking")

@@ -103,7 +103,7 @@ describe("a schedule", () => {
     );
   });
 
-  it("waits while the datacenter is restored, and while it is switched off", async () => {
+  it("waits while the datacenter is restored, and while it is disabled", async () => {
     const { id: snapshotId } = await snapkeep.take();
     await askRecords(
       snapkeep.dataFolder,

@@ -55,10 +55,10 @@ export type Planned = {
 };
 
 const previewTimes = 5;
-const marksMost = 30;
+const marksMax = 30;
 const recentMs = 30 * 24 * 3_600_000;
 /** For a schedule that always fails, the latest runs are enough. */
-const badMost = 1_000;
+const badRunsMax = 1_000;
 
 /** Datacenters with the same timing have the same runs, which are slow to calculate. */
 const toTimingKey = (schedule: ScheduleRecord, datacenter: string): string =>
@@ -69,7 +69,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   const getNow = (): Date => new Date(clock.nowMs());
 
   /** Every known or scheduled datacenter, with its effective schedule. */
-  const datacenters = async (): Promise<Planned[]> =>
+  const listDatacenters = async (): Promise<Planned[]> =>
     assignSchedules(await store.list(), await clusters.names());
 
   function assignSchedules(
@@ -77,9 +77,10 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     clusterNames: ReadonlyMap<string, string>,
   ): Planned[] {
     return [...clusterNames].flatMap(([clusterId, clusterName]) => {
-      const scheduledDatacenters = schedules.flatMap((candidate) =>
-        candidate.clusterId === clusterId && candidate.datacenter !== null ? [candidate.datacenter] : [],
-      );
+      const scheduledDatacenters = schedules
+        .filter((candidate) => candidate.clusterId === clusterId)
+        .map(({ datacenter }) => datacenter)
+        .filter((datacenter) => datacenter !== null);
       return [...new Set([...health.seen(clusterId), ...scheduledDatacenters])]
         .sort(compareNames)
         .map((datacenter) => {
@@ -89,15 +90,15 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     });
   }
 
-  async function withRuns(planned: readonly Planned[]): Promise<ScheduledDatacenter[]> {
+  async function loadLastAndNextRuns(planned: readonly Planned[]): Promise<ScheduledDatacenter[]> {
     const from = getNow();
     const lastRuns = await store.lastRuns(planned, from);
-    const nextStartOf = memoizeByKey(toTimingKey, (schedule, datacenter) =>
+    const getNextStart = memoizeByKey(toTimingKey, (schedule, datacenter) =>
       computeNextStart(schedule, datacenter, from),
     );
     return planned.map(({ schedule, ...dc }) => {
       const lastRun = lastRuns.get(toScopeKey(dc));
-      const nextAt = schedule?.enabled ? nextStartOf(schedule, dc.datacenter) : null;
+      const nextAt = schedule?.enabled ? getNextStart(schedule, dc.datacenter) : null;
       return {
         ...dc,
         scheduleId: schedule?.id ?? null,
@@ -109,12 +110,12 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
   async function loadRunHistories(planned: readonly Planned[]): Promise<RecentRuns["places"]> {
     const scheduled = planned.filter(({ schedule }) => schedule !== null);
-    const runsOf = await store.latestRuns(scheduled, getNow(), marksMost);
+    const runsLookup = await store.latestRuns(scheduled, getNow(), marksMax);
     const sizes = await store.readSizesAndDurations(
-      [...runsOf.values()].flatMap(([run]) => run?.snapshotId ?? []),
+      [...runsLookup.values()].map(([run]) => run?.snapshotId).filter((id) => id != null),
     );
     return scheduled.map(({ clusterId, datacenter }) => {
-      const newestFirst = runsOf.get(toScopeKey({ clusterId, datacenter })) ?? [];
+      const newestFirst = runsLookup.get(toScopeKey({ clusterId, datacenter })) ?? [];
       const latest = sizes.find(({ id }) => id === newestFirst[0]?.snapshotId);
       const runs = newestFirst
         .toReversed()
@@ -125,13 +126,13 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   }
 
   return {
-    datacenters,
+    datacenters: listDatacenters,
 
     /** When the snapshots of each datacenter will begin, up to a time. */
     async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
       const schedules = await store.list();
       const from = getNow();
-      const runsOf = memoizeByKey(toTimingKey, (schedule, datacenter) => {
+      const runsLookup = memoizeByKey(toTimingKey, (schedule, datacenter) => {
         const spread = computeStaggerMs(schedule, datacenter);
         const subtractStagger = (time: Date): Date => new Date(time.getTime() - spread);
         return listRunTimesUntil(schedule, subtractStagger(from), subtractStagger(until)).map(
@@ -140,18 +141,18 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       });
       return (dc) => {
         const schedule = holdsFor(schedules, dc);
-        return schedule?.enabled ? runsOf(schedule, dc.datacenter) : [];
+        return schedule?.enabled ? runsLookup(schedule, dc.datacenter) : [];
       };
     },
 
     async recent(reach: Reach): Promise<RecentRuns> {
       const since = new Date(clock.nowMs() - recentMs);
-      const seen = (await datacenters()).filter((dc) => isPartlyInReach(reach, dc));
+      const visibleDatacenters = (await listDatacenters()).filter((dc) => isPartlyInReach(reach, dc));
       const [count, badCount, bad, marks] = await Promise.all([
         store.countSince(since, null, reach),
         store.countSince(since, badStates, reach),
-        store.runsSince(since, badStates, badMost, reach),
-        loadRunHistories(seen),
+        store.runsSince(since, badStates, badRunsMax, reach),
+        loadRunHistories(visibleDatacenters),
       ]);
       return { places: marks, count, badCount, bad: groupSimilarRuns(bad.map(toRun)) };
     },
@@ -159,24 +160,24 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     async list(reach: Reach): Promise<ScheduleList> {
       const records = await store.list();
       const names = await clusters.names();
-      const seen = assignSchedules(records, names).filter((dc) => isPartlyInReach(reach, dc));
-      const wordsOf = memoizeByKey((cron: string) => cron, describeCron);
-      const used = new Set(seen.map(({ schedule }) => schedule?.id));
+      const visibleDatacenters = assignSchedules(records, names).filter((dc) => isPartlyInReach(reach, dc));
+      const describeCronCached = memoizeByKey((cron: string) => cron, describeCron);
+      const usedScheduleIds = new Set(visibleDatacenters.map(({ schedule }) => schedule?.id));
       const schedules = records.flatMap((record) => {
         const clusterName = names.get(record.clusterId);
         // A cluster's schedule is visible to all users with access to one of its datacenters.
-        const isShown = used.has(record.id) || isPartlyInReach(reach, record);
+        const isShown = usedScheduleIds.has(record.id) || isPartlyInReach(reach, record);
         return clusterName === undefined || !isShown
           ? []
           : [
               {
                 ...toSchedule(record, clusterName),
-                words: wordsOf(record.cron),
+                words: describeCronCached(record.cron),
                 fixed: managed.why(record.id),
               },
             ];
       });
-      return { schedules, places: await withRuns(seen) };
+      return { schedules, places: await loadLastAndNextRuns(visibleDatacenters) };
     },
 
     async find(id: string): Promise<ScheduleRecord> {
@@ -251,16 +252,16 @@ function toSchedule(
 
 const toRun = (run: RunRecord): ScheduleRun => toJson(scheduleRun, run);
 
-type Bad = RecentRuns["bad"][number];
+type BadRunGroup = RecentRuns["bad"][number];
 
 /** Groups runs by datacenter, state and reason, with the latest run and the number of each group. */
-function groupSimilarRuns(runs: readonly ScheduleRun[]): Bad[] {
-  const kinds = new Map<string, Bad>();
+function groupSimilarRuns(runs: readonly ScheduleRun[]): BadRunGroup[] {
+  const groups = new Map<string, BadRunGroup>();
   for (const run of runs) {
     const key = JSON.stringify([run.clusterId, run.datacenter, run.state, run.text]);
-    const group = kinds.get(key);
-    if (group === undefined) kinds.set(key, { ...run, runs: run.times });
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, { ...run, runs: run.times });
     else group.runs += run.times;
   }
-  return [...kinds.values()];
+  return [...groups.values()];
 }

@@ -2,15 +2,15 @@ import { createHash } from "node:crypto";
 import { countRunsBetween, findLatestDueTime, findNextRunTime } from "#core/kernel/cron.ts";
 
 /** Counting takes time, and for a long pause an exact number isn't needed. */
-const missedMost = 100;
+const missedMax = 100;
 
-type Timed = { id: string; cron: string; timeZone: string; spreadSeconds: number; updatedAt: Date };
+type ScheduleTiming = { id: string; cron: string; timeZone: string; spreadSeconds: number; updatedAt: Date };
 /** A scheduled time with the ID of its run. */
 export type Slot = { id: string; dueAt: Date };
 export type Missed = Slot & { times: number };
 
 /** A constant delay per datacenter, so that its snapshots keep their distance. */
-export function computeStaggerMs({ id, spreadSeconds }: Timed, datacenter: string): number {
+export function computeStaggerMs({ id, spreadSeconds }: ScheduleTiming, datacenter: string): number {
   if (spreadSeconds === 0) return 0;
   const hash = createHash("sha256").update(`${id}/${datacenter}`).digest();
   return (hash.readUInt32BE() / 2 ** 32) * spreadSeconds * 1_000;
@@ -19,10 +19,10 @@ export function computeStaggerMs({ id, spreadSeconds }: Timed, datacenter: strin
 const addMs = (time: Date, ms: number): Date => new Date(time.getTime() + ms);
 
 /** When the next snapshot of a datacenter begins. */
-export function computeNextStart(schedule: Timed, datacenter: string, now: Date): Date | null {
-  const spread = computeStaggerMs(schedule, datacenter);
-  const next = findNextRunTime(schedule, addMs(now, -spread));
-  return next === null ? null : addMs(next, spread);
+export function computeNextStart(schedule: ScheduleTiming, datacenter: string, now: Date): Date | null {
+  const staggerMs = computeStaggerMs(schedule, datacenter);
+  const next = findNextRunTime(schedule, addMs(now, -staggerMs));
+  return next === null ? null : addMs(next, staggerMs);
 }
 
 /**
@@ -30,7 +30,7 @@ export function computeNextStart(schedule: Timed, datacenter: string, now: Date)
  * matters for a thousand datacenters.
  */
 export function findExpectedSlot(
-  schedule: Timed,
+  schedule: ScheduleTiming,
   datacenter: string,
   { startsAt, now }: { startsAt: Date; now: Date },
 ): { slot: Slot; next: Date | null } | null {
@@ -46,7 +46,7 @@ export function findExpectedSlot(
  * @returns the run, and the times that were missed before it.
  */
 export function findDueSlot(
-  schedule: Timed,
+  schedule: ScheduleTiming,
   datacenter: string,
   { now, lastDueAt }: { now: Date; lastDueAt: Date | null },
 ): { slot: Slot; missed: Missed | null } | null {
@@ -59,7 +59,7 @@ export function findDueSlot(
   const isNew = since.getTime() === 0;
   const { count, newest } = isNew
     ? { count: 0, newest: null }
-    : countRunsBetween(schedule, since, dueAt, missedMost);
+    : countRunsBetween(schedule, since, dueAt, missedMax);
   return { slot: toSlot(dueAt), missed: newest === null ? null : { ...toSlot(newest), times: count } };
 }
 
@@ -70,12 +70,15 @@ const toSlotId = (scheduleId: string, datacenter: string, dueAt: Date): string =
  * If the clock is set back by a few minutes, no run is repeated. After a larger change, the same times count as new
  * ones.
  */
-const sameMs = 600_000;
+const sameRunWindowMs = 600_000;
 
 /** Returns an unused ID for the run of a time, or null if it ran just now. */
-export function createRunIdAllocator(there: readonly { id: string; seenAt: Date | null }[], seenMs: number) {
+export function createRunIdAllocator(
+  existingRuns: readonly { id: string; seenAt: Date | null }[],
+  seenMs: number,
+) {
   const byTime = new Map<string, { count: number; newestMs: number }>();
-  for (const { id, seenAt } of there) {
+  for (const { id, seenAt } of existingRuns) {
     const [time = id, repeated = "0"] = id.split("+");
     const { count, newestMs } = byTime.get(time) ?? { count: 0, newestMs: 0 };
     byTime.set(time, {
@@ -86,6 +89,6 @@ export function createRunIdAllocator(there: readonly { id: string; seenAt: Date 
   return ({ id }: Slot): string | null => {
     const runs = byTime.get(id);
     if (runs === undefined) return id;
-    return seenMs - runs.newestMs < sameMs ? null : `${id}+${runs.count}`;
+    return seenMs - runs.newestMs < sameRunWindowMs ? null : `${id}+${runs.count}`;
   };
 }

@@ -20,14 +20,14 @@ const buildSinceFilter = (dueAt: Date, states: readonly RunState[] | null) => ({
   dueAt: { gte: dueAt },
   ...(states === null ? {} : { state: { in: [...states] } }),
 });
-const open = { state: { in: ["running", "retrying"] } } as const;
+const openRunFilter = { state: { in: ["running", "retrying"] } } as const;
 
 export function createScheduleStore({ prisma, dialect, transaction }: Database) {
   /** The latest runs up to a time, newest first, by `toScopeKey`. It is one statement for any number of datacenters. */
-  async function latestRuns(
+  async function listLatestRuns(
     datacenters: readonly Scheduled[],
     upTo: Date,
-    most: number,
+    limit: number,
   ): Promise<Map<string, ShortRun[]>> {
     const run = dialect.jsonObject({
       id: '"run"."id"',
@@ -40,7 +40,7 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
       `SELECT "dc"."value" ->> 0 AS "key", (SELECT ${dialect.jsonText(dialect.jsonList(run))} FROM (
           SELECT * FROM "ScheduleRun" AS "r" ${dialect.indexedBy("ScheduleRun_scheduleId_datacenter_dueAt_idx")}
           WHERE "scheduleId" = "dc"."value" ->> 1 AND "datacenter" = "dc"."value" ->> 2 AND "dueAt" <= ?
-          ORDER BY "dueAt" DESC, "r"."id" DESC LIMIT ${most}) AS "run") AS "json"
+          ORDER BY "dueAt" DESC, "r"."id" DESC LIMIT ${limit}) AS "run") AS "json"
         FROM ${dialect.elements("?", "dc")}`,
       upTo,
       JSON.stringify(datacenters.map((dc) => [toScopeKey(dc), dc.schedule?.id, dc.datacenter])),
@@ -74,17 +74,17 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
     updateRun: (id: string, data: Prisma.ScheduleRunUncheckedUpdateInput, tx: Tx = prisma) =>
       tx.scheduleRun.update({ where: { id }, data }),
     /** Runs in progress. */
-    openRuns: (tx: Tx = prisma) => tx.scheduleRun.findMany({ where: open, orderBy: newestFirst }),
+    openRuns: (tx: Tx = prisma) => tx.scheduleRun.findMany({ where: openRunFilter, orderBy: newestFirst }),
     /** The latest run up to a time. A wrong clock may have left later ones. */
     lastRun: (scheduleId: string, datacenter: string, upTo: Date) =>
       prisma.scheduleRun.findFirst({
         where: { scheduleId, datacenter, dueAt: { lte: upTo } },
         orderBy: newestFirst,
       }),
-    latestRuns,
-    /** The same as `lastRun` for many datacenters, by `toScopeKey`. */
+    latestRuns: listLatestRuns,
+    /** The same as `findLastRun` for many datacenters, by `toScopeKey`. */
     async lastRuns(datacenters: readonly Scheduled[], upTo: Date): Promise<Map<string, RunRecord>> {
-      const ids = [...(await latestRuns(datacenters, upTo, 1)).values()].flat().map(({ id }) => id);
+      const ids = [...(await listLatestRuns(datacenters, upTo, 1)).values()].flat().map(({ id }) => id);
       const runs = await prisma.scheduleRun.findMany({ where: { id: { in: ids } } });
       return new Map(runs.map((run) => [toScopeKey(run), run]));
     },
@@ -123,6 +123,6 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
         take: limit + 1,
       }),
     removeRunsBefore: (time: Date) =>
-      prisma.scheduleRun.deleteMany({ where: { dueAt: { lt: time }, NOT: open } }),
+      prisma.scheduleRun.deleteMany({ where: { dueAt: { lt: time }, NOT: openRunFilter } }),
   };
 }

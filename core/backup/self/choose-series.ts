@@ -68,15 +68,15 @@ export async function chooseSeries(
     hasKit: identities.length > 0,
     hasKey: key !== null,
   };
-  const { candidates, wanted, passedOver } = selectCandidateSeries(allSeries, criteria);
+  const { candidates, wanted: wantedInstallation, passedOver } = selectCandidateSeries(allSeries, criteria);
   const faults: string[] = [];
   const createNoUsableBackupError = (): AppError => {
-    const whose = wanted === null ? "" : ` of installation ${wanted}`;
-    const when = until === undefined ? "" : ` up to ${formatBackupTime(until)}`;
+    const installationText = wantedInstallation === null ? "" : ` of installation ${wantedInstallation}`;
+    const timeText = until === undefined ? "" : ` up to ${formatBackupTime(until)}`;
     const title =
       faults.length > 0
-        ? `No backup${whose} in ${where} is complete.`
-        : `${where} has no backup${whose}${when}.`;
+        ? `No backup${installationText} in ${where} is complete.`
+        : `${where} has no backup${installationText}${timeText}.`;
     return createInvalidInputError(
       [title, ...faults, ...passedOver(null), ...describeOtherOwners(allSeries, null)].join(" "),
     );
@@ -86,12 +86,16 @@ export async function chooseSeries(
   /** @returns null if the series can't be used. */
   async function tryDatabase(reading: Reading): Promise<ReadDatabase | null> {
     const { series } = reading;
-    if (series.isEncrypted && !criteria.hasKit) throw needsKit(where, faults, candidates);
+    if (series.isEncrypted && !criteria.hasKit) throw createKitRequiredError(where, faults, candidates);
     const name = `The ${formatSeriesTimes([series])} backup`;
     try {
       const read = await readDatabase(reading);
       const backupInstallation = read?.installation == null ? null : shortenInstallationId(read.installation);
-      if (backupInstallation === null || wanted === null || wanted.startsWith(backupInstallation))
+      if (
+        backupInstallation === null ||
+        wantedInstallation === null ||
+        wantedInstallation.startsWith(backupInstallation)
+      )
         return read;
       faults.push(
         `${name} is from another installation. To restore it, add --installation ${backupInstallation}.`,
@@ -179,9 +183,15 @@ function describeSkippedNewerBackup(
   ];
 }
 
-function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {
-  const plain = candidates.filter(({ isEncrypted }) => !isEncrypted);
-  const older = `To restore an older backup that isn't encrypted, add --at with its time: ${formatSeriesTimes(plain)}.`;
+function createKitRequiredError(
+  where: string,
+  faults: readonly string[],
+  candidates: readonly Series[],
+): AppError {
+  const unencryptedSeries = candidates.filter(({ isEncrypted }) => !isEncrypted);
+  const older = `To restore an older backup that isn't encrypted, add --at with its time: ${formatSeriesTimes(unencryptedSeries)}.`;
   const title = `The latest backups in ${where} are encrypted. Put the key of the recovery kit into a file and add --recovery-key FILE.`;
-  return createInvalidInputError([...faults, title, ...(plain.length > 0 ? [older] : [])].join(" "));
+  return createInvalidInputError(
+    [...faults, title, ...(unencryptedSeries.length > 0 ? [older] : [])].join(" "),
+  );
 }

@@ -221,7 +221,7 @@ it("after each kind of operation, no destination has a value, token or key that 
   const checks = path.join(snapkeep.dataFolder, "restores", "checks");
   writeFileSync(path.join(checks, `${snapshotId}.snap`), readFileSync(snapkeep.archivePath(snapshotId)));
   await lookAfter("a restore");
-  // The search finds all that the manual lists, so it isn't blind.
+  // The search finds everything that the manual lists, which shows that it works.
   for (const one of watched) expect(await contentsOf(one), one.name).toEqual(listedFor(columnOf(one)));
 
   for (const encryptIt of later) await encryptIt();

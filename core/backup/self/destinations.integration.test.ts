@@ -209,48 +209,51 @@ it.each(["untouched", "emptied"])(
 );
 
 // Only root can run a program as another user.
-it.runIf(process.getuid?.() === 0)("after a kill, another user brings it back from a bucket", async () => {
-  const user = 12_345;
-  const startedBy = ["setpriv", `--reuid=${user}`, `--regid=${user}`, "--clear-groups"];
-  const { config, address, env } = await destinations.bucket("killed");
-  const options = { consulAddress: consul.server.httpAddress, env: secret };
-  const lost = await startKillableServer(options);
-  await lost.execute("copies.saveDestination", { name: "bucket", config });
-  const { id } = await lost.take();
-  await waitFor(
-    "the snapshot and a backup in the bucket",
-    async () => {
-      const [found] = (await lost.execute("copies.destinations", {})).destinations;
-      return found?.counts.good === 1 && found.backup?.lastAt != null ? true : null;
-    },
-    { timeoutMs: 90_000 },
-  );
-  await waitFor("a backup that has the copy", async () => {
-    const names = await s3.versions("killed");
-    return names.some((name) => name.endsWith("000000.tar.gz")) ? true : null;
-  });
-  await lost.kill();
-  lost.removeData();
+it.runIf(process.getuid?.() === 0)(
+  "after a kill, another user restores the database from a bucket",
+  async () => {
+    const user = 12_345;
+    const startedBy = ["setpriv", `--reuid=${user}`, `--regid=${user}`, "--clear-groups"];
+    const { config, address, env } = await destinations.bucket("killed");
+    const options = { consulAddress: consul.server.httpAddress, env: secret };
+    const lost = await startKillableServer(options);
+    await lost.execute("copies.saveDestination", { name: "bucket", config });
+    const { id } = await lost.take();
+    await waitFor(
+      "the snapshot and a backup in the bucket",
+      async () => {
+        const [found] = (await lost.execute("copies.destinations", {})).destinations;
+        return found?.counts.good === 1 && found.backup?.lastAt != null ? true : null;
+      },
+      { timeoutMs: 90_000 },
+    );
+    await waitFor("a backup that has the copy", async () => {
+      const names = await s3.versions("killed");
+      return names.some((name) => name.endsWith("000000.tar.gz")) ? true : null;
+    });
+    await lost.kill();
+    lost.removeData();
 
-  const folder = makeTempFolder("snapkeep-other-user-");
-  chownSync(folder, user, user);
-  const dataFolder = path.join(folder, "data");
-  const command = ["backup", "--restore", address];
-  const { ended } = await startRecordsCommand(
-    dataFolder,
-    command,
-    { ...env, ...secret, HOME: folder },
-    startedBy,
-  );
-  expect(await ended).toMatchObject({ code: 0, errors: "" });
-  const after = await startKillableServer({ ...options, dataFolder, startedBy });
-  // If the backup is older than the copy, the first listing finds that.
-  await expect.poll(() => after.snapshotRow(id)).toMatchObject({ id, state: "verified" });
-  expect(await after.take()).toMatchObject({ state: "verified" });
-  expect(await after.execute("audit.verify", {})).toMatchObject({ state: "intact" });
-  await after.stop();
-  removeTempFolder(folder);
-});
+    const folder = makeTempFolder("snapkeep-other-user-");
+    chownSync(folder, user, user);
+    const dataFolder = path.join(folder, "data");
+    const command = ["backup", "--restore", address];
+    const { ended } = await startRecordsCommand(
+      dataFolder,
+      command,
+      { ...env, ...secret, HOME: folder },
+      startedBy,
+    );
+    expect(await ended).toMatchObject({ code: 0, errors: "" });
+    const after = await startKillableServer({ ...options, dataFolder, startedBy });
+    // If the backup is older than the copy, the first listing finds that.
+    await expect.poll(() => after.snapshotRow(id)).toMatchObject({ id, state: "verified" });
+    expect(await after.take()).toMatchObject({ state: "verified" });
+    expect(await after.execute("audit.verify", {})).toMatchObject({ state: "intact" });
+    await after.stop();
+    removeTempFolder(folder);
+  },
+);
 
 describe("backups in a destination", () => {
   let snapkeep: TestRuntime;
@@ -349,7 +352,7 @@ describe("backups in a destination", () => {
     await after.remove();
   });
 
-  it("leave nothing where none is whole, or where there is none", async () => {
+  it("leave no files if no backup is complete, or there is none", async () => {
     const copy = { ...destination, address: path.join(fixture, "parts-none") };
     cpSync(destination.address, copy.address, { recursive: true });
     truncateSync(path.join(copy.address, parts()[0] ?? ""), 200);
@@ -361,7 +364,7 @@ describe("backups in a destination", () => {
     expect((await restore(dataFolder, empty)).errors).toContain("has no backup of Snapkeep's database");
   });
 
-  it("begin again where the first part was deleted", async () => {
+  it("start a new series if the first part was deleted", async () => {
     rmSync(path.join(destination.address, parts()[0] ?? ""));
     passedMs += 11 * 60_000;
     await snapkeep.runtime.backUp();

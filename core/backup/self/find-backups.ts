@@ -12,7 +12,7 @@ import { listWithHidden } from "./with-hidden.ts";
  * @throws AppError if there is no backup.
  */
 export async function findBackups(configs: readonly DriverConfig[], targets: TargetPolicy) {
-  const empty: string[] = [];
+  const emptyLocations: string[] = [];
   let hiddenFault: string | null = null;
   for (const config of configs) {
     const where = formatDestinationLocation(config);
@@ -21,14 +21,14 @@ export async function findBackups(configs: readonly DriverConfig[], targets: Tar
       await openDriver(await withOwnRegion(config, targets), { targets, signal }),
     );
     if (groupIntoSeries(contents.listed).length > 0) {
-      const lines = empty.map((other) => `Found no backup in ${other}, so Snapkeep used ${where}.`);
+      const lines = emptyLocations.map((other) => `Found no backup in ${other}, so Snapkeep used ${where}.`);
       return { ...contents, where, lines };
     }
     contents.opened.close();
-    empty.push(where);
+    emptyLocations.push(where);
     hiddenFault ??= contents.hiddenFault;
   }
-  const [first, ...others] = empty;
+  const [first, ...others] = emptyLocations;
   const sentences = [
     `${first} has no backup of Snapkeep's database.`,
     ...others.map((other) => `Neither has ${other}.`),

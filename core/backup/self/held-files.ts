@@ -17,7 +17,7 @@ export const isAuditName = (name: string): boolean => name.startsWith("audit/");
 
 /** @returns a function that lists the files beside the database. The checksum of each is calculated once. */
 export function createHeldFiles(dataFolder: string): () => Promise<HeldFile[]> {
-  const sums = new Map<string, string>();
+  const checksums = new Map<string, string>();
   return async () => {
     const backupFiles: HeldFile[] = [];
     for (const folder of sentFolders) {
@@ -27,8 +27,8 @@ export function createHeldFiles(dataFolder: string): () => Promise<HeldFile[]> {
         const facts = await stat(path.join(dataFolder, name)).catch(nullIfMissing);
         if (facts === null) continue;
         const key = `${name} ${facts.size} ${facts.mtimeMs}`;
-        const sha256 = sums.get(key) ?? (await hashFile(path.join(dataFolder, name)));
-        sums.set(key, sha256);
+        const sha256 = checksums.get(key) ?? (await hashFile(path.join(dataFolder, name)));
+        checksums.set(key, sha256);
         backupFiles.push({ name, sha256 });
       }
     }

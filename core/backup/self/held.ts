@@ -16,12 +16,12 @@ export const archivesName = "archives";
  */
 export const heldFolders = ["audit", "restores/checks", "recoveries"] as const;
 
-const allowed = new RegExp(
+const allowedNamePattern = new RegExp(
   `^(${databaseName}|${keyName}|${sumsName}|(${[archivesName, ...heldFolders].join("|")})/[\\w][\\w.:-]*)$`,
 );
 
 /** Whether a name is allowed in a backup. Others could point outside the data folder. */
-export const isHeldName = (name: string): boolean => allowed.test(name);
+export const isHeldName = (name: string): boolean => allowedNamePattern.test(name);
 
 /** Complete files in a folder; empty if it doesn't exist. */
 export async function listCompleteFiles(folder: string): Promise<string[]> {

@@ -28,8 +28,8 @@ type Visit = { destination: DestinationRecord; driver: Driver; owner: OwnSeries 
 /** Brings the backups in one destination up to date. @param folder where parts are packed. */
 export function createInDestination(deps: InDestinationDeps, folder: string) {
   const { drivers, ownership, clock, log } = deps;
-  const heldFiles = createHeldFiles(deps.dataFolder);
-  const written = new Map<string, Written & { terms: string }>();
+  const listBackupFiles = createHeldFiles(deps.dataFolder);
+  const writtenSeries = new Map<string, Written & { terms: string }>();
 
   /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
   const toSeriesTerms = (destination: DestinationRecord): string =>
@@ -41,7 +41,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     ].join();
 
   /** An unmounted location would fill the disk below it, and look like a destination with other contents. */
-  const isHeld = async ({ destination, driver }: Visit): Promise<boolean> =>
+  const checkOnHold = async ({ destination, driver }: Visit): Promise<boolean> =>
     (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
 
   async function planBackupContents({ destination, owner }: Visit) {
@@ -49,24 +49,28 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     const getsValues =
       isEncrypted && isDatabaseRecipient(destination) && destination.databaseChoice !== "inherited";
     const kit = drivers.computeRecoveryKitId(destination);
-    const local = await heldFiles();
-    const files = local
+    const localFiles = await listBackupFiles();
+    const files = localFiles
       .filter(({ name }) => getsValues || !hasValues(name))
       .map((file) => (kit === null ? file : { ...file, kit }));
-    const wanted: Omit<Wanted, "current"> = {
+    const expectedContents: Omit<Wanted, "current"> = {
       getsValues,
-      local,
+      local: localFiles,
       nowMs: clock.nowMs(),
       gets: !isDatabaseRecipient(destination) ? "nothing" : isEncrypted ? "encrypted" : "plain",
       isOwn: (series) => isOwnSeries(series, owner, destination),
       needed: new Set(files.map((file) => toFileObjectName(file, isEncrypted))),
     };
-    return { isEncrypted, files, wanted };
+    return { isEncrypted, files, expectedContents };
   }
 
-  async function removeUnwanted({ destination, driver }: Visit, listed: readonly Listed[], wanted: Wanted) {
+  async function removeUnwanted(
+    { destination, driver }: Visit,
+    listed: readonly Listed[],
+    expectedContents: Wanted,
+  ) {
     if (!ownership.mayDelete(destination)) return;
-    for (const name of selectUnwantedObjects(listed, wanted))
+    for (const name of selectUnwantedObjects(listed, expectedContents))
       await deps.deletion.removeBackup(driver, name).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         // A bucket that locks everything doesn't allow this.
@@ -80,7 +84,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     isEncrypted: boolean,
   ) {
     const terms = `${toSeriesTerms(destination)} ${formatSeriesOwner(owner)}`;
-    const currentSeries = written.get(destination.id);
+    const currentSeries = writtenSeries.get(destination.id);
     if (currentSeries?.terms === terms && !isFull(currentSeries)) {
       if (isComplete(currentSeries, listed)) return currentSeries;
       log.warn(
@@ -94,42 +98,45 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   return {
     toSeriesTerms,
     /** The next backup starts a new series. */
-    forget: (id: string): unknown => written.delete(id),
+    forget: (id: string): unknown => writtenSeries.delete(id),
 
     /** @returns whether the location could be used. */
     async backUp(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
-      if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
-      const { isEncrypted, files, wanted } = await planBackupContents(visit);
+      if ((await checkOnHold(visit)) || ownership.mayHaveOriginal(destination)) return false;
+      const { isEncrypted, files, expectedContents } = await planBackupContents(visit);
       const listed = await listBackupObjects(driver);
       if (!(await isLastPartKnown(deps.db, destination.id, listed)))
         await deps.oldDatabase.doubtMove(destination.id);
       const before = continueOrStartSeries(visit, listed, isEncrypted);
       const isNew = before.parts.length === 0;
       // Deleting comes first, because a full disk gets no space otherwise.
-      await removeUnwanted(visit, listed, { ...wanted, current: isNew ? null : before.series });
+      await removeUnwanted(visit, listed, { ...expectedContents, current: isNew ? null : before.series });
       const file = path.join(folder, `${destination.id}.tar.gz`);
       const after = await writePart(deps, before, { driver, listed, files, file });
       // If the disk was unmounted meanwhile, this part is missing on it, and later parts couldn't be restored.
-      if (destination.kind === "folder" && (await isHeld(visit))) {
-        written.delete(destination.id);
+      if (destination.kind === "folder" && (await checkOnHold(visit))) {
+        writtenSeries.delete(destination.id);
         return false;
       }
-      written.set(destination.id, { ...after, terms: before.terms });
+      writtenSeries.set(destination.id, { ...after, terms: before.terms });
       await noteLastPart(deps.db, destination.id, after);
       if (isNew)
-        await removeUnwanted(visit, await listBackupObjects(driver), { ...wanted, current: after.series });
+        await removeUnwanted(visit, await listBackupObjects(driver), {
+          ...expectedContents,
+          current: after.series,
+        });
       return true;
     },
 
     /** Deletes the backups. @returns whether the location could be used. @throws AppError if some stay. */
     async clear(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
-      if ((await isHeld(visit)) || !ownership.mayDelete(destination)) return false;
-      const { wanted } = await planBackupContents(visit);
-      await removeUnwanted(visit, await listBackupObjects(driver), { ...wanted, current: null });
+      if ((await checkOnHold(visit)) || !ownership.mayDelete(destination)) return false;
+      const { expectedContents } = await planBackupContents(visit);
+      await removeUnwanted(visit, await listBackupObjects(driver), { ...expectedContents, current: null });
       const { length } = await listBackupObjects(driver);
-      if (length === 0) return !(await isHeld(visit));
+      if (length === 0) return !(await checkOnHold(visit));
       throw createConflictError(
         `Snapkeep can't delete ${pluralize(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
       );

@@ -60,7 +60,7 @@ export async function applyPart(
   const source = await driver.open(objectName);
   if (source === null) throw new Error(`${objectName} is missing`);
   source.on("data", (chunk: Buffer) => reading.onBytes(chunk.length));
-  const small = [
+  const smallFileNames = [
     aboutName,
     anchorsName,
     series.isEncrypted && keyName,
@@ -75,7 +75,7 @@ export async function applyPart(
       sums.set(name, await newFiles.write(name, entry));
       continue;
     }
-    if (!small.includes(name)) throw new Error(`it contains ${name}`);
+    if (!smallFileNames.includes(name)) throw new Error(`it contains ${name}`);
     const content = await buffer(entry);
     beside.set(name, content);
     if (name !== signatureName) sums.set(name, computeSha256(content));
@@ -85,14 +85,15 @@ export async function applyPart(
   }
   if (about === null) throw new Error(`${objectName} doesn't say what it is`);
   const signature = key === null ? null : signBackupPart(key, { series: series.id, part }, sums);
-  if (signature !== null && !isSame(Buffer.from(signature), beside.get(signatureName))) throw new NotSigned();
+  if (signature !== null && !isSameSignature(Buffer.from(signature), beside.get(signatureName)))
+    throw new NotSigned();
   if (!sums.has(part === 0 ? databaseName : changesName) || (part === 0) !== (about.blocks === null))
     throw new Error(`${objectName} isn't part ${part} of a backup`);
   if (about.blocks !== null) await applyChanges(newFiles, about, about.blocks);
   return { about, beside };
 }
 
-const isSame = (expected: Buffer, other: Buffer | undefined): boolean =>
+const isSameSignature = (expected: Buffer, other: Buffer | undefined): boolean =>
   expected.length === other?.length && timingSafeEqual(expected, other);
 
 async function applyChanges(newFiles: NewFiles, about: PartAbout, blocks: readonly number[]): Promise<void> {

@@ -9,7 +9,7 @@ import { isSentName } from "./held-files.ts";
 import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
 import { blockBytes, changesName, type PartAbout, toFileObjectName } from "./series.ts";
 
-type Applied = ReadPart & { count: number; fault: string | null };
+type AppliedParts = ReadPart & { count: number; fault: string | null };
 export type ReadDatabase = ReadPart & { installation: string | null; faults: string[] };
 
 /**
@@ -19,30 +19,32 @@ export type ReadDatabase = ReadPart & { installation: string | null; faults: str
 export async function readDatabase(reading: Reading): Promise<ReadDatabase | null> {
   const appliedParts = await applyParts(reading, reading.series.parts.length);
   if (appliedParts === null) return null;
-  const { damage, installation } = await examine(reading, appliedParts.about);
+  const { damage, installation } = await examineDatabase(reading, appliedParts.about);
   if (damage === null)
     return { ...appliedParts, installation, faults: appliedParts.fault === null ? [] : [appliedParts.fault] };
   // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
-  let good = 0;
-  let bad = appliedParts.count;
-  while (bad - good > 1) {
-    const count = Math.floor((good + bad) / 2);
-    const some = await applyParts(reading, count);
-    if (some !== null && (await examine(reading, some.about)).damage === null) good = count;
-    else bad = count;
+  let goodCount = 0;
+  let badCount = appliedParts.count;
+  while (badCount - goodCount > 1) {
+    const count = Math.floor((goodCount + badCount) / 2);
+    const earlierParts = await applyParts(reading, count);
+    if (earlierParts !== null && (await examineDatabase(reading, earlierParts.about)).damage === null)
+      goodCount = count;
+    else badCount = count;
   }
-  const whole = good === 0 ? null : await applyParts(reading, good);
-  const examination = whole === null ? null : await examine(reading, whole.about);
-  if (whole === null || examination?.damage !== null) throw new Error(`its database is damaged (${damage})`);
-  const fault = `The database was damaged after ${formatBackupTime(new Date(whole.about.at))} (${damage}).`;
-  return { ...whole, installation: examination.installation, faults: [fault] };
+  const undamagedParts = goodCount === 0 ? null : await applyParts(reading, goodCount);
+  const examination = undamagedParts === null ? null : await examineDatabase(reading, undamagedParts.about);
+  if (undamagedParts === null || examination?.damage !== null)
+    throw new Error(`its database is damaged (${damage})`);
+  const fault = `The database was damaged after ${formatBackupTime(new Date(undamagedParts.about.at))} (${damage}).`;
+  return { ...undamagedParts, installation: examination.installation, faults: [fault] };
 }
 
 /** Applies the first parts, up to an unreadable one. */
-async function applyParts(reading: Reading, most: number): Promise<Applied | null> {
+async function applyParts(reading: Reading, partsMax: number): Promise<AppliedParts | null> {
   for (const name of [databaseName, changesName]) await reading.newFiles.drop(name);
-  let last: Applied | null = null;
-  for (const [at, part] of reading.series.parts.slice(0, most).entries()) {
+  let last: AppliedParts | null = null;
+  for (const [at, part] of reading.series.parts.slice(0, partsMax).entries()) {
     try {
       if (part.part !== at) throw new Error(`part ${at} is missing`);
       const read = await applyPart(reading, part);
@@ -58,7 +60,10 @@ async function applyParts(reading: Reading, most: number): Promise<Applied | nul
   return last;
 }
 
-async function examine({ newFiles }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
+async function examineDatabase(
+  { newFiles }: Reading,
+  about: PartAbout,
+): Promise<ReturnType<typeof examineCopy>> {
   const file = newFiles.temporaryPath(databaseName);
   const sumOfSums = createHash("sha256");
   for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
@@ -97,7 +102,7 @@ export async function readFiles({ driver, series, newFiles }: Reading, { about, 
   return { names, faults };
 }
 
-/** An older backup is no answer to a full disk. */
+/** A full disk ends the restore, because an older backup wouldn't fit either. */
 export const isDiskFull = (error: unknown): boolean =>
   isOutOfSpace(error) || (isAppError(error) && error.code === "storage_full");
 

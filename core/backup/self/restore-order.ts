@@ -10,14 +10,16 @@ import { findLastRestorablePart, type Series } from "./series.ts";
  */
 export async function sortSeriesForRestore(byFileTime: readonly Series[], driver: Driver): Promise<Series[]> {
   let ordered = [...byFileTime];
-  const installations = new Set(byFileTime.flatMap(({ owner }) => owner?.installation ?? []));
+  const installations = new Set(
+    byFileTime.map(({ owner }) => owner?.installation).filter((installation) => installation !== undefined),
+  );
   for (const installation of installations.size === 0 ? [null] : installations) {
     // A series of an earlier version can be of any installation.
     const isOwn = ({ owner, changedAt }: Series): boolean =>
       changedAt !== null && (owner === null || owner.installation === installation);
     if (isInOrderOfNames(byFileTime.filter(isOwn))) continue;
     const redated: Series[] = [];
-    for (const series of ordered.filter(isOwn)) redated.push(await withTimeOfContents(series, driver));
+    for (const series of ordered.filter(isOwn)) redated.push(await redateFromContents(series, driver));
     redated.sort((a, b) => Number(b.changedAt) - Number(a.changedAt));
     ordered = ordered.map((series) => (isOwn(series) ? (redated.shift() ?? series) : series));
   }
@@ -31,7 +33,7 @@ const isInOrderOfNames = (newestFirst: readonly Series[]): boolean =>
  * The last part counts, because a clock that was behind at the start is usually set soon. A file can't be older than its
  * contents, which corrects a clock that was ahead, and keeps a forged time from moving a series forward.
  */
-async function withTimeOfContents(series: Series, driver: Driver): Promise<Series> {
+async function redateFromContents(series: Series, driver: Driver): Promise<Series> {
   const part = findLastRestorablePart(series);
   if (part === undefined) return series;
   const about = await readAbout(driver, part).catch(() => null);

@@ -74,10 +74,11 @@ function verifyListedFiles(
   });
   if (!listed.some(({ name }) => name === databaseName))
     throw createInvalidBackupError(file, "it is incomplete or has no database");
-  const wanted = listed.filter(({ name }) => withArchives || !name.startsWith(`${archivesName}/`));
-  const wrong = wanted.find(({ name, sum }) => sums.get(name) !== sum);
-  if (wrong !== undefined) throw createInvalidBackupError(file, `${wrong.name} doesn't match its checksum`);
-  return wanted.map(({ name }) => name);
+  const filesToRestore = listed.filter(({ name }) => withArchives || !name.startsWith(`${archivesName}/`));
+  const mismatch = filesToRestore.find(({ name, sum }) => sums.get(name) !== sum);
+  if (mismatch !== undefined)
+    throw createInvalidBackupError(file, `${mismatch.name} doesn't match its checksum`);
+  return filesToRestore.map(({ name }) => name);
 }
 
 async function* readBackupEntries(file: string, onBytes: (bytes: number) => void) {

@@ -202,7 +202,7 @@ describe("a series", () => {
       damaged,
     ]);
     await writeEarlierSeries(world.disk, new Date("2127-01-02T00:00Z"), [damaged]);
-    // With the key, the signed one goes before later ones without a signature.
+    // With the key, the signed series is preferred to later ones without a signature.
     const signed = await world.restore();
     expect(signed).toEqual({
       name: "disk",

@@ -119,7 +119,10 @@ const daysKept = 7;
 /** Selects series to delete. The latest few stay, and the latest of each of the last days with a backup. */
 export function selectOutdatedSeries(allSeries: readonly Series[]): Series[] {
   const toChangedDay = ({ changedAt }: Series) => changedAt?.toISOString().slice(0, 10);
-  const days = [...new Set(allSeries.flatMap((series) => toChangedDay(series) ?? []))].slice(0, daysKept);
+  const days = [...new Set(allSeries.map(toChangedDay).filter((day) => day !== undefined))].slice(
+    0,
+    daysKept,
+  );
   const lastOfDays = new Set(days.map((day) => allSeries.find((series) => toChangedDay(series) === day)));
   return allSeries.filter((series, at) => at >= newestKept && !lastOfDays.has(series));
 }

@@ -18,7 +18,7 @@ const checkEveryMs = 15_000;
 /** A destination gets a part at most this often. */
 const everyMs = 10 * 60_000;
 /** A backup that takes longer may hang, so alerts no longer wait for its end. */
-const visitMs = 5 * 60_000;
+const hangingAfterMs = 5 * 60_000;
 
 type Deps = InDestinationDeps & {
   db: Database;
@@ -38,16 +38,16 @@ type Deps = InDestinationDeps & {
 export function createDestinationBackups(deps: Deps) {
   const { store, drivers, backupStates: states, clock, log, db, oldDatabase } = deps;
   const folder = path.join(deps.dataFolder, "backups");
-  const lanes = createOneJobPerKey();
+  const destinationJobs = createOneJobPerKey();
   const turns = createJobQueue(1);
   const runExclusively = <T>(work: () => Promise<T>) =>
     turns.run({ system: "database", signal: rounds.signal }, work);
-  const inDestination = createInDestination(
+  const backupWriter = createInDestination(
     { ...deps, images: { read: (work, signal) => runExclusively(() => deps.images.read(work, signal)) } },
     folder,
   );
   const lastTries = new Map<string, { terms: string; atMs: number }>();
-  /** By destination: when its running backup began, on the monotonic clock, and when it was last looked after. */
+  /** By destination: when its running backup began, on the monotonic clock, and when its last check ended. */
   const beganMs = new Map<string, number>();
   const endedAtMs = new Map<string, number>();
 
@@ -58,7 +58,7 @@ export function createDestinationBackups(deps: Deps) {
     if (!isDatabaseRecipient(destination) && !mustClear) return false;
     const last = lastTries.get(id);
     return (
-      last?.terms !== inDestination.toSeriesTerms(destination) || clock.monotonicMs() - last.atMs >= everyMs
+      last?.terms !== backupWriter.toSeriesTerms(destination) || clock.monotonicMs() - last.atMs >= everyMs
     );
   }
 
@@ -70,34 +70,36 @@ export function createDestinationBackups(deps: Deps) {
   }
 
   /** @returns whether the location could be used. */
-  async function visit(destination: DestinationRecord): Promise<boolean> {
+  async function updateDestination(destination: DestinationRecord): Promise<boolean> {
     const owner = await runExclusively(() => readOwner({ store, oldDatabase, db, hasBackups }));
     const driver = await drivers.open(destination, rounds.signal);
-    const gets = isDatabaseRecipient(destination);
-    const work = gets ? inDestination.backUp : inDestination.clear;
+    const getsDatabase = isDatabaseRecipient(destination);
+    const work = getsDatabase ? backupWriter.backUp : backupWriter.clear;
     if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
-    await (gets ? states.noteDone(destination, new Date(clock.nowMs())) : states.forget(destination.id));
+    await (getsDatabase
+      ? states.noteDone(destination, new Date(clock.nowMs()))
+      : states.forget(destination.id));
     return true;
   }
 
   /** The age of the last backup when Snapkeep last had the chance to write one. null: it had none since its start. */
   async function readBackupAgeMs({ id, updatedAt }: DestinationRecord): Promise<number | null> {
-    const isStuck = clock.monotonicMs() - (beganMs.get(id) ?? Number.POSITIVE_INFINITY) > visitMs;
+    const isStuck = clock.monotonicMs() - (beganMs.get(id) ?? Number.POSITIVE_INFINITY) > hangingAfterMs;
     const atMs = isStuck ? clock.nowMs() : endedAtMs.get(id);
     return atMs === undefined
       ? null
       : atMs - new Date((await states.readLastBackupTime(id)) ?? updatedAt).getTime();
   }
 
-  async function visitIfDue(destination: DestinationRecord, terms: string): Promise<void> {
+  async function updateIfDue(destination: DestinationRecord, terms: string): Promise<void> {
     const { id, name } = destination;
     beganMs.set(id, clock.monotonicMs());
     try {
-      if (!(await isDue(destination)) || !(await visit(destination))) return;
+      if (!(await isDue(destination)) || !(await updateDestination(destination))) return;
     } catch (error) {
       if (rounds.signal.aborted) return;
       // If objects can't be overwritten, the next series uses other names.
-      if (toAppError(error).code === "conflict") inDestination.forget(id);
+      if (toAppError(error).code === "conflict") backupWriter.forget(id);
       states.noteFault(destination, toAppError(error).userMessage);
       log.warn(
         { destination: name, reason: formatFullMessage(toAppError(error)) },
@@ -110,19 +112,19 @@ export function createDestinationBackups(deps: Deps) {
     lastTries.set(id, { terms, atMs: clock.monotonicMs() });
   }
 
-  async function visitAll(): Promise<void> {
+  async function updateAll(): Promise<void> {
     for (const destination of await store.destinations()) {
-      if (rounds.signal.aborted || lanes.isBusy(destination.id)) continue;
-      const terms = inDestination.toSeriesTerms(destination);
-      const visited = lanes.startUnlessBusy(destination.id, () => visitIfDue(destination, terms));
+      if (rounds.signal.aborted || destinationJobs.isBusy(destination.id)) continue;
+      const terms = backupWriter.toSeriesTerms(destination);
+      const update = destinationJobs.startUnlessBusy(destination.id, () => updateIfDue(destination, terms));
       // Usually one at a time, because each backup in progress has a file on this host.
-      await waitAtMost(visited, destinationPatienceMs);
+      await waitAtMost(update, destinationPatienceMs);
     }
   }
 
   /** Resolves when the parts that a killed process was packing are gone. */
-  let cleared = Promise.resolve();
-  const rounds = createRounds(() => cleared.then(visitAll), {
+  let leftoversRemoved = Promise.resolve();
+  const rounds = createRounds(() => leftoversRemoved.then(updateAll), {
     name: "database backups",
     everyMs: deps.backupsEveryMs ?? checkEveryMs,
     log,
@@ -131,7 +133,7 @@ export function createDestinationBackups(deps: Deps) {
 
   return {
     /** Backs up now if a backup is due. Runs every 15 seconds. */
-    runRound: () => visitAll().then(lanes.idle),
+    runRound: () => updateAll().then(destinationJobs.idle),
     /** Makes the next check back up again immediately; only for tests. */
     soon: () => lastTries.clear(),
     readBackupStatus: states.readBackupStatus,
@@ -153,14 +155,14 @@ export function createDestinationBackups(deps: Deps) {
     /** For alerts: whether each destination gets the database. */
     uses: async () => Promise.all((await store.destinations()).map(states.readDatabaseUseSummary)),
     start(): void {
-      cleared = rm(folder, { recursive: true, force: true }).catch((error: unknown) =>
+      leftoversRemoved = rm(folder, { recursive: true, force: true }).catch((error: unknown) =>
         log.warn({ err: error }, "unfinished backups could not be removed"),
       );
       rounds.start();
     },
     async stop(): Promise<void> {
       await rounds.stop();
-      await lanes.idle();
+      await destinationJobs.idle();
     },
   };
 }

@@ -5,7 +5,7 @@ import { hasValues, isAuditName, isSentName } from "./held-files.ts";
 import { filesPrefix, groupIntoSeries, type HeldFile, type Series, selectOutdatedSeries } from "./series.ts";
 
 /** Files that were deleted here may be needed to restore an older series. */
-const heldMs = 30 * dayMs;
+const deletedFilesKeptMs = 30 * dayMs;
 
 /** What a destination should have. */
 export type Wanted = {
@@ -22,8 +22,8 @@ export type Wanted = {
 };
 
 /** The objects of database backups to delete from a destination. */
-export function selectUnwantedObjects(listed: readonly Listed[], wanted: Wanted): string[] {
-  const { gets, current, isOwn } = wanted;
+export function selectUnwantedObjects(listed: readonly Listed[], expected: Wanted): string[] {
+  const { gets, current, isOwn } = expected;
   // Unencrypted backups go only after an encrypted one has replaced them.
   const isBanned = (isEncrypted: boolean): boolean =>
     gets === "nothing" || (gets === "encrypted" && !isEncrypted && current !== null);
@@ -33,12 +33,12 @@ export function selectUnwantedObjects(listed: readonly Listed[], wanted: Wanted)
   const seriesToDelete = ownSeries.filter(
     (series) => series.id !== current && (isBanned(series.isEncrypted) || outdated.includes(series)),
   );
-  const staying = allSeries.filter((series) => !seriesToDelete.includes(series));
-  const context = { isBanned, staying, isShared: ownSeries.length < allSeries.length };
+  const remainingSeries = allSeries.filter((series) => !seriesToDelete.includes(series));
+  const context = { isBanned, remainingSeries, isShared: ownSeries.length < allSeries.length };
   return listed
     .filter((object) =>
       object.name.startsWith(filesPrefix)
-        ? isUnwantedFile(object, wanted, context)
+        ? isUnwantedFile(object, expected, context)
         : seriesToDelete.some(({ id }) => object.name.startsWith(`${backupPrefix}${id}/`)),
     )
     .map(({ name }) => name);
@@ -46,7 +46,7 @@ export function selectUnwantedObjects(listed: readonly Listed[], wanted: Wanted)
 
 type SeriesContext = {
   isBanned: (isEncrypted: boolean) => boolean;
-  staying: readonly Series[];
+  remainingSeries: readonly Series[];
   isShared: boolean;
 };
 const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
@@ -54,21 +54,25 @@ const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
 /** The series of all owners share one folder of files. */
 function isUnwantedFile(
   object: Listed,
-  wanted: Wanted,
-  { isBanned, staying, isShared }: SeriesContext,
+  expected: Wanted,
+  { isBanned, remainingSeries, isShared }: SeriesContext,
 ): boolean {
   const [, name, sum] = /^(.+)~([0-9a-f]{16})/.exec(object.name.slice(filesPrefix.length)) ?? [];
   if (name === undefined || sum === undefined) return false;
   if (!isSentName(name)) return name.startsWith("restores/checks/");
   // The list of a partial restore's items stays on this host after its values have expired.
-  const related = wanted.local.filter((file) => withoutExtension(file.name) === withoutExtension(name));
-  if (isShared && related.length === 0) return false;
+  const relatedFiles = expected.local.filter(
+    (file) => withoutExtension(file.name) === withoutExtension(name),
+  );
+  if (isShared && relatedFiles.length === 0) return false;
   const isEncrypted = object.name.includes(encryptedSuffix);
-  if (hasValues(name) && !(isEncrypted && wanted.getsValues)) return true;
-  const isReplaced = isBanned(isEncrypted) && !staying.some((series) => series.isEncrypted === isEncrypted);
+  if (hasValues(name) && !(isEncrypted && expected.getsValues)) return true;
+  const isReplaced =
+    isBanned(isEncrypted) && !remainingSeries.some((series) => series.isEncrypted === isEncrypted);
   // The audit log is kept for good, so its last copy stays.
-  if (isAuditName(name)) return isReplaced && related.some(({ sha256 }) => sha256.startsWith(sum));
+  if (isAuditName(name)) return isReplaced && relatedFiles.some(({ sha256 }) => sha256.startsWith(sum));
   return (
-    isReplaced || (!wanted.needed.has(object.name) && wanted.nowMs - object.changedAt.getTime() > heldMs)
+    isReplaced ||
+    (!expected.needed.has(object.name) && expected.nowMs - object.changedAt.getTime() > deletedFilesKeptMs)
   );
 }

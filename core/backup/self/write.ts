@@ -34,7 +34,7 @@ export type BackupOptions = {
   onBytes: (bytes: number) => void;
 };
 export type BackupReport = {
-  /** Not the wanted name if archives are missing and that file exists: it may have their last copies. */
+  /** Differs from the requested name if archives are missing and that file exists: it may have their last copies. */
   file: string;
   bytes: number;
   archives: number;
@@ -81,7 +81,7 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
   let tar: TarFile | null = null;
   try {
     tar = await createTarFile(partial, options.onBytes);
-    const contents = await fill(tar, { ...options, dataFolder, copy });
+    const contents = await addBackupContents(tar, { ...options, dataFolder, copy });
     await tar.finish();
     const incomplete = `${options.file}.incomplete`;
     const written = contents.missing > 0 && existsSync(file) ? incomplete : options.file;
@@ -94,20 +94,20 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
     await rm(partial, { force: true });
     throw isAppError(error) || !(error instanceof Error && "code" in error) ? error : openFault(file, error);
   } finally {
-    for (const left of [copy, `${copy}.partial`]) await rm(left, { force: true });
+    for (const names of [copy, `${copy}.partial`]) await rm(names, { force: true });
     unlock();
   }
 }
 
-type Filling = BackupOptions & { dataFolder: string; copy: string };
+type TarContentOptions = BackupOptions & { dataFolder: string; copy: string };
 
 /**
  * First the archives, then the database, so that it contains no snapshot whose archive is missing. An archive that was
  * deleted in the meantime is in the tar but not in the list of checksums, so a restore ignores it.
  */
-async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filling) {
+async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArchives }: TarContentOptions) {
   const folder = resolveArchivesFolder(env);
-  const archives = withArchives ? createArchiveRounds(tar, folder) : null;
+  const archives = withArchives ? createArchiveAdder(tar, folder) : null;
   let missing: readonly string[] = [];
   for (;;) {
     await archives?.addAll();
@@ -122,10 +122,10 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   const { keyMark, lastEntry, stored, remoteOnly } = readDatabaseCopyFacts(copy);
   await archives?.forgetDeleted(stored);
   const count = [...tar.sums.keys()].filter(isArchive).length;
-  const absent = archives?.missing(stored) ?? [];
-  const lost = absent.filter((id) => !remoteOnly.has(id)).length;
+  const absentIds = archives?.missing(stored) ?? [];
+  const missingCount = absentIds.filter((id) => !remoteOnly.has(id)).length;
   // Usually a disk that isn't mounted.
-  if (lost > 0 && absent.length === stored.size)
+  if (missingCount > 0 && absentIds.length === stored.size)
     throw new AppError({
       code: "not_found",
       userMessage: `${folder} contains none of the stored archives. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
@@ -143,22 +143,22 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   await tar.addFile(databaseName, copy);
   const sums = [...tar.sums].map(([name, sum]) => `${sum}  ${name}\n`).join("");
   await tar.addBytes(sumsName, Buffer.from(sums));
-  return { archives: count, missing: lost, remoteOnly: absent.length - lost, hasKey };
+  return { archives: count, missing: missingCount, remoteOnly: absentIds.length - missingCount, hasKey };
 }
 
 const isArchive = (name: string): boolean => name.endsWith(".snap");
 
-function createArchiveRounds(tar: TarFile, folder: string) {
+function createArchiveAdder(tar: TarFile, folder: string) {
   const toArchiveEntryName = (name: string) => `${archivesName}/${name}`;
   return {
     /** Adds files that aren't in the tar yet, and repeats this for new ones. */
     async addAll(): Promise<void> {
       for (;;) {
-        const news = (await listCompleteFiles(folder)).filter(
+        const newNames = (await listCompleteFiles(folder)).filter(
           (name) => !tar.sums.has(toArchiveEntryName(name)),
         );
         let added = 0;
-        for (const name of news)
+        for (const name of newNames)
           added += (await tar.addFile(toArchiveEntryName(name), path.join(folder, name))) ? 1 : 0;
         if (added === 0) return;
       }
@@ -167,9 +167,9 @@ function createArchiveRounds(tar: TarFile, folder: string) {
       [...stored].filter((id) => !tar.sums.has(toArchiveEntryName(`${id}.snap`))),
     /** Keeps archives without a row, because they may be the only copies, but not those deleted during the backup. */
     async forgetDeleted(stored: ReadonlySet<string>): Promise<void> {
-      const left = new Set((await listCompleteFiles(folder)).map(toArchiveEntryName));
+      const names = new Set((await listCompleteFiles(folder)).map(toArchiveEntryName));
       for (const name of tar.sums.keys())
-        if (!left.has(name) && !stored.has(path.posix.parse(name).name)) tar.sums.delete(name);
+        if (!names.has(name) && !stored.has(path.posix.parse(name).name)) tar.sums.delete(name);
     },
   };
 }

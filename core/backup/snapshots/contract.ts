@@ -182,7 +182,6 @@ export const snapshotDetail = snapshotRow.extend({
 });
 export type SnapshotDetail = z.infer<typeof snapshotDetail>;
 
-/** A boolean, which arrives as text in a URL's query. */
 /** The filters in the URL of the history. Empty means any. */
 export const snapshotFilter = z.object({
   q: z.string().trim().max(200).optional(),

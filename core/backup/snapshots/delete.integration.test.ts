@@ -137,7 +137,7 @@ it("an archive that the store can't remove keeps its row, says why, and can be d
   expect(filesOf(id)).toEqual([]);
 });
 
-it("an archive that vanished from the store is called missing at the next start, and its row stays", async () => {
+it("an archive that vanished from the folder is marked as missing at the next start, and its row stays", async () => {
   const [gone, kept] = [await snapkeep.takeIndexed(), await snapkeep.takeIndexed()];
   const { dataFolder } = snapkeep;
   await snapkeep.stop();

@@ -72,7 +72,7 @@ export function isNearLimit({ transfer }: { transfer: { ms: number; limitMs: num
   return transfer !== null && transfer.ms * 2 > transfer.limitMs;
 }
 
-/** More lanes would be too flat, and there are only three colors. */
+/** More datacenters would make each chart too flat, and there are only three colors. */
 export const chartedMax = 3;
 
 type Measured = {

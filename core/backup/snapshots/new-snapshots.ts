@@ -171,8 +171,8 @@ export function createNewSnapshots(deps: {
         throw new AppError({ code: "conflict", userMessage: "This snapshot is no longer running." });
       job.abort(createCancelledByError(byName, "Nothing was stored."));
       await job.done;
-      const ended = await store.find(id);
-      if (ended !== null && keptStates.includes(ended.state)) {
+      const endedRow = await store.find(id);
+      if (endedRow !== null && keptStates.includes(endedRow.state)) {
         const userMessage = "The snapshot was stored before it could be cancelled. It is kept.";
         throw new AppError({ code: "conflict", userMessage });
       }

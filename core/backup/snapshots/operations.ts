@@ -20,9 +20,9 @@ import { loadDatacenterTarget, loadSnapshotTarget } from "./targets.ts";
 import { createTransferOperations } from "./transfer-operations.ts";
 
 /** The source by caller. Snapkeep itself takes scheduled snapshots. */
-const sourceOf = { person: "manual", token: "api", system: "schedule" } as const;
+const sourceByCaller = { person: "manual", token: "api", system: "schedule" } as const;
 
-const history = { kind: "snapshot", id: null, label: "snapshots" };
+const historyTarget = { kind: "snapshot", id: null, label: "snapshots" };
 
 export function createSnapshotOperations(deps: {
   snapshots: SnapshotService;
@@ -40,7 +40,7 @@ export function createSnapshotOperations(deps: {
       permission: "snapshot.read",
       audit: "none",
       auditAction: "snapshot.list",
-      target: () => history,
+      target: () => historyTarget,
       run: (context, input) => snapshots.page(input, context.reach),
     }),
     "snapshots.get": defineOperation({
@@ -60,7 +60,7 @@ export function createSnapshotOperations(deps: {
       permission: "snapshot.read",
       audit: "none",
       auditAction: "snapshot.summary",
-      target: () => history,
+      target: () => historyTarget,
       run: ({ reach }) => snapshots.status(reach),
     }),
     "snapshots.trends": defineOperation({
@@ -74,7 +74,7 @@ export function createSnapshotOperations(deps: {
       sharesRun: true,
       audit: "none",
       auditAction: "snapshot.summary",
-      target: () => history,
+      target: () => historyTarget,
       run: ({ reach }, input) => snapshots.trends(reach, input),
     }),
     "snapshots.take": defineOperation({
@@ -88,7 +88,7 @@ export function createSnapshotOperations(deps: {
       seenWith: "cluster.read",
       target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
-        const by = { ...toStartedBy(context), source: sourceOf[context.caller.kind] };
+        const by = { ...toStartedBy(context), source: sourceByCaller[context.caller.kind] };
         return beginAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
       },
     }),
@@ -103,7 +103,7 @@ export function createSnapshotOperations(deps: {
       seenWith: "cluster.read",
       target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
-        const by = { ...toStartedBy(context), source: sourceOf[context.caller.kind] };
+        const by = { ...toStartedBy(context), source: sourceByCaller[context.caller.kind] };
         await snapshots.assertMaySave(input, by);
         const take = takeInput.parse(input);
         return beginAfterCommit(

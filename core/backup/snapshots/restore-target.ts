@@ -3,7 +3,7 @@ import { evaluateAccess } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { SnapshotService } from "./service.ts";
 
-type Aim = { snapshotId: string; clusterId: string; datacenter: string };
+type RestoreRequest = { snapshotId: string; clusterId: string; datacenter: string };
 
 /**
  * The target of operations that bring a snapshot, or a part of it, into a datacenter. They need permissions for both
@@ -11,9 +11,9 @@ type Aim = { snapshotId: string; clusterId: string; datacenter: string };
  */
 export function createRestoreTarget(
   deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "readScope"> },
-  labelOf: (aim: { snapshotId: string; datacenter: string; clusterName: string }) => string,
+  formatLabel: (request: { snapshotId: string; datacenter: string; clusterName: string }) => string,
 ) {
-  return async ({ caller }: ActContext, { snapshotId, clusterId, datacenter }: Aim) => {
+  return async ({ caller }: ActContext, { snapshotId, clusterId, datacenter }: RestoreRequest) => {
     const { name: clusterName } = await deps.clusters.get(clusterId);
     const from = await deps.snapshots.readScope(snapshotId);
     const into = { clusterId, datacenter };
@@ -22,7 +22,7 @@ export function createRestoreTarget(
     return {
       kind: seesCluster ? "snapshot" : "cluster",
       id: null,
-      label: labelOf({ snapshotId, datacenter, clusterName }),
+      label: formatLabel({ snapshotId, datacenter, clusterName }),
       snapshotId,
       scopes: [into, from],
     };

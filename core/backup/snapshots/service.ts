@@ -128,7 +128,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
   const getLiveProgress = (id: string) => jobs.get(id)?.progress.now() ?? null;
 
-  async function row(id: string): Promise<SnapshotRecord> {
+  async function requireRow(id: string): Promise<SnapshotRecord> {
     const snapshot = await store.find(id);
     if (snapshot === null) throw createNotFoundError("snapshot");
     return snapshot;
@@ -146,18 +146,18 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     ...remoteArchives.getLiveProgress(snapshot.id),
   });
 
-  const opening = createOpening({ archives, store, mountCheck, integrity, row, log });
+  const opening = createOpening({ archives, store, mountCheck, integrity, row: requireRow, log });
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
   async function fetch(id: string): Promise<void> {
-    if (isRemoteOnly(await row(id))) await remoteArchives.downloadIfRemote(id);
+    if (isRemoteOnly(await requireRow(id))) await remoteArchives.downloadIfRemote(id);
   }
 
   return {
-    ...createHistory({ recordsFault, clock, store, diskSpace, row, getLiveProgress, loadSnapshotDetail }),
+    ...createHistory({ recordsFault, clock, store, diskSpace, row: requireRow, getLiveProgress, loadSnapshotDetail }),
     ...newSnapshots,
     ...opening,
-    ...createEdits({ deletion, clock, store, mountCheck, row, earlyCounts }),
+    ...createEdits({ deletion, clock, store, mountCheck, row: requireRow, earlyCounts }),
     isIndexDue: store.isIndexDue,
     /** The record counts from a snapshot's outline. null: it has a summary, or this process made no outline of it. */
     earlyCountsOf: earlyCounts.get,
@@ -216,7 +216,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     /** Resolves when the current operation of this process on the snapshot has ended. */
     async ended(id: string): Promise<SnapshotDetail> {
       await jobs.get(id)?.done;
-      return loadSnapshotDetail(await row(id));
+      return loadSnapshotDetail(await requireRow(id));
     },
 
     /** The number of archives here that aren't in the history. */

@@ -81,7 +81,7 @@ export function createSnapshotStore(db: Database) {
         select: { id: true },
       }),
 
-    /** Like `goodBySha256`, without the files of other programs that were found in a destination. */
+    /** Like `findGoodBySha256`, without the files of other programs that were found in a destination. */
     ownBySha256: (archiveSha256: string) =>
       prisma.snapshot.findFirst({
         where: { archiveSha256, foundIn: null, state: { in: ["verified", "stale"] } },
@@ -120,7 +120,7 @@ export function createSnapshotStore(db: Database) {
     datacentersWith: (servers: Servers) =>
       prisma.snapshot.groupBy({
         by: ["clusterId", "datacenter"],
-        where: { mode: { not: "file" }, OR: servers.map(withServer) },
+        where: { mode: { not: "file" }, OR: servers.map(buildServerFilter) },
       }),
 
     /** Adds a server's name to the snapshots that it has led. Its raft ID decides, because addresses are used again. */
@@ -133,7 +133,7 @@ export function createSnapshotStore(db: Database) {
           ...dc,
           leader: address,
           leaderName: null,
-          ...withServer({ id, address }),
+          ...buildServerFilter({ id, address }),
         },
         data: { leaderName: node },
       }),
@@ -143,7 +143,7 @@ export function createSnapshotStore(db: Database) {
       { clusterId, datacenter }: Datacenter,
       { name: byName, userId: byUserId }: Pick<StartedBy, "name" | "userId">,
       since: Date,
-      most: number,
+      limit: number,
     ): Promise<Date[]> {
       const rows = await prisma.snapshot.findMany({
         where: {
@@ -155,7 +155,7 @@ export function createSnapshotStore(db: Database) {
           state: { in: ["taking", ...keptStates] },
         },
         orderBy: newestFirst,
-        take: most,
+        take: limit,
         select: { takenAt: true },
       });
       return rows.map(({ takenAt }) => takenAt);
@@ -199,6 +199,6 @@ export function toPinEndColumns(until: Date | null, clock: SeenClock) {
 export const listSnapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
   createSnapshotStore(db).datacenters(null);
 
-function withServer({ id, address }: Servers[number]): { metaJson: { contains: string } } {
+function buildServerFilter({ id, address }: Servers[number]): { metaJson: { contains: string } } {
   return { metaJson: { contains: `"ID":"${id}","Address":"${address}"` } };
 }

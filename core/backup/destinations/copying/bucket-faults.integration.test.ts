@@ -18,7 +18,7 @@ const refusal = (status: number, code: string): Fault => ({
   headers: { "content-type": "application/xml" },
 });
 
-describe("a bucket in trouble", () => {
+describe("a bucket with errors", () => {
   let consul: SingleServer;
   let s3: S3Server;
   let proxy: FaultProxy;
@@ -127,13 +127,13 @@ describe("a bucket in trouble", () => {
     expect(await alertsAfter(hourMs)).toEqual([]);
   });
 
-  it("that refuses once is asked again at once", async () => {
+  it("that refuses once is retried at once", async () => {
     await proxy.use(refusal(503, "SlowDown"), { method: "PUT", path: `/${bucket}/`, times: 1 });
     await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([{ state: "good" }]);
   });
 
-  it("that can't be read is no reason to call a copy damaged, nor to put a bad one in an archive's place", async () => {
+  it("that can't be read doesn't mark a copy as damaged, and no bad copy replaces an archive", async () => {
     const taken = await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([{ state: "good" }]);
     await proxy.use({ kind: "cut-response", at: { afterBytes: 1_000 }, ending: "reset" }, { method: "GET" });
@@ -185,7 +185,7 @@ describe("a bucket in trouble", () => {
     expect(alerts.map(({ title }) => title)).toContain("The files in far can't be listed.");
   });
 
-  it("whose address answers everything with a page is put on hold", async () => {
+  it("whose address responds to every request with a web page is put on hold", async () => {
     await proxy.use({ kind: "answer-at-once", status: 200, text: "<html>Sign in</html>", headers: {} });
     await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([

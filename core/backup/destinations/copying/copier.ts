@@ -28,7 +28,7 @@ import { queueCopies } from "./queue-copies.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
 const checkEveryMs = 15_000;
-const repairLane = "repair";
+const repairJobKey = "repair";
 
 export type CopierDeps = ListingDeps &
   SharedHoldDeps & {
@@ -44,7 +44,7 @@ export type CopierDeps = ListingDeps &
     clock: SeenClock;
   };
 
-/** Keeps all destinations complete. Each one has one operation at a time, in the order of `work`. */
+/** Keeps all destinations complete. Each one runs one operation at a time, in the order of `processDestination`. */
 export function createCopier(deps: CopierDeps) {
   const { audit, clock, log } = deps;
   const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
@@ -52,7 +52,7 @@ export function createCopier(deps: CopierDeps) {
   const stopping = new AbortController();
   const locks = createLocks(deps);
   const checks = createChecks({ store, deletion, snapshots, audit, clock, log, locks });
-  const fromCopies = createFromCopies({ store, drivers, log, signal: stopping.signal, check: checkSuspect });
+  const fromCopies = createFromCopies({ store, drivers, log, signal: stopping.signal, check: checkUnreadableCopy });
   const writer = createCopyWriter({
     store,
     drivers,
@@ -66,7 +66,7 @@ export function createCopier(deps: CopierDeps) {
     fromCopies,
   });
   const listing = createListing(deps);
-  const readOther = createReadOther({ store, ownership, checks, withDriver });
+  const verifyOtherCopy = createReadOther({ store, ownership, checks, withDriver });
   const retention = createCopyRetention({
     lossHolds,
     oldDatabase,
@@ -77,7 +77,7 @@ export function createCopier(deps: CopierDeps) {
     clock,
     log,
     locks,
-    readOther,
+    readOther: verifyOtherCopy,
   });
   const localArchives = createLocalArchiveRemoval({
     store,
@@ -90,7 +90,7 @@ export function createCopier(deps: CopierDeps) {
     check: checks.vouch,
   });
   const repair = createRepair({ snapshots, clock, log, fromCopies });
-  const lanes = createOneJobPerKey();
+  const destinationJobs = createOneJobPerKey();
   const roundTurns = createTurns();
   const getNow = (): Date => new Date(clock.nowMs());
   const createFailureLogger =
@@ -107,7 +107,7 @@ export function createCopier(deps: CopierDeps) {
   snapshots.setCopyReader(fromCopies);
 
   async function processDestination(destination: DestinationRecord): Promise<void> {
-    // No copy can show a failure at this point, so the destination has to.
+    // No copy exists yet that could show this failure, so it is recorded on the destination.
     const driver = await queueCopies(deps, destination)
       .then(() => drivers.open(destination, stopping.signal))
       .catch(async (error: unknown) => {
@@ -115,19 +115,19 @@ export function createCopier(deps: CopierDeps) {
       });
     try {
       const wasUnreachable = destination.failingSince !== null && !ownership.isRight(destination);
-      const canWrite = await isUsable(destination, driver);
+      const canWrite = await checkUsable(destination, driver);
       // After a long outage, the next attempt of a copy can be half a day away.
       if (wasUnreachable && canWrite) await store.retry(destination.id, getNow());
-      const copy = async () => canWrite && copyWaiting(destination, driver);
+      const writeCopiesIfUsable = async () => canWrite && writeWaitingCopies(destination, driver);
       if (!ownership.isRight(destination)) return;
-      await listing.run(destination, driver, () => queueCopies(deps, destination).then(copy));
-      await copy();
+      await listing.run(destination, driver, () => queueCopies(deps, destination).then(writeCopiesIfUsable));
+      await writeCopiesIfUsable();
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
-      const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, driver));
+      const isStillUsable = canWrite && !stopping.signal.aborted && (await checkUsable(destination, driver));
       if (stopping.signal.aborted || !ownership.isRight(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
-      const unread = await store.longestUnread(destination.id, before, getNow());
-      if (unread !== null) await checks.check(destination, driver, unread);
+      const copyToVerify = await store.longestUnread(destination.id, before, getNow());
+      if (copyToVerify !== null) await checks.check(destination, driver, copyToVerify);
       await localArchives.restoreLocalArchives(destination.id, driver.signal);
       if (!isStillUsable) return;
       if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
@@ -140,27 +140,27 @@ export function createCopier(deps: CopierDeps) {
   }
 
   /** Latest first. An unreachable destination isn't tried again for every copy. */
-  async function copyWaiting(destination: DestinationRecord, driver: Driver): Promise<void> {
+  async function writeWaitingCopies(destination: DestinationRecord, driver: Driver): Promise<void> {
     await retention.planCopies(destination);
     while (!stopping.signal.aborted) {
-      const next = await store.nextWaiting(destination.id, getNow());
-      if (next === null || !(await writer.copyOne(destination, driver, next))) return;
+      const nextCopy = await store.nextWaiting(destination.id, getNow());
+      if (nextCopy === null || !(await writer.copyOne(destination, driver, nextCopy))) return;
     }
   }
 
   /** If the location can't be used, the next copy shows the reason. */
-  async function isUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
-    const next = await store.nextWaiting(destination.id, getNow());
+  async function checkUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
+    const nextCopy = await store.nextWaiting(destination.id, getNow());
     // A disk can be unmounted at any time, and checking it is fast.
-    const atOnce = destination.kind === "folder" || next !== null;
+    const atOnce = destination.kind === "folder" || nextCopy !== null;
     try {
       const text = await ownership.whyHeld(destination, driver, { atOnce });
-      if (text !== null && next !== null) await store.update(next.id, { text });
+      if (text !== null && nextCopy !== null) await store.update(nextCopy.id, { text });
       return text === null;
     } catch (error) {
       const failure = await noteUnreachable(destination, toAppError(error));
-      if (next === null) createFailureLogger(destination)(failure);
-      else await writer.noteFailure(destination, driver, next, failure);
+      if (nextCopy === null) createFailureLogger(destination)(failure);
+      else await writer.noteFailure(destination, driver, nextCopy, failure);
       return false;
     }
   }
@@ -181,46 +181,46 @@ export function createCopier(deps: CopierDeps) {
   }
 
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
-  async function checkSuspect(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
+  async function checkUnreadableCopy(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
     if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
       await checks.check(destination, driver, copy);
   }
 
-  /** A copy can take hours. */
+  /** Checks the marker of a destination that is still busy, because a copy can take hours. */
   async function checkBusyDestination(destination: DestinationRecord): Promise<void> {
     // Another instance that claims the location only waits for minutes.
     if (!ownership.isFresh(destination))
       await withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false }));
-    // Only a second call tells a folder that hangs from one that flushes a large copy.
+    // Only a second request shows whether the folder hangs or is just flushing a large copy.
     else if (destination.kind === "folder") await withDriver(destination, readMarker);
   }
 
-  async function startAll(): Promise<void> {
-    const left = await store.left();
-    for (const { id } of left)
+  async function startDestinationJobs(): Promise<void> {
+    const orphanedCopies = await store.left();
+    for (const { id } of orphanedCopies)
       await store.update(id, { leftAt: getNow(), leftSeenAt: new Date(clock.seenMs()) });
-    if (left.length > 0) retention.lookSoon();
+    if (orphanedCopies.length > 0) retention.lookSoon();
     await store.replaceBad();
-    const damaged = await store.repairable();
-    if (!lanes.isBusy(repairLane)) {
-      const repaired = lanes.startUnlessBusy(repairLane, () => repair(damaged));
+    const damagedSnapshots = await store.repairable();
+    if (!destinationJobs.isBusy(repairJobKey)) {
+      const repaired = destinationJobs.startUnlessBusy(repairJobKey, () => repair(damagedSnapshots));
       await waitAtMost(repaired, destinationPatienceMs);
     }
     await listing.dropLost();
     for (const destination of await store.destinations()) {
       // A crash or a failed write can leave a copy in progress that nothing works on.
-      if (!lanes.isBusy(destination.id)) await store.resumeInterrupted(destination.id);
+      if (!destinationJobs.isBusy(destination.id)) await store.resumeInterrupted(destination.id);
       if (!destination.enabled) await store.holdIfUnread(destination, getNow());
       if (!destination.enabled || stopping.signal.aborted) continue;
       const warn = createFailureLogger(destination);
-      if (lanes.isBusy(destination.id)) checkBusyDestination(destination).catch(warn);
-      void lanes.startUnlessBusy(destination.id, () => processDestination(destination).catch(warn));
+      if (destinationJobs.isBusy(destination.id)) checkBusyDestination(destination).catch(warn);
+      void destinationJobs.startUnlessBusy(destination.id, () => processDestination(destination).catch(warn));
     }
   }
 
   /** One round at a time, because two would plan the same copy twice. */
   function runRound(): Promise<void> {
-    return roundTurns.inTurn(startAll);
+    return roundTurns.inTurn(startDestinationJobs);
   }
 
   const rounds = createRounds(runRound, {
@@ -234,12 +234,12 @@ export function createCopier(deps: CopierDeps) {
   return {
     runRound,
     /** Resolves when nothing is being copied. */
-    idle: (): Promise<void> => roundTurns.idle().then(lanes.idle),
+    idle: (): Promise<void> => roundTurns.idle().then(destinationJobs.idle),
     start: rounds.start,
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await lanes.idle();
+      await destinationJobs.idle();
     },
   };
 }

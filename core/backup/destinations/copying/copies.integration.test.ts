@@ -156,7 +156,7 @@ describe("a folder", () => {
     expect(await copies()).toMatchObject([{ state: "good", text: null }]);
   });
 
-  it("whose copy rots is found out by reading it again, and repaired from the archive", async () => {
+  it("whose copy is damaged later finds that at the next check, and repairs it from the archive", async () => {
     await add({ kind: "folder", path: folder });
     const { archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
@@ -222,7 +222,7 @@ describe("a folder", () => {
 });
 
 describe("encryption", () => {
-  it("counts as on once the kit's key was typed back; then a copy opens with that key and consul alone", async () => {
+  it("is on once the kit's key was entered; a copy can then be read with only that key and consul", async () => {
     const id = await add({ kind: "folder", path: folder });
     const { archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
@@ -251,7 +251,7 @@ describe("encryption", () => {
     expect(JSON.stringify(await snapkeep.auditRows())).not.toContain(recoveryKey);
   });
 
-  it("with new keys, copies from before still repair an archive", async () => {
+  it("with new keys, earlier copies still repair an archive", async () => {
     const id = await add({ kind: "folder", path: folder });
     const encrypt = async () => {
       const { recoveryKey } = await snapkeep.execute("copies.beginKeys", { id });
@@ -284,7 +284,7 @@ describe("a bucket", () => {
     ...change,
   });
 
-  it("gets copies that are read back, and gives them back", async () => {
+  it("gets verified copies, from which archives can be downloaded", async () => {
     const id = await add(config());
     await snapkeep.execute("copies.test", { id });
     const taken = await snapkeep.takeIndexed();
@@ -296,7 +296,7 @@ describe("a bucket", () => {
     expect(sha256(readFileSync(snapkeep.archivePath(taken.id)))).toBe(taken.archiveSha256);
   });
 
-  it("locks copies for their time, and says until when as the bucket does", async () => {
+  it("locks copies for the configured time, and shows the same end as the bucket", async () => {
     nowMs = Date.now();
     await s3.createBucket("locked-backups", { isLocked: true });
     const clear = await add(config({ lockDays: 60 }));

@@ -72,7 +72,7 @@ describe("a process that is killed", () => {
     expect(found.map(({ state }) => state)).toEqual(Object.keys(steps).map(() => "good"));
   });
 
-  it("while it repairs an archive has it afterwards, whole", async () => {
+  it("while it repairs an archive has the complete archive afterwards", async () => {
     const taken = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const file = snapkeep.archivePath(taken.id);
@@ -84,7 +84,7 @@ describe("a process that is killed", () => {
     expect(sha256).toBe(taken.archiveSha256);
   });
 
-  it("while it deletes a copy whose time is over has no row of it afterwards", async () => {
+  it("while it deletes an expired copy has no row for it afterwards", async () => {
     await add("short", { outliveDays: 0 });
     const taken = await snapkeep.takeIndexed();
     // The latest good copy always stays.

@@ -35,11 +35,11 @@ export async function queueLatestCopies(deps: LatestDeps, destination: Destinati
 async function createWaitingCopies(
   { store, drivers, snapshots }: QueueDeps,
   destination: DestinationRecord,
-  wanted: readonly { id: string }[],
+  snapshotsToCopy: readonly { id: string }[],
 ): Promise<void> {
   const rows: Parameters<CopyStore["create"]>[0] = [];
   const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
-  for (const { id } of wanted) {
+  for (const { id } of snapshotsToCopy) {
     const snapshot = await snapshots.get(id);
     rows.push(copyRow(destination.id, snapshot, `${buildCopyObjectName(snapshot)}${suffix}`));
   }

@@ -5,13 +5,13 @@ import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { CopyRecord } from "../store.ts";
 
-type Written = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | "bytes">;
+type CopyToWrite = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | "bytes">;
 
 /** Writes a copy and reads it back. @throws AppError if the data differs. */
 export async function copyTo(
   { readCopy }: Pick<Deletion, "readCopy">,
   driver: Driver,
-  copy: Written,
+  copy: CopyToWrite,
   source: Readable,
   options: Omit<PutOptions, "bytes"> = {},
 ): Promise<Stored> {
@@ -32,7 +32,7 @@ export async function copyTo(
 export async function assertReadsBack(
   { readCopy }: Pick<Deletion, "readCopy">,
   driver: Driver,
-  copy: Written,
+  copy: CopyToWrite,
   stored: Stored,
 ): Promise<void> {
   const condition: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });

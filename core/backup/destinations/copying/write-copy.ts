@@ -35,7 +35,7 @@ type VerifiedCopy = Stored & { objectName?: string; copiedAt: Date };
 /** Passes the bytes of an archive to `put`. */
 type ArchiveSource = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
 
-const fromVersion =
+const createVersionSource =
   (driver: Driver, name: string, version: string | null): ArchiveSource =>
   async (put) => {
     const bytes = await driver.open(name, version);
@@ -85,7 +85,7 @@ export function createCopyWriter(
    * Reads the first of these that exists: the recorded version, the current one, and one that a deletion has hidden.
    * A bucket that was restored or replicated has the file, but not the recorded version.
    */
-  async function readExisting(
+  async function verifyExistingFile(
     driver: Driver,
     copy: CopyRecord,
   ): Promise<{ condition: CopyCondition | AppError; version: string | null }> {
@@ -101,12 +101,12 @@ export function createCopyWriter(
     const current =
       recorded.condition === "gone" && copy.version !== null ? await readVersion(null) : recorded;
     if (current.condition !== "gone" || copy.isFound) return current;
-    const hidden = await findHiddenVersion(driver, copy.objectName);
-    return hidden === null ? current : readVersion(hidden);
+    const hiddenVersion = await findHiddenVersion(driver, copy.objectName);
+    return hiddenVersion === null ? current : readVersion(hiddenVersion);
   }
 
   /** @returns null if the copy isn't good, and nothing can replace it. */
-  async function readOrWrite(
+  async function verifyOrWriteCopy(
     destination: DestinationRecord,
     driver: Driver,
     copy: CopyRecord,
@@ -119,8 +119,8 @@ export function createCopyWriter(
       isLocal
         ? put(await (await snapshots.openArchive(copy.snapshotId)).open())
         : deps.fromCopies(copy.snapshotId, put, copy.id);
-    if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, fromArchive);
-    const { condition, version } = await readExisting(driver, copy);
+    if (isLocal && copy.copiedAt === null) return writeCopy(destination, driver, copy, fromArchive);
+    const { condition, version } = await verifyExistingFile(driver, copy);
     if (condition === "good") {
       const lock = await locks.read(driver, { ...copy, version });
       return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? getNow(), ...lock };
@@ -128,18 +128,28 @@ export function createCopyWriter(
     if (condition === "hidden") {
       // Saved first, so that downloads can use the hidden version even if the write fails.
       await store.update(copy.id, { version });
-      return write(destination, driver, { ...copy, version }, fromVersion(driver, copy.objectName, version));
+      return writeCopy(
+        destination,
+        driver,
+        { ...copy, version },
+        createVersionSource(driver, copy.objectName, version),
+      );
     }
     // A read error doesn't prove that the file is bad, so it is no reason to overwrite it.
     const isKnownBad = typeof condition === "string";
     if (isKnownBad && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
-      return write(destination, driver, copy, fromArchive);
+      return writeCopy(destination, driver, copy, fromArchive);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
     else await checks.noteBad({ ...copy, state: "copying" }, condition);
     return null;
   }
 
-  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, from: ArchiveSource) {
+  async function writeCopy(
+    destination: DestinationRecord,
+    driver: Driver,
+    row: CopyRecord,
+    from: ArchiveSource,
+  ) {
     const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
     const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
     const options = await locks.first(destination, copy);
@@ -161,7 +171,7 @@ export function createCopyWriter(
       destinationBySnapshot.set(snapshotId, destination.name);
       try {
         await store.update(id, { state: "copying" });
-        const verified = await readOrWrite(destination, driver, copy);
+        const verified = await verifyOrWriteCopy(destination, driver, copy);
         if (verified === null) return true;
         // If the disk was unmounted since the last check, this copy went into the empty mount point.
         const isFolder = destination.kind === "folder";

@@ -8,27 +8,27 @@ import type { CopyStore, DestinationRecord } from "../store.ts";
 import { describeCopyFault, isOnHold } from "../views.ts";
 import { assessHostLoss } from "./host-loss.ts";
 
-type Copies = Coverage["datacenters"][number]["copies"][number];
-type Somewhere = { clusterId: string | null; datacenter: string | null };
+type DestinationCoverage = Coverage["datacenters"][number]["copies"][number];
+type CopyScope = { clusterId: string | null; datacenter: string | null };
 
-const isAt = (scope: Somewhere, other: Somewhere): boolean =>
+const isSameScope = (scope: CopyScope, other: CopyScope): boolean =>
   scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
-const isFor = (destination: DestinationRecord, { clusterId, datacenter }: Somewhere): boolean =>
+const isEnabledForScope = (destination: DestinationRecord, { clusterId, datacenter }: CopyScope): boolean =>
   destination.enabled &&
   (destination.clusterId === null || destination.clusterId === clusterId) &&
   (destination.datacenter === null || destination.datacenter === datacenter);
 /** A datacenter lists the destinations that have a copy of it, or should get one. */
-const isShown = (destination: DestinationRecord, dc: Somewhere, latestAt: StoredTime | null): boolean =>
-  latestAt !== null || isFor(destination, dc);
+const isShown = (destination: DestinationRecord, dc: CopyScope, latestAt: StoredTime | null): boolean =>
+  latestAt !== null || isEnabledForScope(destination, dc);
 const toIso = (stored: StoredTime | null): string | null =>
   stored === null ? null : new Date(stored).toISOString();
 
-/** Compares a datacenter's copies in a destination with its snapshots. @param missing null: none is missing. */
-export function computeCoverageState(latestAt: StoredTime | null, missing: GapRow | null): CoverageState {
-  if (missing === null) return latestAt === null ? "none" : "good";
-  if (Number(missing.bad ?? 0) === 0 && Number(missing.tried ?? 0) === 0) return "copying";
+/** Compares a datacenter's copies in a destination with its snapshots. @param gapCounts null: none is missing. */
+export function computeCoverageState(latestAt: StoredTime | null, gapCounts: GapRow | null): CoverageState {
+  if (gapCounts === null) return latestAt === null ? "none" : "good";
+  if (Number(gapCounts.bad ?? 0) === 0 && Number(gapCounts.tried ?? 0) === 0) return "copying";
   if (latestAt !== null) return "late";
-  return Number(missing.bad ?? 0) > 0 ? "damaged" : "none";
+  return Number(gapCounts.bad ?? 0) > 0 ? "damaged" : "none";
 }
 
 /** Shows what would be left after the loss of this host. */
@@ -38,41 +38,43 @@ export function createCoverage(deps: {
   lostWith: (destination: DestinationRecord) => Promise<LostWith | null>;
   clock: Clock;
 }) {
-  const { store, drivers, lostWith, clock } = deps;
+  const { store, drivers, lostWith: detectSharedLoss, clock } = deps;
 
-  /** @param isInFull include the destinations' own words. */
-  return async (reach: Reach, isInFull: boolean): Promise<AnsweredCoverage> => {
+  /** @param includesProviderText include the error messages of the storage providers. */
+  return async (reach: Reach, includesProviderText: boolean): Promise<AnsweredCoverage> => {
     const now = new Date(clock.nowMs());
     const records = await store.destinations();
     const destinations = await Promise.all(
-      records.map(async (record) => ({ record, lostWith: await lostWith(record) })),
+      records.map(async (record) => ({ record, lostWith: await detectSharedLoss(record) })),
     );
     const offHost = destinations.filter(
       (destination) => destination.lostWith === null && !isOnHold(destination.record),
     );
     const offHostIds = offHost.map(({ record }) => record.id);
-    const seen = (await store.datacenters(offHostIds, now)).filter((dc) => isPartlyInReach(reach, dc));
-    const latest = await store.latest(now);
+    const visibleDatacenters = (await store.datacenters(offHostIds, now)).filter((dc) =>
+      isPartlyInReach(reach, dc),
+    );
+    const latestCopies = await store.latest(now);
 
-    const findLatestCopyTime = (dc: Somewhere, id: string): StoredTime | null =>
-      latest.find((row) => row.destinationId === id && isAt(row, dc))?.latestAt ?? null;
-    const gaps: Gap[] = seen.flatMap(({ clusterId, datacenter, latestAt }) =>
+    const findLatestCopyTime = (dc: CopyScope, id: string): StoredTime | null =>
+      latestCopies.find((row) => row.destinationId === id && isSameScope(row, dc))?.latestAt ?? null;
+    const gaps: Gap[] = visibleDatacenters.flatMap(({ clusterId, datacenter, latestAt }) =>
       records.flatMap((record) => {
         const latestCopyTime = findLatestCopyTime({ clusterId, datacenter }, record.id);
-        const isWhole = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
-        return isWhole || !isShown(record, { clusterId, datacenter }, latestCopyTime)
+        const isUpToDate = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
+        return isUpToDate || !isShown(record, { clusterId, datacenter }, latestCopyTime)
           ? []
           : [{ clusterId, datacenter, destinationId: record.id, latestAt: latestCopyTime }];
       }),
     );
-    const missing = await store.gaps(gaps);
+    const gapCounts = await store.gaps(gaps);
 
-    const summarizeCopies = (dc: DatacenterRow): Copies[] =>
+    const summarizeCopies = (dc: DatacenterRow): DestinationCoverage[] =>
       records.flatMap((record) => {
         const latestAt = findLatestCopyTime(dc, record.id);
         if (!isShown(record, dc, latestAt)) return [];
-        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, dc));
-        const gap = missing.find((row) => Number(row.position) === at) ?? null;
+        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isSameScope(gap, dc));
+        const gap = gapCounts.find((row) => Number(row.position) === at) ?? null;
         const state = isOnHold(record) ? "held" : computeCoverageState(latestAt, gap);
         const behind = Number(gap?.behind ?? 0n);
         return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
@@ -83,7 +85,7 @@ export function createCoverage(deps: {
         return latestCopyTime !== null && (last === null || latestCopyTime > last) ? latestCopyTime : last;
       }, null);
 
-    const datacenters = seen.map((dc) => ({
+    const datacenters = visibleDatacenters.map((dc) => ({
       clusterId: dc.clusterId,
       clusterName: dc.clusterName,
       datacenter: dc.datacenter,
@@ -93,18 +95,20 @@ export function createCoverage(deps: {
       latestAwayAt: toIso(findLatestOffHostTime(dc)),
       copies: summarizeCopies(dc),
     }));
-    const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((copy) => copy.destinationId)));
+    const usedDestinationIds = new Set(
+      datacenters.flatMap(({ copies }) => copies.map((copy) => copy.destinationId)),
+    );
     /** The name of another cluster's destination can reveal that cluster. */
-    const isSeen = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
-      clusterId === null || inUse.has(id) || isPartlyInReach(reach, { clusterId, datacenter });
+    const isVisible = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
+      clusterId === null || usedDestinationIds.has(id) || isPartlyInReach(reach, { clusterId, datacenter });
 
     const coverage: Coverage = {
       destinations: destinations
-        .filter(({ record }) => isSeen(record))
-        .map(({ record, lostWith }) => ({
+        .filter(({ record }) => isVisible(record))
+        .map(({ record, lostWith: detectSharedLoss }) => ({
           id: record.id,
           name: record.name,
-          lostWith,
+          lostWith: detectSharedLoss,
           isSealed: drivers.isEncrypted(record),
         })),
       datacenters,
@@ -120,7 +124,7 @@ export function createCoverage(deps: {
           bytes: Number(bytes),
           takenAt: new Date(takenAt).toISOString(),
           nextTryAt: toIso(nextTryAt),
-          text: describeCopyFault({ text, said }, isInFull),
+          text: describeCopyFault({ text, said }, includesProviderText),
         })),
     };
     return { ...coverage, answer: assessHostLoss(coverage, clock.nowMs()) };

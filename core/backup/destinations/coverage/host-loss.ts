@@ -5,56 +5,57 @@ import type { Coverage, HostLoss } from "../contract.ts";
 
 type Datacenter = Coverage["datacenters"][number];
 
-const namedMost = 3;
+const namesMax = 3;
 
 const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !== null;
 
 function createNameFormatters(datacenters: readonly Datacenter[]) {
-  const nameOf = createDatacenterLabeler(datacenters);
-  const datacenterName = ({ datacenter, ...cluster }: Datacenter): string =>
-    datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
-  const formatNames = (some: readonly Datacenter[]): string =>
-    some.length > namedMost ? pluralize(some.length, "datacenter") : formatAndList(some.map(datacenterName));
+  const formatDatacenter = createDatacenterLabeler(datacenters);
+  const formatName = ({ datacenter, ...cluster }: Datacenter): string =>
+    datacenter === null ? "Uploaded archives" : formatDatacenter({ ...cluster, datacenter });
+  const formatNames = (group: readonly Datacenter[]): string =>
+    group.length > namesMax ? pluralize(group.length, "datacenter") : formatAndList(group.map(formatName));
   // "Uploaded archives" is a plural, too.
-  const haveOrHas = (some: readonly Datacenter[]): string =>
-    `${formatNames(some)} ${some.length === 1 && some[0]?.datacenter !== null ? "has" : "have"}`;
-  return { datacenterName, formatNames, haveOrHas };
+  const formatNamesWithVerb = (group: readonly Datacenter[]): string =>
+    `${formatNames(group)} ${group.length === 1 && group[0]?.datacenter !== null ? "has" : "have"}`;
+  return { formatName, formatNames, formatNamesWithVerb };
 }
 
 /** Whether everything could be restored after the loss of this host, and the best fix if not. */
 export function assessHostLoss(coverage: Coverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
-  const { datacenterName, formatNames, haveOrHas } = createNameFormatters(datacenters);
+  const { formatName, formatNames, formatNamesWithVerb } = createNameFormatters(datacenters);
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
-  const lost = datacenters.filter((dc) => !hasCopyOffHost(dc));
-  const safe = datacenters.filter(hasCopyOffHost);
-  const late = safe.filter((dc) => isLate(dc, offHost));
-  const [first] = lost;
+  const withoutOffHostCopy = datacenters.filter((dc) => !hasCopyOffHost(dc));
+  const withOffHostCopy = datacenters.filter(hasCopyOffHost);
+  const lateDatacenters = withOffHostCopy.filter((dc) => isLate(dc, offHost));
+  const [first] = withoutOffHostCopy;
   if (datacenters.length === 0)
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
-    const snapshots = lost.reduce((sum, dc) => sum + dc.snapshots, 0);
+    const snapshots = withoutOffHostCopy.reduce((sum, dc) => sum + dc.snapshots, 0);
     const exist = `${pluralize(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
-    const rest = safe.length === 0 ? "" : ` ${haveOrHas(safe)} an off-host copy.`;
+    const rest =
+      withOffHostCopy.length === 0 ? "" : ` ${formatNamesWithVerb(withOffHostCopy)} an off-host copy.`;
     return {
       tone: "warn",
-      title: `${haveOrHas(lost)} no off-host copy`,
+      title: `${formatNamesWithVerb(withoutOffHostCopy)} no off-host copy`,
       detail: `${exist} only on the Snapkeep host.${rest}`,
       help: suggestFix(first, coverage),
     };
   }
-  if (late.length > 0) {
-    const points = late
-      .slice(0, namedMost)
-      .map((dc) => `${datacenterName(dc)} to ${formatUtcShort(dc.latestAwayAt, now)} UTC`);
+  if (lateDatacenters.length > 0) {
+    const restorePoints = lateDatacenters
+      .slice(0, namesMax)
+      .map((dc) => `${formatName(dc)} to ${formatUtcShort(dc.latestAwayAt, now)} UTC`);
     const more =
-      late.length > namedMost
-        ? ` Off-host copies are also behind for ${pluralize(late.length - namedMost, "more datacenter")}.`
+      lateDatacenters.length > namesMax
+        ? ` Off-host copies are also behind for ${pluralize(lateDatacenters.length - namesMax, "more datacenter")}.`
         : "";
     return {
       tone: "warn",
-      title: `The latest snapshots of ${formatNames(late)} have no off-host copy`,
-      detail: `If the Snapkeep host is lost, you can restore ${formatAndList(points)}.${more}`,
+      title: `The latest snapshots of ${formatNames(lateDatacenters)} have no off-host copy`,
+      detail: `If the Snapkeep host is lost, you can restore ${formatAndList(restorePoints)}.${more}`,
       help: null,
     };
   }
@@ -63,7 +64,7 @@ export function assessHostLoss(coverage: Coverage, now: number): HostLoss {
     encrypted.length === 0 ? "" : ` Keep the recovery kit for ${formatAndList(encrypted)} off-host, too.`;
   return {
     tone: "good",
-    title: `${haveOrHas(safe)} an off-host copy`,
+    title: `${formatNamesWithVerb(withOffHostCopy)} an off-host copy`,
     detail: `The latest copies are in ${formatAndList(offHost.map(({ name }) => name))}.${kits}`,
     help: null,
   };

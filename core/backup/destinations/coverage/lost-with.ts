@@ -8,9 +8,9 @@ import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import type { LostWith } from "../names.ts";
 
 /** A folder on an unavailable file server never responds. */
-const patienceMs = 200;
+const lookupTimeoutMs = 200;
 /** Unlisted types count as a disk of this host, so that no copy looks safer than it is. */
-const onServers = new Set(
+const remoteFileSystems = new Set(
   ["nfs", "nfs4", "cifs", "smb3", "ceph", "glusterfs", "lustre", "gpfs", "beegfs", "afs"].concat(
     ["sshfs", "glusterfs", "ceph", "ceph-fuse", "s3fs", "rclone", "juicefs", "gcsfuse", "blobfuse2"].map(
       (program) => `fuse.${program}`,
@@ -24,9 +24,9 @@ type Mount = { point: string; device: string; type: string };
 export function findMountInTable(folder: string, table: string): Mount | null {
   let deepestMount: Mount | null = null;
   for (const line of table.split("\n")) {
-    const [, device, written, type] = /^\d+ \d+ (\S+) \S+ (\S+) .* - (\S+) /.exec(line) ?? [];
-    if (device === undefined || written === undefined || type === undefined) continue;
-    const point = written.replace(/\\(\d{3})/g, (_, octal: string) =>
+    const [, device, escapedPoint, type] = /^\d+ \d+ (\S+) \S+ (\S+) .* - (\S+) /.exec(line) ?? [];
+    if (device === undefined || escapedPoint === undefined || type === undefined) continue;
+    const point = escapedPoint.replace(/\\(\d{3})/g, (_, octal: string) =>
       String.fromCharCode(Number.parseInt(octal, 8)),
     );
     const isAbove = point === "/" || folder === point || folder.startsWith(`${point}/`);
@@ -42,9 +42,9 @@ export function createMountFinder() {
 
   /** Follows links. Pages ask often, so they share one request per folder. */
   function resolveRealPath(folder: string): Promise<string> {
-    const typed = path.resolve(folder);
-    const asking = pendingLookups.startUnlessBusy(typed, () => resolveRealFolder(typed).catch(() => typed));
-    return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
+    const absolutePath = path.resolve(folder);
+    const lookup = pendingLookups.startUnlessBusy(absolutePath, () => resolveRealFolder(absolutePath).catch(() => absolutePath));
+    return Promise.race([lookup, sleep(lookupTimeoutMs, absolutePath, { ref: false })]);
   }
 
   return async (folder: string): Promise<Mount | null> =>
@@ -62,6 +62,6 @@ export function createLostWith(archivesFolder: string, findMount = createMountFi
     const [disk, archiveDisk] = await Promise.all([findMount(config.path), findMount(archivesFolder)]);
     if (disk === null) return "host";
     if (disk.device === archiveDisk?.device) return "disk";
-    return onServers.has(disk.type) ? null : "host";
+    return remoteFileSystems.has(disk.type) ? null : "host";
   };
 }

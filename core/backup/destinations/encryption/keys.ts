@@ -4,7 +4,7 @@ import type { DriverKeys } from "#core/engine/storage/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
-const pair = z.object({
+const keyPair = z.object({
   /** Decrypts copies on this host. It never leaves it. */
   identity: z.string(),
   /** For the recovery kit. Its private key is never stored here. */
@@ -12,9 +12,9 @@ const pair = z.object({
 });
 const keys = z.object({
   /** Latest first. The others are needed for copies from before a change. */
-  used: z.array(pair),
+  used: z.array(keyPair),
   /** Created, but unused until a user proves that they have the recovery kit. */
-  begun: pair.nullable(),
+  begun: keyPair.nullable(),
   /**
    * The keys can't be decrypted, because their instance key is lost. Nothing is written unencrypted there until there
    * are new ones.
@@ -41,18 +41,20 @@ export async function beginKeys(
 }
 
 /**
- * @param typed null: the user entered the key when they requested approval.
+ * @param enteredKey null: the user entered the key when they requested approval.
  * @throws AppError unless the identity is that of the kit.
  */
 export async function confirmKeys(
   before: DestinationKeys | null,
-  typed: string | null,
+  enteredKey: string | null,
 ): Promise<DestinationKeys> {
   const begun = before?.begun ?? null;
   if (before === null || begun === null)
     throw new AppError({ code: "conflict", userMessage: "Create a recovery kit first." });
   const recipient =
-    typed === null ? begun.recovery : await identityToRecipient(typed.trim().toUpperCase()).catch(() => "");
+    enteredKey === null
+      ? begun.recovery
+      : await identityToRecipient(enteredKey.trim().toUpperCase()).catch(() => "");
   if (recipient !== begun.recovery)
     throw new AppError({
       code: "invalid_input",
@@ -67,7 +69,7 @@ export async function confirmKeys(
  * stays valid.
  */
 export async function withNewIdentity({ used, begun, areLost }: DestinationKeys): Promise<DestinationKeys> {
-  const renew = async ({ recovery }: z.infer<typeof pair>) => ({
+  const renew = async ({ recovery }: z.infer<typeof keyPair>) => ({
     identity: await generateX25519Identity(),
     recovery,
   });

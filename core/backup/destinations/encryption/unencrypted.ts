@@ -16,8 +16,10 @@ export type UnencryptedFiles = z.infer<typeof unencryptedFiles>;
 
 /** Whether a file is an unencrypted copy or backup, or the start of one. Files of other programs don't count. */
 export function isUnencrypted(name: string): boolean {
-  const whole = name.replace(/\.partial$/, "");
-  return !whole.endsWith(encryptedSuffix) && (whole.startsWith(backupPrefix) || isCopyName(whole));
+  const finalName = name.replace(/\.partial$/, "");
+  return (
+    !finalName.endsWith(encryptedSuffix) && (finalName.startsWith(backupPrefix) || isCopyName(finalName))
+  );
 }
 
 /** @returns null if there are none. */

@@ -316,7 +316,7 @@ describe("a running sweep", () => {
     ["many records are removed", empty, ["01@a", "02@a"]],
     ["the next copy is no longer listed", (r) => r.copies.remove("01@a"), ["01@a"]],
     ["the next snapshot is listed again", (r) => r.addSnapshots({ "01": { awayAt: ago(0) } }), ["01@a"]],
-  ])("deletes the oldest first, and leaves what it must if %s", async (_, change, left) => {
+  ])("deletes the oldest first, and keeps the copies that must stay if %s", async (_, change, left) => {
     expect((await swept(many(3), meanwhile(change))).filesIn("a")).toEqual([...left, "new@a"]);
   });
 

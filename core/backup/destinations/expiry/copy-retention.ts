@@ -16,10 +16,10 @@ import type { Locks } from "./locks.ts";
 import { hasUnreadableRules, parseDestinationRules, toCopyRetention } from "./own-rules.ts";
 
 const checkEveryMs = 600_000;
-const againMs = 3_600_000;
+const retryMs = 3_600_000;
 /** After this many deletions, the rules are applied again. */
-const atOnce = 50;
-const failuresMost = 5;
+const deletionsPerBatch = 50;
+const failuresMax = 5;
 
 export type CopyRetentionDeps = SharedHoldDeps & {
   store: CopyStore;
@@ -35,15 +35,15 @@ export type CopyRetentionDeps = SharedHoldDeps & {
 
 /** Decides which copies to create, and deletes expired ones. */
 export function createCopyRetention(deps: CopyRetentionDeps) {
-  const { store, locks, drivers, snapshots, deletion, readOther, clock, log } = deps;
-  const lookedMs = new Map<string, number>();
+  const { store, locks, drivers, snapshots, deletion, readOther: verifyOtherCopy, clock, log } = deps;
+  const lastCheckMsById = new Map<string, number>();
   /** The destinations that were checked since a snapshot was last deleted. */
   const upToDate = new Set<string>();
   /** A check reads all copies. If they outlive their snapshots, a deleted snapshot is no reason for one. */
   const isDue = ({ id, rulesJson, outliveDays }: DestinationRecord): boolean =>
-    Math.abs(clock.nowMs() - (lookedMs.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs ||
+    Math.abs(clock.nowMs() - (lastCheckMsById.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs ||
     (!upToDate.has(id) && (rulesJson !== null || outliveDays === 0));
-  const isFree = ({ lockedUntil, nextTryAt }: HeldCopy): boolean =>
+  const isDeletableNow = ({ lockedUntil, nextTryAt }: HeldCopy): boolean =>
     Math.max(lockedUntil ?? 0, nextTryAt ?? 0) <= clock.nowMs();
 
   /**
@@ -60,9 +60,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const rules = parseDestinationRules(destination);
     if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;
     for await (const { copies, ...datacenter } of store.held(id, clock)) {
-      const holdOf = await deps.lossHolds(datacenter);
+      const findLossHold = await deps.lossHolds(datacenter);
       const withHolds = copies.map((copy) =>
-        holdOf(datacenter, { id: copy.snapshotId, takenAt: copy.takenAt }) === null
+        findLossHold(datacenter, { id: copy.snapshotId, takenAt: copy.takenAt }) === null
           ? copy
           : { ...copy, isNeeded: true },
       );
@@ -77,7 +77,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const { id, updatedAt, createdAt, seenAt, outliveDays } = destination;
     if (!isDue(destination) || hasUnreadableRules(destination)) return;
     const nowMs = clock.nowMs();
-    lookedMs.set(id, nowMs);
+    lastCheckMsById.set(id, nowMs);
     upToDate.add(id);
     for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
@@ -85,38 +85,42 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       else await store.update(copy.id, { state: "waiting", nextTryAt: null });
     }
     await store.removeExpired(id);
-    // The settings were changed just now. A new destination has nothing to revert.
+    // Nothing is deleted within the grace period after a change. A new destination has no change to revert.
     const isNew = updatedAt.getTime() === createdAt.getTime();
     if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
       const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
-      await removeAll(driver, toIds(await store.outlived(destination, seenBefore, new Date(nowMs))));
-      await sweep(destination, driver);
+      await deleteCopies(driver, toIds(await store.outlived(destination, seenBefore, new Date(nowMs))));
+      await deleteCopiesByRules(destination, driver);
     }
     await locks.extend(destination, driver);
   }
 
   /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
-  async function sweep(destination: DestinationRecord, driver: Driver): Promise<void> {
-    const failed = new Set<string>();
+  async function deleteCopiesByRules(destination: DestinationRecord, driver: Driver): Promise<void> {
+    const failedIds = new Set<string>();
     for await (const { copies: initialCopies, ...datacenter } of store.held(destination.id, clock)) {
-      const tried = new Set<string>();
+      const triedIds = new Set<string>();
       for (
         let copies = initialCopies;
         ;
         copies = await store.listRetainedCopies(destination.id, datacenter, clock)
       ) {
-        const going = selectCopiesToDelete(copies, toCopyRetention(destination), clock.nowMs()).filter(
-          (copy) => isFree(copy) && !tried.has(copy.id),
+        const expiredCopies = selectCopiesToDelete(
+          copies,
+          toCopyRetention(destination),
+          clock.nowMs(),
+        ).filter((copy) => isDeletableNow(copy) && !triedIds.has(copy.id));
+        if (expiredCopies.length === 0) break;
+        const listHolds = await loadHoldFinder(datacenter);
+        const copiesWithoutHold = expiredCopies.filter(
+          (copy) => listHolds({ ...copy, id: copy.snapshotId, receivedAt: copy.startedAt }).length === 0,
         );
-        if (going.length === 0) break;
-        const holdsOf = await loadHoldFinder(datacenter);
-        const free = going.filter(
-          (copy) => holdsOf({ ...copy, id: copy.snapshotId, receivedAt: copy.startedAt }).length === 0,
+        const batchIds = toIds(
+          copiesWithoutHold.sort((a, b) => a.takenAt - b.takenAt).slice(0, deletionsPerBatch),
         );
-        const next = toIds(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
-        if (!(await removeAll(driver, next, failed))) return;
-        if (free.length <= atOnce) break;
-        for (const id of next) tried.add(id);
+        if (!(await deleteCopies(driver, batchIds, failedIds))) return;
+        if (copiesWithoutHold.length <= deletionsPerBatch) break;
+        for (const id of batchIds) triedIds.add(id);
       }
     }
   }
@@ -130,26 +134,28 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** Every deletion passes here, and a hold can begin at any time. @returns whether the copy can be deleted. */
   async function claimForDeletion(copy: CopyRecord): Promise<boolean> {
     const takenAt = copy.takenAt.getTime();
-    const dated = {
+    const snapshotTimes = {
       id: copy.snapshotId,
       takenAt,
       receivedAt: copy.startedAt?.getTime() ?? takenAt,
       seenAt: copy.seenAt?.getTime() ?? takenAt,
     };
-    return (await loadHoldFinder(copy))(dated).length === 0 && deletion.claimCopy(copy, readOther);
+    return (
+      (await loadHoldFinder(copy))(snapshotTimes).length === 0 && deletion.claimCopy(copy, verifyOtherCopy)
+    );
   }
 
-  /** @returns whether the destination worked most of the time. */
-  async function removeAll(
+  /** @returns false if the work was aborted, or too many deletions have failed. */
+  async function deleteCopies(
     driver: Driver,
     ids: readonly string[],
-    failed = new Set<string>(),
+    failedIds = new Set<string>(),
   ): Promise<boolean> {
     for (const id of ids) {
-      if (driver.signal.aborted || failed.size >= failuresMost) return false;
+      if (driver.signal.aborted || failedIds.size >= failuresMax) return false;
       const copy = await store.find(id);
       if (copy === null || !(await claimForDeletion(copy))) continue;
-      if (!(await deleteClaimed(driver, copy))) failed.add(id);
+      if (!(await deleteClaimed(driver, copy))) failedIds.add(id);
     }
     return true;
   }
@@ -171,15 +177,15 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   /** The deletion is repeated after the foreign lock ends, or in one hour, after the copy was verified again. */
-  async function postponeDeletion(driver: Driver, copy: CopyRecord, why: AppError): Promise<void> {
+  async function postponeDeletion(driver: Driver, copy: CopyRecord, failure: AppError): Promise<void> {
     const { id, state } = copy;
     const lock = await locks.read(driver, copy).catch(() => null);
     const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
-    const text = isLocked ? "The copy has expired, but someone extended its lock." : why.userMessage;
-    const again = isLocked
+    const text = isLocked ? "The copy has expired, but someone extended its lock." : failure.userMessage;
+    const retryFields = isLocked
       ? {}
-      : { said: why.said, checkedAt: null, nextTryAt: new Date(clock.nowMs() + againMs) };
-    await store.update(id, { state, text, ...lock, ...again });
+      : { said: failure.said, checkedAt: null, nextTryAt: new Date(clock.nowMs() + retryMs) };
+    await store.update(id, { state, text, ...lock, ...retryFields });
     log.warn({ copy: id, text }, "expired copy could not be deleted");
   }
 

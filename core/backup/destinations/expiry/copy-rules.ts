@@ -19,19 +19,21 @@ export function selectCopiesToDelete(
   { rules, outliveDays }: Keeping,
   now: number,
 ): HeldCopy[] {
-  const there = copies.filter(({ state }) => state === "good");
+  const goodCopies = copies.filter(({ state }) => state === "good");
   // Without rules, the plan still keeps the latest good copy and those that are needed.
-  const reasons = createKeepReasonLookup(there, rules ?? noRules, now);
+  const getKeepReasons = createKeepReasonLookup(goodCopies, rules ?? noRules, now);
   const hasOutlived = ({ leftAt }: HeldCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
-  const going = there.filter((copy) => reasons(copy).length === 0 && (rules !== null || hasOutlived(copy)));
+  const expiredCopies = goodCopies.filter(
+    (copy) => getKeepReasons(copy).length === 0 && (rules !== null || hasOutlived(copy)),
+  );
   // A bad copy that won't be written again displaces none, but stays as long as a good one would. It may come back.
-  const bad = copies.filter(
+  const badCopies = copies.filter(
     ({ state, leftAt }) =>
       state === "unreadable" || (leftAt !== null && (state === "gone" || state === "damaged")),
   );
-  if (rules === null || bad.length === 0) return going;
-  const reasonsIfGood = createKeepReasonLookup([...there, ...bad], rules, now);
-  return [...going, ...bad.filter((copy) => reasonsIfGood(copy).length === 0)];
+  if (rules === null || badCopies.length === 0) return expiredCopies;
+  const getKeepReasonsIfGood = createKeepReasonLookup([...goodCopies, ...badCopies], rules, now);
+  return [...expiredCopies, ...badCopies.filter((copy) => getKeepReasonsIfGood(copy).length === 0)];
 }
 
 /**
@@ -46,12 +48,12 @@ export function planMissingCopies(
   // A copy that failed may never succeed, so it must not displace others.
   const waiting = copies.filter(({ state, hasFailed }) => state === "waiting" && !hasFailed);
   const expired = copies.filter(({ state, hasSource }) => state === "expired" && hasSource);
-  const there = copies.filter(({ state }) => state === "good");
-  const reasons = createKeepReasonLookup([...there, ...waiting, ...expired], rules, now);
+  const goodCopies = copies.filter(({ state }) => state === "good");
+  const getKeepReasons = createKeepReasonLookup([...goodCopies, ...waiting, ...expired], rules, now);
   return {
     // A file is read first, and then deleted under the same conditions as any other.
-    spared: waiting.filter((copy) => !copy.hasFile && reasons(copy).length === 0),
-    wanted: expired.filter((copy) => reasons(copy).length > 0),
+    spared: waiting.filter((copy) => !copy.hasFile && getKeepReasons(copy).length === 0),
+    wanted: expired.filter((copy) => getKeepReasons(copy).length > 0),
   };
 }
 
@@ -61,15 +63,17 @@ export function computeGuaranteedKeepTimes(
   rules: Rules,
   now: number,
 ): ReadonlyMap<string, number> {
-  const coming = copies.filter(({ state }) => state === "good" || state === "waiting");
-  const reasons = createKeepReasonLookup(coming, rules, now);
-  return new Map(coming.map((copy) => [copy.id, findGuaranteedKeepTime(reasons(copy)) ?? 0]));
+  const goodOrWaitingCopies = copies.filter(({ state }) => state === "good" || state === "waiting");
+  const getKeepReasons = createKeepReasonLookup(goodOrWaitingCopies, rules, now);
+  return new Map(
+    goodOrWaitingCopies.map((copy) => [copy.id, findGuaranteedKeepTime(getKeepReasons(copy)) ?? 0]),
+  );
 }
 
 /** Judges copies as the plan judges snapshots. */
 function createKeepReasonLookup(copies: readonly HeldCopy[], rules: Rules, now: number) {
-  const reasons = planRetention(copies.map(toCandidate), rules, now);
-  return ({ id }: HeldCopy) => reasons.get(id) ?? [];
+  const getKeepReasons = planRetention(copies.map(toCandidate), rules, now);
+  return ({ id }: HeldCopy) => getKeepReasons.get(id) ?? [];
 }
 
 const toCandidate = (copy: HeldCopy): Candidate => ({
@@ -90,15 +94,15 @@ const toCandidate = (copy: HeldCopy): Candidate => ({
  * the current clock.
  */
 export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
-  const dated = copies.map(({ id, takenAt, startedAt, seenAt }) => {
+  const copyTimes = copies.map(({ id, takenAt, startedAt, seenAt }) => {
     const isFile = startedAt - takenAt > hourMs;
     return { id, takenAt, receivedAt: startedAt, seenAt, isFile };
   });
-  const clocks = withOwnClocks(dated, now);
+  const clocks = withOwnClocks(copyTimes, now);
   return copies.map((copy, at) => {
     const { leftAt, leftSeenAt } = copy;
-    const left = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);
+    const leftAtByCurrentClock = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);
     const { nowByItsClock, clockSetBacks } = clocks[at] ?? copy;
-    return { ...copy, leftAt: left, nowByItsClock, clockSetBacks };
+    return { ...copy, leftAt: leftAtByCurrentClock, nowByItsClock, clockSetBacks };
   });
 }

@@ -76,7 +76,7 @@ describe.each(kinds)("$title", ({ title, refusal }) => {
     driver.close();
   });
 
-  it("counts a copy that was written before its answer was lost", async () => {
+  it("counts a copy that was written although its response was lost", async () => {
     const driver = await guarded.open(config);
     const content = Buffer.from("archive");
     const copy = {

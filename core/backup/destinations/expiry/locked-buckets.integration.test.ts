@@ -13,7 +13,7 @@ import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { tryDriver } from "../copying/try-driver.ts";
 
-/** More than a part. */
+/** Larger than one part of a multipart upload. */
 const severalParts = 20 * 1024 * 1024;
 
 describe("a bucket with object lock", () => {

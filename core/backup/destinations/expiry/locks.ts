@@ -12,18 +12,18 @@ import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { computeGuaranteedKeepTimes } from "./copy-rules.ts";
 import { parseDestinationRules } from "./own-rules.ts";
 
-const failuresMost = 5;
+const failuresMax = 5;
 /** Limits the effect of a mistyped rule. Longer locks are extended by a month at a time. */
-const longestMs = 3_650 * dayMs;
+const lockMsMax = 3_650 * dayMs;
 const stepMs = 30 * dayMs;
 
 /** The new end of a copy's lock if it can be extended, or null. */
 export function computeExtendedLockEnd(
-  certain: number,
+  guaranteedUntil: number,
   lockedUntil: number | null,
   now: number,
 ): number | null {
-  const until = Math.min(certain, Math.floor((now + longestMs) / stepMs) * stepMs);
+  const until = Math.min(guaranteedUntil, Math.floor((now + lockMsMax) / stepMs) * stepMs);
   return until - Math.max(lockedUntil ?? 0, now) >= hourMs ? until : null;
 }
 
@@ -74,35 +74,38 @@ export function createLocks(deps: {
     const rules = parseDestinationRules(destination);
     let failures = 0;
     for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
-      const certain =
+      const guaranteedUntil =
         rules === null
-          ? await bySnapshots(datacenter, copies)
+          ? await readSnapshotKeepTimes(datacenter, copies)
           : computeGuaranteedKeepTimes(copies, rules, now);
       for (const { id, state, hasFailed, lockedUntil, nextTryAt } of copies) {
-        const until = computeExtendedLockEnd(certain.get(id) ?? 0, lockedUntil, now);
+        const until = computeExtendedLockEnd(guaranteedUntil.get(id) ?? 0, lockedUntil, now);
         if (state === "good" && until === null && hasFailed)
           await store.update(id, { attempts: 0, text: null });
         if (state !== "good" || until === null || (nextTryAt ?? 0) > now) continue;
-        if (driver.signal.aborted || failures >= failuresMost) return;
+        if (driver.signal.aborted || failures >= failuresMax) return;
         const copy = await store.find(id);
         // An unencrypted copy is replaced by an encrypted one as soon as it can be deleted.
-        const isLeaving = drivers.isEncrypted(destination) && !copy?.objectName.endsWith(encryptedSuffix);
-        if (copy === null || isLeaving) continue;
+        const willBeReplaced =
+          drivers.isEncrypted(destination) && !copy?.objectName.endsWith(encryptedSuffix);
+        if (copy === null || willBeReplaced) continue;
         if (!(await extendLock(driver, copy, new Date(until)))) failures += 1;
       }
     }
   }
 
   /** Until when the snapshots of these copies will certainly stay, by copy ID. */
-  async function bySnapshots(
+  async function readSnapshotKeepTimes(
     datacenter: Datacenter,
     copies: readonly HeldCopy[],
   ): Promise<ReadonlyMap<string, number>> {
     const rules = await retention.findEffectiveRules(datacenter);
     if (rules === null) return new Map();
     const judged = await retention.judge(datacenter, rules);
-    const certain = new Map(judged.map(({ row, reasons }) => [row.id, findGuaranteedKeepTime(reasons) ?? 0]));
-    return new Map(copies.map(({ id, snapshotId }) => [id, certain.get(snapshotId) ?? 0]));
+    const guaranteedUntil = new Map(
+      judged.map(({ row, reasons }) => [row.id, findGuaranteedKeepTime(reasons) ?? 0]),
+    );
+    return new Map(copies.map(({ id, snapshotId }) => [id, guaranteedUntil.get(snapshotId) ?? 0]));
   }
 
   async function extendLock(driver: Driver, copy: CopyRecord, until: Date): Promise<boolean> {

@@ -51,7 +51,7 @@ export function createOwnRules(deps: {
   clock: SeenClock;
 }) {
   const { store, clusters, retention, clock } = deps;
-  const listAffectedClusters = async (clusterId: string | null) =>
+  const readAffectedClusters = async (clusterId: string | null) =>
     (await clusters.list()).filter(({ id }) => clusterId === null || clusterId === id);
 
   return {
@@ -71,35 +71,37 @@ export function createOwnRules(deps: {
     /** @throws AppError if locks should follow the rules, but there are none. */
     async assertToLockBy({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
       if (rulesJson !== null) return;
-      const labelOf = createDatacenterLabeler((await clusters.list()).map(({ id }) => ({ clusterId: id })));
-      for (const { id, name } of await listAffectedClusters(clusterId)) {
+      const formatDatacenter = createDatacenterLabeler(
+        (await clusters.list()).map(({ id }) => ({ clusterId: id })),
+      );
+      for (const { id, name } of await readAffectedClusters(clusterId)) {
         if ((await retention.findEffectiveRules({ clusterId: id, datacenter })) !== null) continue;
-        const where =
+        const scopeText =
           datacenter === null
             ? `all datacenters in ${name}`
-            : labelOf({ clusterId: id, clusterName: name, datacenter });
+            : formatDatacenter({ clusterId: id, clusterName: name, datacenter });
         throw new AppError({
           code: "invalid_input",
           field: "lockBy",
-          userMessage: `Retention is off for ${where}, so the lock would have no end date. Turn on retention, or set separate rules for copies.`,
+          userMessage: `Retention is off for ${scopeText}, so the lock would have no end date. Turn on retention, or set separate rules for copies.`,
         });
       }
     },
 
     /** Previews the effect on existing copies. */
-    async preview({ id, outliveDays, ...typed }: z.output<typeof keepPreviewInput>): Promise<Effect> {
-      const timeZone = isTimeZone(typed.timeZone) ? typed.timeZone : "UTC";
-      const keeping = {
-        rules: outliveDays === undefined ? { ...typed, timeZone } : null,
+    async preview({ id, outliveDays, ...enteredRules }: z.output<typeof keepPreviewInput>): Promise<Effect> {
+      const timeZone = isTimeZone(enteredRules.timeZone) ? enteredRules.timeZone : "UTC";
+      const copyRules = {
+        rules: outliveDays === undefined ? { ...enteredRules, timeZone } : null,
         outliveDays: outliveDays ?? 0,
       };
       const effect = { kept: 0, deleted: 0, freedBytes: 0 };
       for await (const { copies } of store.held(id, clock)) {
         const good = copies.filter(({ state }) => state === "good");
-        const going = selectCopiesToDelete(good, keeping, clock.nowMs());
-        effect.kept += good.length - going.length;
-        effect.deleted += going.length;
-        effect.freedBytes += going.reduce((sum, { bytes }) => sum + bytes, 0);
+        const expiredCopies = selectCopiesToDelete(good, copyRules, clock.nowMs());
+        effect.kept += good.length - expiredCopies.length;
+        effect.deleted += expiredCopies.length;
+        effect.freedBytes += expiredCopies.reduce((sum, { bytes }) => sum + bytes, 0);
       }
       return effect;
     },

@@ -56,11 +56,12 @@ async function takeDays(days: number): Promise<string[]> {
 /** The IDs of the snapshots with a copy in the folder. */
 const there = (): string[] =>
   readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .flatMap((name) => /Z-(.+)\.snap$/.exec(name)?.[1] ?? [])
+    .map((name) => /Z-(.+)\.snap$/.exec(name)?.[1])
+    .filter((id) => id !== undefined)
     .sort();
 
-describe("copies by rules of their own", () => {
-  it("go while their snapshots stay, and aren't made again", async () => {
+describe("copies with their own retention rules", () => {
+  it("are deleted while their snapshots stay, and aren't created again", async () => {
     await save({ rules: { last: 2 } });
     const ids = await takeDays(4);
     expect(there()).toEqual(ids.slice(-2).sort());
@@ -72,7 +73,7 @@ describe("copies by rules of their own", () => {
     expect(rows.map(({ snapshotId }) => snapshotId)).toEqual(ids.slice(-2).reverse());
   });
 
-  it("stay longer than their snapshots, and go without a trace", async () => {
+  it("stay longer than their snapshots, and leave no file or row when they expire", async () => {
     await save({ rules: { daily: 3 }, outliveDays: 0 });
     const ids = await takeDays(2);
     await snapkeep.execute("snapshots.delete", { id: ids[0] ?? "" });

@@ -43,7 +43,7 @@ describe("leftovers in a bucket", () => {
     return guarded.open({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey });
   };
 
-  it("by a killed upload of Snapkeep is removed after a day; uploads of others are not touched", async () => {
+  it("from a killed upload of Snapkeep are removed after a day; uploads of others are not touched", async () => {
     const own = "snapkeep/prod/dc1/2026-12-19T18-40-18Z-s-0123456789ab.snap.age";
     // The other prefix is as long as Snapkeep's, so that only its letters differ.
     const others = ["snapkeep/report.pdf", "stranger/prod/dc1/2026-12-19T18-40-18Z-s-0123456789ab.snap"];
@@ -63,7 +63,7 @@ describe("leftovers in a bucket", () => {
     driver.close();
   });
 
-  it("from a test that may still be running stays", async () => {
+  it("from a test that may still be running stay", async () => {
     await s3.createBucket("recent", { isLocked: true });
     await s3.put("recent", "snapkeep/snapkeep-test-1-2", Buffer.from("test"));
     const driver = await open("recent");
@@ -75,7 +75,7 @@ describe("leftovers in a bucket", () => {
     expect(await s3.versions("recent")).toHaveLength(1);
   });
 
-  it("of a folder by a killed process is removed after a day; files of others are not touched", async () => {
+  it("in a folder, from a killed process, are removed after a day; files of others are not touched", async () => {
     const folder = makeTempFolder("snapkeep-leftovers-");
     const own = "dc1/2026-12-19T18-40-18Z-s-0123456789ab.snap";
     const others = ["theirs.partial", `prod/${own}`];
@@ -92,7 +92,7 @@ describe("leftovers in a bucket", () => {
     removeTempFolder(folder);
   });
 
-  it("from a test that a lock protected is hidden immediately, and deleted when the lock has ended", async () => {
+  it("from a test that a lock protected are hidden immediately, and deleted when the lock has ended", async () => {
     const driver = await open("locked");
     await tryDriver(guarded.deletion, driver, { isEncrypted: false });
     const listed = [];

@@ -91,7 +91,7 @@ it.each<[string, string, Step<Fixture>]>([
 it.each<[string, Step<Fixture>]>([
   ["was unmounted", unmount],
   ["was swapped for that of another installation", swapDisk],
-])("the listing of a disk that %s isn't believed, and nothing is deleted there", async (_, change) => {
+])("the listing of a disk that %s is ignored, and nothing is deleted there", async (_, change) => {
   const fixture = await openFixture();
   const destination = await fixture.destination("a");
   expect(fixture.ownership.mayDelete(destination)).toBe(true);

@@ -6,7 +6,7 @@ import type { DestinationRecord } from "../store.ts";
 const pauseMs = 10 * minuteMs;
 
 export type ListingTimes = ReturnType<typeof createListingTimes>;
-type Listed = {
+type LastListing = {
   /** The settings at that time. */
   settings: string;
   atMs: number;
@@ -25,11 +25,14 @@ type Listed = {
 const toSettingsKey = ({ sealedConfig, sealedKeys, adopts }: DestinationRecord): string =>
   `${sealedConfig} ${sealedKeys} ${adopts}`;
 
-/** Decides when a destination is listed: after a start, a change or a surprise, and daily. Imports need it hourly. */
+/**
+ * Decides when a destination is listed: after a start, a change or an unexpected finding, and daily. Imports need it
+ * hourly.
+ */
 export function createListingTimes(clock: Clock) {
-  const listed = new Map<string, Listed>();
-  const findLastListing = (destination: DestinationRecord): Listed | null => {
-    const last = listed.get(destination.id);
+  const lastListings = new Map<string, LastListing>();
+  const findLastListing = (destination: DestinationRecord): LastListing | null => {
+    const last = lastListings.get(destination.id);
     if (last?.settings !== toSettingsKey(destination)) return null;
     // A machine that is rolled back with its memory only notices that its clock has jumped.
     return Math.abs(clock.nowMs() - clock.monotonicMs() - last.offsetMs) < pauseMs ? last : null;
@@ -47,12 +50,12 @@ export function createListingTimes(clock: Clock) {
     /** Whether the last listing has ended well. After a start, that is unknown. */
     hasSucceeded: (destination: DestinationRecord): boolean =>
       findLastListing(destination)?.hasSucceeded ?? false,
-    /** Call it before the listing, so that a surprise during it isn't lost. */
+    /** Call it before the listing, so that a `markOutdated` during the listing isn't lost. */
     begin(destination: DestinationRecord): void {
       const { failure = null, skipped = [] } = findLastListing(destination) ?? {};
       const settings = toSettingsKey(destination);
       const atMs = clock.monotonicMs();
-      listed.set(destination.id, {
+      lastListings.set(destination.id, {
         settings,
         atMs,
         offsetMs: clock.nowMs() - atMs,
@@ -65,25 +68,25 @@ export function createListingTimes(clock: Clock) {
     },
     /** @param text why the listing failed, or null. */
     end({ id }: DestinationRecord, text: string | null): void {
-      const last = listed.get(id);
+      const last = lastListings.get(id);
       if (last === undefined) return;
       last.failure = text === null ? null : { text, sinceMs: last.failure?.sinceMs ?? clock.monotonicMs() };
       last.hasSucceeded = text === null;
       last.isCurrent &&= text === null;
     },
     noteSkipped({ id }: DestinationRecord, folders: string[]): void {
-      const last = listed.get(id);
+      const last = lastListings.get(id);
       if (last !== undefined) last.skipped = folders;
     },
     getSkippedFolders: (destination: DestinationRecord): string[] =>
       findLastListing(destination)?.skipped ?? [],
-    /** Asks for an earlier listing, without doubting the last one. */
+    /** Asks for an earlier listing. The last one still counts as current. */
     again(id: string, waitMs: number): void {
-      const last = listed.get(id);
+      const last = lastListings.get(id);
       if (last !== undefined) last.waitMs = waitMs;
     },
     doubt(id: string): void {
-      const last = listed.get(id);
+      const last = lastListings.get(id);
       if (last !== undefined) last.isCurrent = false;
     },
     /** Why a destination hasn't been listed for an hour, or null. */

@@ -9,7 +9,7 @@ import type { ListingTimes } from "./listing-times.ts";
 import { type Listing, type ReconcileDeps, reconcileDestination } from "./reconcile.ts";
 import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
 
-const faultsMost = 5;
+const faultsMax = 5;
 /** When to read the remaining files after a folder has stopped responding. */
 const retryMs = 10 * minuteMs;
 const betweenEveryMs = 15_000;
@@ -32,18 +32,18 @@ export function createListing(deps: ListingDeps) {
   const unknownFiles = createUnknownFiles(deps);
 
   /** @returns the first error, or null. */
-  async function readUnknown(
+  async function readUnknownFiles(
     destination: DestinationRecord,
     driver: Driver,
     { unknown, removed }: Listing,
-    between: () => Promise<unknown>,
+    runBetweenFiles: () => Promise<unknown>,
   ): Promise<string | null> {
     const faults: string[] = [];
     let dueMs = 0;
     for (const file of unknown.filter(({ isArchived }) => !isArchived)) {
-      if (faults.length === faultsMost) break;
+      if (faults.length === faultsMax) break;
       if (clock.monotonicMs() >= dueMs) {
-        await between();
+        await runBetweenFiles();
         dueMs = clock.monotonicMs() + betweenEveryMs;
       }
       await unknownFiles.read(destination, driver, file).catch((error: unknown) => {
@@ -57,9 +57,10 @@ export function createListing(deps: ListingDeps) {
     }
     await foundStore.forget(removed);
     await unknownFiles.dropLost();
-    const archived = unknown.find(({ isArchived }) => isArchived);
+    const archivedFile = unknown.find(({ isArchived }) => isArchived);
     return (
-      faults[0] ?? (archived ? `${archived.name} is in an archive storage class, so it can't be read.` : null)
+      faults[0] ??
+      (archivedFile ? `${archivedFile.name} is in an archive storage class, so it can't be read.` : null)
     );
   }
 
@@ -86,11 +87,11 @@ export function createListing(deps: ListingDeps) {
 
   return {
     dropLost: unknownFiles.dropLost,
-    /** @param between runs again and again while unknown files are read, so that new copies don't wait for a long import. */
+    /** @param runBetweenFiles runs again and again while unknown files are read, so that new copies don't wait for a long import. */
     async run(
       destination: DestinationRecord,
       driver: Driver,
-      between: () => Promise<unknown>,
+      runBetweenFiles: () => Promise<unknown>,
     ): Promise<void> {
       if (!listingTimes.isDue(destination)) return;
       listingTimes.begin(destination);
@@ -109,7 +110,7 @@ export function createListing(deps: ListingDeps) {
       }
       const text = hasFailed
         ? formatFullMessage(listing)
-        : await readUnknown(destination, driver, listing, between);
+        : await readUnknownFiles(destination, driver, listing, runBetweenFiles);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");
       await foundStore.noteSearch(destination, new Date(clock.nowMs()), text);

@@ -4,7 +4,7 @@ import type { Driver } from "#core/engine/storage/index.ts";
 export async function readStart(
   driver: Driver,
   name: string,
-  most: number,
+  bytesMax: number,
   version: string | null = null,
 ): Promise<Buffer | null> {
   const source = await driver.open(name, version);
@@ -14,7 +14,7 @@ export async function readStart(
   for await (const chunk of source) {
     chunks.push(chunk as Buffer);
     bytes += (chunk as Buffer).length;
-    if (bytes >= most) break;
+    if (bytes >= bytesMax) break;
   }
-  return Buffer.concat(chunks).subarray(0, most);
+  return Buffer.concat(chunks).subarray(0, bytesMax);
 }

@@ -96,7 +96,7 @@ it("is downloaded when a user opens it, and removed a day later, while the file 
   expect(existsSync(path.join(folder, "consul-1700000000.snap"))).toBe(true);
 });
 
-it("a renamed archive is the same, an overwritten one is another", async () => {
+it("a renamed archive stays the same snapshot, and an overwritten one becomes a new snapshot", async () => {
   const before = await history();
   renameSync(path.join(folder, "agent/weekly.SNAP"), path.join(folder, "agent/old.snap"));
   put("latest.snap", archiveOf(301));
@@ -134,7 +134,7 @@ it("one that was deleted there leaves the history, and a pinned one is downloade
   expect(deletes.at(-1)).toMatchObject({ actorName: "destination", outcome: "ok" });
 });
 
-it("an empty folder where there were some is taken for a missing disk, and changes nothing", async () => {
+it("an empty folder that had archives counts as a missing disk, and changes nothing", async () => {
   const before = await history();
   renameSync(folder, `${folder}.aside`);
   mkdirSync(folder);

@@ -13,7 +13,7 @@ import type { FoundRow, FoundStore } from "../queries/found-store.ts";
 import type { DestinationRecord } from "../store.ts";
 import { readStart } from "./read-start.ts";
 
-/** Files with such a name are reported if they aren't snapshots. Others are passed over. */
+/** Files with such a name are reported if they aren't snapshots. Others are skipped. */
 const archiveName = /\.snap(\.age)?$/i;
 
 export type UnknownFileDeps = {
@@ -38,10 +38,10 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   /** The cluster in one of Snapkeep's names. For other files, the destination's cluster, or the only existing one. */
   async function findClusterForFile({ clusterId }: DestinationRecord, copyName: CopyName | null) {
     const allClusters = await clusters.list();
-    const matching = allClusters.filter(({ id, name }) =>
+    const matchingClusters = allClusters.filter(({ id, name }) =>
       copyName === null ? id === (clusterId ?? id) : toSafeFolderName(name) === copyName.cluster,
     );
-    const matchedCluster = matching.length === 1 ? matching[0] : undefined;
+    const matchedCluster = matchingClusters.length === 1 ? matchingClusters[0] : undefined;
     return {
       clusterId: matchedCluster?.id ?? null,
       clusterName: matchedCluster?.name ?? copyName?.cluster ?? "",
@@ -71,18 +71,24 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       leftSeenAt: null,
     };
     /** The row keeps the file from being read again. Pages only list it if it has a text. */
-    const passOver = async (text: string | null): Promise<void> => {
-      const none = { snapshotId: "", datacenter: null, takenAt: changedAt, sha256: "", leftAt: changedAt };
+    const recordSkippedFile = async (text: string | null): Promise<void> => {
+      const emptyFields = {
+        snapshotId: "",
+        datacenter: null,
+        takenAt: changedAt,
+        sha256: "",
+        leftAt: changedAt,
+      };
       const state = text === null ? "expired" : "damaged";
       await foundStore.put({
         ...row,
-        ...none,
+        ...emptyFields,
         bytes: BigInt(file.bytes),
         state,
         text: text && `Not a usable snapshot: ${text}`,
       });
     };
-    const keep = (snapshot: AdoptedSnapshot): FoundRow => ({
+    const toGoodRow = (snapshot: AdoptedSnapshot): FoundRow => ({
       ...row,
       ...(snapshot.id === copyName?.snapshotId && { id: toCopyId(destination.id, snapshot.id) }),
       snapshotId: snapshot.id,
@@ -98,9 +104,9 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       if (!archiveName.test(name)) {
         const start = await turn.waitFor(readStart(driver, name, startBytes));
         const { kind } = detectFileKind(start ?? Buffer.alloc(0));
-        if (kind === "other") return await passOver(null);
+        if (kind === "other") return await recordSkippedFile(null);
         if (kind === "wrapped")
-          return await passOver(`${name} is a packed file. Add it with snapkeep import.`);
+          return await recordSkippedFile(`${name} is a packed file. Add it with snapkeep import.`);
       }
       const source = await turn.waitFor(driver.open(name));
       if (source === null) return;
@@ -108,7 +114,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       if (copyName !== null && leftAt !== null) {
         // It stays out of the history, but is listed among the copies, from where a user can bring it back.
         const { report } = await inspectArchive(turn.receive(source)).finally(() => source.destroy());
-        if (!report.ok) return await passOver(report.findings[0]?.text ?? "The archive is invalid.");
+        if (!report.ok) return await recordSkippedFile(report.findings[0]?.text ?? "The archive is invalid.");
         const { snapshotId: id, datacenter, takenAt } = copyName;
         const deletedSnapshot = {
           id,
@@ -117,9 +123,13 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
           archiveBytes: BigInt(report.archiveBytes),
           archiveSha256: report.digests.archiveSha256,
         };
-        return void (await foundStore.put({ ...keep(deletedSnapshot), id: row.id, leftAt }));
+        return void (await foundStore.put({ ...toGoodRow(deletedSnapshot), id: row.id, leftAt }));
       }
-      const about = { action: "snapshot.import", by: destination.name, target: { id: null, label: name } };
+      const auditFields = {
+        action: "snapshot.import",
+        by: destination.name,
+        target: { id: null, label: name },
+      };
       const adoption = await snapshots
         .adopt({
           ...cluster,
@@ -130,16 +140,16 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
           destinationName: destination.name,
           foundIn: destination.id,
           signal: driver.signal,
-          subject: createSystemSubject(about),
-          saveLocation: (snapshot, tx) => foundStore.put(keep(snapshot), tx),
+          subject: createSystemSubject(auditFields),
+          saveLocation: (snapshot, tx) => foundStore.put(toGoodRow(snapshot), tx),
         })
         .finally(() => source.destroy());
-      if (adoption.kind === "known") await foundStore.put(keep(adoption.snapshot));
-      if (adoption.kind === "bad") await passOver(adoption.text);
+      if (adoption.kind === "known") await foundStore.put(toGoodRow(adoption.snapshot));
+      if (adoption.kind === "bad") await recordSkippedFile(adoption.text);
     } catch (error) {
       // The file is damaged, or encrypted for another installation. All other errors concern the destination.
       if (!isAppError(error) || !["archive_invalid", "conflict"].includes(error.code)) throw error;
-      await passOver(error.code === "conflict" ? null : error.userMessage);
+      await recordSkippedFile(error.code === "conflict" ? null : error.userMessage);
     }
   }
 

@@ -8,7 +8,7 @@ import { findHiddenVersion } from "../verification/hidden-version.ts";
 import { readStart } from "./read-start.ts";
 
 /** The start waits this long at most. The copier finds the copies of a slower destination later. */
-const patienceMs = 10_000;
+const searchTimeoutMs = 10_000;
 
 type Deps = QueueDeps & {
   store: Pick<CopyStore, "destinations" | "unwritten" | "updateIf">;
@@ -22,11 +22,11 @@ type Deps = QueueDeps & {
  * start calls their archives missing. They can be downloaded at once, and count as good when the copier has read them.
  */
 export async function findUnrecordedCopies(deps: Deps): Promise<void> {
-  const signal = AbortSignal.timeout(patienceMs);
+  const signal = AbortSignal.timeout(searchTimeoutMs);
   const searches = (await deps.store.destinations())
     .filter(({ enabled }) => enabled)
     .map((destination) =>
-      search(deps, destination, signal).catch((error: unknown) =>
+      searchDestination(deps, destination, signal).catch((error: unknown) =>
         deps.log.warn(
           { destination: destination.name, reason: formatFullMessage(toAppError(error)) },
           "destination unavailable",
@@ -36,7 +36,11 @@ export async function findUnrecordedCopies(deps: Deps): Promise<void> {
   await Promise.all(searches);
 }
 
-async function search(deps: Deps, destination: DestinationRecord, signal: AbortSignal): Promise<void> {
+async function searchDestination(
+  deps: Deps,
+  destination: DestinationRecord,
+  signal: AbortSignal,
+): Promise<void> {
   const { store, drivers, clock } = deps;
   await queueCopies(deps, destination);
   const driver = await drivers.open(destination, signal);

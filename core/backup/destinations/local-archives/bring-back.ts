@@ -12,7 +12,7 @@ export function createBringBack(deps: {
   find: (id: string) => Promise<DestinationRecord>;
   findCopy: (id: string) => Promise<CopyRecord>;
 }) {
-  const { drivers, snapshots, find, findCopy } = deps;
+  const { drivers, snapshots, find: findDestination, findCopy } = deps;
 
   return async function bringBack(
     id: string,
@@ -21,7 +21,10 @@ export function createBringBack(deps: {
   ): Promise<string> {
     const copy = await findCopy(id);
     if (copy.leftAt === null) throw createConflictError("The snapshot is already in the history.");
-    const driver = await drivers.open(await find(copy.destinationId), new AbortController().signal);
+    const driver = await drivers.open(
+      await findDestination(copy.destinationId),
+      new AbortController().signal,
+    );
     try {
       const source = await driver.open(copy.objectName, copy.version);
       if (source === null) throw createConflictError("The copy is missing.");

@@ -23,7 +23,7 @@ export function createFromCopies(deps: {
   /** Saves the state of a copy that could not be read. */
   check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<void>;
 }): FromOtherCopies {
-  const { store, drivers, signal, log, check } = deps;
+  const { store, drivers, signal, log, check: checkCopy } = deps;
   return async (snapshotId, put, exceptId) => {
     const faults: string[] = [];
     const copies = (await store.of(snapshotId)).filter(
@@ -51,14 +51,14 @@ export function createFromCopies(deps: {
         faults.push(`${name}: ${toAppError(error).userMessage}`);
       }
       try {
-        if (driver !== null && copy.state === "good") await check(destination, driver, copy);
+        if (driver !== null && copy.state === "good") await checkCopy(destination, driver, copy);
       } catch (error) {
         log.warn({ err: error, snapshotId, destination: name }, "copy could not be checked");
       } finally {
         driver?.close();
       }
     }
-    const why = faults.length === 0 ? "There is no intact copy." : faults.join(" ");
-    throw new AppError({ code: "storage_failed", userMessage: `Can't download the archive. ${why}` });
+    const reasons = faults.length === 0 ? "There is no intact copy." : faults.join(" ");
+    throw new AppError({ code: "storage_failed", userMessage: `Can't download the archive. ${reasons}` });
   };
 }

@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 afterAll(() => fixture?.close());
 
-// The first snapshot's archive is in its copy alone, and a newer snapshot is here.
+// The first snapshot's archive only exists as a copy, and a newer snapshot is local.
 beforeEach(async () => {
   folder = makeTempFolder("snapkeep-away-");
   const saved = { name: "second disk", giveUpDays: 7, config: { kind: "folder" as const, path: folder } };
@@ -139,8 +139,8 @@ it("stays missing, not damaged, when it is requested after its last copy is gone
   await untilState("verified");
 });
 
-// The last: a restore holds its snapshot for a while after its end.
-it("is fetched for a restore, which ends as any other", async () => {
+// This test is last, because a restore holds its snapshot for a while after its end.
+it("is downloaded for a restore, which then runs as usual", async () => {
   await writeKey(fixture.consul.primary.target(), "kept", "changed since");
   const restored = await fixture.restore();
   expect(restored.state).toBe("succeeded");

@@ -50,9 +50,9 @@ export function createLocalArchiveRemoval(deps: {
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
       for (const copy of await store.withRemovableArchive(id, takenBefore, dayAgo)) {
         if (driver.signal.aborted) return;
-        // A notice is content with the copy, because it must not fill the archive disk.
-        const holdOf = await deps.lossHolds(copy);
-        if (holdOf(copy, { id: copy.snapshotId, takenAt: copy.takenAt.getTime() }) === "loss") continue;
+        // For a loss that is only a notice, the copy is enough, because notices must not fill the archive disk.
+        const findLossHold = await deps.lossHolds(copy);
+        if (findLossHold(copy, { id: copy.snapshotId, takenAt: copy.takenAt.getTime() }) === "loss") continue;
         if (!(await deps.check(destination, driver, copy))) continue;
         // A postponed index can only be created while the archive is here.
         await deps.contents

@@ -52,9 +52,9 @@ export function decideOwnershipMove(situation: Situation): Move {
     // An original wins against a copy. Otherwise, the instance that was there first wins.
     return (rival.isCopy === isCopy ? isClaim(rival) : rival.isCopy) ? "own" : "yield";
   }
-  const isAsLeft = marker !== null && numbers.includes(marker.number);
-  if (written.isClaim) return !isAsLeft ? "claim" : written.ageMs >= claimMs ? "own" : "stay";
-  return isAsLeft && written.ageMs < rewriteMs ? "stay" : "own";
+  const isOwnMarker = marker !== null && numbers.includes(marker.number);
+  if (written.isClaim) return !isOwnMarker ? "claim" : written.ageMs >= claimMs ? "own" : "stay";
+  return isOwnMarker && written.ageMs < rewriteMs ? "stay" : "own";
 }
 
 /** Whether a starting instance can be sure that no other one is running. */

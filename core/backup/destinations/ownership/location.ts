@@ -39,7 +39,7 @@ export async function checkForWrongLocation(
   if (marker !== null) return { reason: "foreign", text: "The marker file of this location can't be read." };
   const isNew =
     destination.marker === null &&
-    // One that was on hold has seen files here, although it has written none.
+    // A destination that was on hold has seen files here, although it has written none.
     (destination.heldFor === null || destination.heldFor === "unreachable") &&
     samples.every(({ state }) => state !== "good") &&
     (await store.onlyThere(destination.id)).length === 0;

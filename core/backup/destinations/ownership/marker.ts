@@ -11,8 +11,8 @@ const markerPrefix = "snapkeep-destination";
 export const markerName = `${markerPrefix}.json`;
 /** If objects can't be overwritten, each new marker is a file with the next number. */
 const toMarkerFileName = (file: number): string => (file === 1 ? markerName : `${markerPrefix}-${file}.json`);
-const numbered = new RegExp(`^${markerPrefix}-(\\d{1,9})\\.json$`);
-const longest = 10_000;
+const numberedMarkerName = new RegExp(`^${markerPrefix}-(\\d{1,9})\\.json$`);
+const markerBytesMax = 10_000;
 
 const marker = z.object({
   /** The Snapkeep that uses this location, by the id in its database. */
@@ -61,7 +61,7 @@ async function findLastMarkerFileNumber(driver: Driver): Promise<number> {
   let last = 1;
   try {
     for await (const { name } of driver.list(`${markerPrefix}-`))
-      last = Math.max(last, Number(numbered.exec(name)?.[1] ?? 1));
+      last = Math.max(last, Number(numberedMarkerName.exec(name)?.[1] ?? 1));
   } catch (error) {
     if (isNoResponse(error)) throw error;
     driver.signal.throwIfAborted();
@@ -70,7 +70,11 @@ async function findLastMarkerFileNumber(driver: Driver): Promise<number> {
 }
 
 export async function readMarker(driver: Driver): Promise<FoundMarker> {
-  const content = await readStart(driver, toMarkerFileName(await findLastMarkerFileNumber(driver)), longest);
+  const content = await readStart(
+    driver,
+    toMarkerFileName(await findLastMarkerFileNumber(driver)),
+    markerBytesMax,
+  );
   if (content === null) return null;
   try {
     return marker.parse(JSON.parse(content.toString("utf8")));

@@ -23,28 +23,28 @@ export async function assertNothingLeftBehind(
   if (names.length === 0) return;
   async function listMissingObjects(destination: DestinationRecord): Promise<Set<string>> {
     const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));
-    const missing = new Set(names);
+    const missingNames = new Set(names);
     try {
       const hasNone = (folder: string) => !names.some((name) => `${name}/`.startsWith(`${folder}/`));
-      for await (const { name } of driver.list("", hasNone)) missing.delete(name);
-      return missing;
+      for await (const { name } of driver.list("", hasNone)) missingNames.delete(name);
+      return missingNames;
     } finally {
       driver.close();
     }
   }
-  const missing = await listMissingObjects(after);
-  if (missing.size === 0) return;
-  if (missing.size === names.length)
+  const missingNames = await listMissingObjects(after);
+  if (missingNames.size === 0) return;
+  if (missingNames.size === names.length)
     throw createConflictError(
       `${describeArchivesOnlyThere(names.length)} The new location doesn't have them.`,
     );
-  const lost = await listMissingObjects(before).catch((error: unknown) => {
+  const missingAtOldLocation = await listMissingObjects(before).catch((error: unknown) => {
     if (isNoResponse(error)) throw error;
-    return missing;
+    return missingNames;
   });
-  const left = [...missing].filter((name) => !lost.has(name));
-  if (left.length > 0)
+  const namesLeftBehind = [...missingNames].filter((name) => !missingAtOldLocation.has(name));
+  if (namesLeftBehind.length > 0)
     throw createConflictError(
-      `${describeArchivesOnlyThere(left.length)} The new location doesn't have them yet, such as ${left[0]}.`,
+      `${describeArchivesOnlyThere(namesLeftBehind.length)} The new location doesn't have them yet, such as ${namesLeftBehind[0]}.`,
     );
 }

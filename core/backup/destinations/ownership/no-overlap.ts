@@ -6,7 +6,7 @@ import { AppError } from "#core/kernel/errors.ts";
 /** With an aborted signal, it only waits for a moment. */
 const resolveRealPathOrKeep = (folder: string): Promise<string> =>
   resolveRealFolder(folder, AbortSignal.abort()).catch(() => path.resolve(folder));
-const holds = (outer: string, inner: string): boolean =>
+const containsFolder = (outer: string, inner: string): boolean =>
   `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);
 
 /**
@@ -20,9 +20,9 @@ export async function assertNoOverlap(
   { isSystem = false } = {},
 ): Promise<void> {
   if (config.kind !== "folder") return;
-  const real = isSystem ? resolveRealPathOrKeep : resolveRealFolder;
-  const [location, archives] = await Promise.all([real(config.path), real(archivesFolder)]);
-  if (!holds(location, archives) && !holds(archives, location)) return;
+  const resolveFolder = isSystem ? resolveRealPathOrKeep : resolveRealFolder;
+  const [location, archives] = await Promise.all([resolveFolder(config.path), resolveFolder(archivesFolder)]);
+  if (!containsFolder(location, archives) && !containsFolder(archives, location)) return;
   throw new AppError({
     code: "invalid_input",
     field: "config",

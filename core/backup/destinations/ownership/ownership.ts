@@ -13,7 +13,7 @@ import { createNextMarkerNumber, type Marker, readMarker, writeMarker } from "./
 /** How often the marker is read if nothing else is due. */
 const checkEveryMs = 10 * 60_000;
 
-const inUse: Wrong = {
+const inUseProblem: Wrong = {
   reason: "outdated",
   text: "Another instance with a copy of this database is using this location.",
 };
@@ -38,13 +38,13 @@ export function createOwnership(deps: {
 }) {
   const { store, oldDatabase, home, clock, log } = deps;
   /** The last marker that this process wrote to each destination. */
-  const written = new Map<string, { isClaim: boolean; isCopy: boolean; atMs: number }>();
-  /** The last look at each destination, if it found the right location. */
+  const lastWrites = new Map<string, { isClaim: boolean; isCopy: boolean; atMs: number }>();
+  /** The last marker check of each destination, if it found the right location. */
   const lastRead = new Map<string, { sealedConfig: string; atMs: number; isWritten: boolean }>();
-  /** Two looks at once would each write a number of their own. */
+  /** Two checks at once would each write their own marker number. */
   const { inTurn } = createTurns();
 
-  async function write(
+  async function writeOwnMarker(
     destination: DestinationRecord,
     driver: Driver,
     isClaim: boolean,
@@ -54,8 +54,8 @@ export function createOwnership(deps: {
     const isCopy = (await oldDatabase.read())?.isCopy ?? false;
     const number = createNextMarkerNumber(marker ?? nextMarker, currentMarker?.number ?? null);
     // Saved first, beside the number that is there now, so that a crash at any point doesn't look like another instance.
-    const there = currentMarker !== null && currentMarker.number === nextMarker ? nextMarker : marker;
-    await store.setMarker(destination, { marker: there, nextMarker: number });
+    const numberInPlace = currentMarker !== null && currentMarker.number === nextMarker ? nextMarker : marker;
+    await store.setMarker(destination, { marker: numberInPlace, nextMarker: number });
     await writeMarker(driver, {
       installation: await store.installation(randomUUID),
       destination: id,
@@ -70,10 +70,10 @@ export function createOwnership(deps: {
       (error: unknown) => {
         // Only deleting frees space on a full disk. It is still ours, and no other instance can claim it either.
         const isFull = isAppError(error) && error.code === "storage_full";
-        if (!isFull || currentMarker === null || currentMarker.number !== there) throw error;
+        if (!isFull || currentMarker === null || currentMarker.number !== numberInPlace) throw error;
       },
     );
-    written.set(id, { isClaim, isCopy, atMs: clock.monotonicMs() });
+    lastWrites.set(id, { isClaim, isCopy, atMs: clock.monotonicMs() });
   }
 
   async function putOnHold(destination: DestinationRecord, { reason, text }: Wrong): Promise<string> {
@@ -94,33 +94,34 @@ export function createOwnership(deps: {
     };
     const markerResult = await readMarker(driver).catch(forgetReadAndRethrow);
     const marker = markerResult === "unreadable" ? null : markerResult;
-    const wrong =
+    const locationProblem =
       heldFor === "confirmed"
         ? null
         : await checkForWrongLocation(store, destination, driver, markerResult).catch(forgetReadAndRethrow);
-    if (wrong !== null) {
-      written.delete(id);
-      return putOnHold(destination, wrong);
+    if (locationProblem !== null) {
+      lastWrites.delete(id);
+      return putOnHold(destination, locationProblem);
     }
     if (marker === null || ![destination.marker, destination.nextMarker].includes(marker.number))
       await oldDatabase.doubtMove(id);
     if (heldFor !== null || (marker?.number ?? null) !== destination.marker) deps.onSurprise(id);
     const read = { sealedConfig, atMs: clock.monotonicMs(), isWritten: false };
-    if (heldFor !== inUse.reason) lastRead.set(id, read);
+    if (heldFor !== inUseProblem.reason) lastRead.set(id, read);
     if (deps.isRehearsal) log.debug({ destination: destination.name }, "marker left to production");
     else if (heldFor === "confirmed") {
       if (marker?.destination === id) await oldDatabase.noteOriginal();
-      await write(destination, driver, false, marker);
-    } else if ((await takeTurn(destination, driver, marker)) !== null) return putOnHold(destination, inUse);
+      await writeOwnMarker(destination, driver, false, marker);
+    } else if ((await claimOrYield(destination, driver, marker)) !== null)
+      return putOnHold(destination, inUseProblem);
     if (heldFor !== null) await store.endHold(destination);
     lastRead.set(id, { ...read, isWritten: true });
     return null;
   }
 
-  async function takeTurn(destination: DestinationRecord, driver: Driver, marker: Marker | null) {
+  async function claimOrYield(destination: DestinationRecord, driver: Driver, marker: Marker | null) {
     const { id, name, heldFor } = destination;
-    const lastWrite = written.get(id);
-    const hasYielded = heldFor === inUse.reason;
+    const lastWrite = lastWrites.get(id);
+    const hasYielded = heldFor === inUseProblem.reason;
     // The marker of a removed destination says nothing about one that has just been added or moved there.
     const isLeftOver = marker?.destination !== id && destination.marker === null;
     const situation = {
@@ -140,13 +141,14 @@ export function createOwnership(deps: {
     const rival = findRivalMarker(situation);
     if (rival !== null && !hasYielded)
       log.warn({ destination: name }, "another instance with a copy of this database has written the marker");
-    const move = decideOwnershipMove(situation);
+    const action = decideOwnershipMove(situation);
     // While this instance gave way, the other one may have pinned anything.
-    if (isOutdated(situation) || (hasYielded && move === "own")) await oldDatabase.note("used elsewhere");
-    if (move === "yield")
-      written.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
-    if (move === "own" || move === "claim") await write(destination, driver, move === "claim", marker);
-    return move === "yield" || (hasYielded && move !== "own") ? inUse : null;
+    if (isOutdated(situation) || (hasYielded && action === "own")) await oldDatabase.note("used elsewhere");
+    if (action === "yield")
+      lastWrites.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
+    if (action === "own" || action === "claim")
+      await writeOwnMarker(destination, driver, action === "claim", marker);
+    return action === "yield" || (hasYielded && action !== "own") ? inUseProblem : null;
   }
 
   function queueOwnershipCheck(
@@ -178,14 +180,14 @@ export function createOwnership(deps: {
     async whyHeld(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
       return !atOnce && isFresh(destination) ? null : queueOwnershipCheck(destination, driver);
     },
-    /** Whether the last look found the right location. It can then be listed and read, even if it can't be written. */
+    /** Whether the last check found the right location. It can then be listed and read, even if it can't be written. */
     isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>
       lastRead.get(id)?.sealedConfig === sealedConfig,
     /** Whether copies there, or local archives that have a copy there, can be deleted. */
-    mayDelete: ({ id }: DestinationRecord): boolean => written.get(id)?.isClaim === false,
+    mayDelete: ({ id }: DestinationRecord): boolean => lastWrites.get(id)?.isClaim === false,
     /** Whether the original of this database may still be running. Its backups must stay the latest ones. */
     mayHaveOriginal({ id }: DestinationRecord): boolean {
-      const lastWrite = written.get(id);
+      const lastWrite = lastWrites.get(id);
       return lastWrite === undefined || (lastWrite.isClaim && lastWrite.isCopy);
     },
   };

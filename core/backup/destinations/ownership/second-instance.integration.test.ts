@@ -65,7 +65,7 @@ describe("a test instance on a copy of the data deletes none of production's onl
     expect(await fixture.destination(test)).toMatchObject({ hold: { reason: "outdated" } });
   });
 
-  it("while production is off, which copies again without a click", async () => {
+  it("while production is off, which resumes copying automatically", async () => {
     const { fixture, ids, copy } = await production();
     await fixture.restart(async () => {
       copyDataFolder(fixture.dataFolder, copy);

@@ -28,7 +28,7 @@ export type TroubleRow = Scope & {
 };
 
 /** Before every snapshot, in both databases. */
-const longAgo = "0001-01-01T00:00:00.000";
+const earliestTime = "0001-01-01T00:00:00.000";
 
 /**
  * Selects the bad copies `c` with their destinations `d`, and the waiting ones that meet a condition. Nothing can replace a
@@ -92,7 +92,7 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
         LEFT JOIN "Copy" AS "c" ON "c"."snapshotId" = "s"."id" AND "c"."destinationId" = "g"."value" ->> 'destinationId'
         WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'position'`,
         JSON.stringify(
-          gaps.map((gap, position) => ({ ...gap, position, latestAt: gap.latestAt ?? longAgo })),
+          gaps.map((gap, position) => ({ ...gap, position, latestAt: gap.latestAt ?? earliestTime })),
         ),
       ),
     /** Copies that are bad or can't be created, by datacenter and state, with the message of the latest one. */

@@ -35,10 +35,10 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
     forgetBackup: (id: string, tx: Tx) => tx.setting.deleteMany({ where: { key: toBackupSettingKey(id) } }),
     /** The id of this installation, which its markers carry. */
-    async installation(make: () => string): Promise<string> {
+    async installation(createId: () => string): Promise<string> {
       const storedId = await readSetting(prisma, installationKey);
       if (storedId !== null) return storedId;
-      await writeSetting(prisma, installationKey, make());
+      await writeSetting(prisma, installationKey, createId());
       return (await readSetting(prisma, installationKey)) ?? "";
     },
     /** What the last listing of an encrypted destination found. null: everything is encrypted. */
@@ -50,15 +50,18 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       if (files === null) await prisma.setting.deleteMany({ where: { key: toUnencryptedSettingKey(id) } });
       else await writeSetting(prisma, toUnencryptedSettingKey(id), JSON.stringify(files));
     },
-    /** Unless an administrator has confirmed the location since the destination was read. */
-    hold: ({ id, heldFor }: DestinationRecord, why: HeldFor, heldText: string, heldSince: Date) =>
-      prisma.destination.updateMany({ where: { id, heldFor }, data: { heldFor: why, heldText, heldSince } }),
+    /** Does nothing if an administrator has confirmed the location since the destination was read. */
+    hold: ({ id, heldFor }: DestinationRecord, holdState: HeldFor, heldText: string, heldSince: Date) =>
+      prisma.destination.updateMany({
+        where: { id, heldFor },
+        data: { heldFor: holdState, heldText, heldSince },
+      }),
     endHold: ({ id, heldFor, sealedConfig }: DestinationRecord) =>
       prisma.destination.updateMany({
         where: { id, heldFor, sealedConfig },
         data: { heldFor: null, heldText: null, heldSince: null },
       }),
-    /** Unless the address has changed since the destination was read. */
+    /** Does nothing if the address has changed since the destination was read. */
     setMarker: (
       { id, sealedConfig }: DestinationRecord,
       data: Partial<Pick<DestinationRecord, "marker" | "nextMarker">>,

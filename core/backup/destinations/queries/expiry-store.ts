@@ -88,7 +88,7 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
         },
         take: atOnce,
       }),
-    /** Rows of copies that went before their snapshots did. */
+    /** Removes the rows of copies that were deleted before their snapshots, once those are deleted, too. */
     removeExpired: (destinationId: string) =>
       prisma.copy.deleteMany({
         where: { destinationId, state: "expired", copiedAt: null, leftAt: { not: null } },

@@ -5,9 +5,9 @@ import type { CopyRecord, DestinationRecord } from "../store.ts";
 
 export type FoundStore = ReturnType<typeof createFoundStore>;
 
-const atOnce = 500;
-const compared = ["id", "snapshotId", "objectName", "state"] as const;
-export type KnownObject = Pick<CopyRecord, (typeof compared)[number]> & {
+const batchSize = 500;
+const comparedColumns = ["id", "snapshotId", "objectName", "state"] as const;
+export type KnownObject = Pick<CopyRecord, (typeof comparedColumns)[number]> & {
   bytes: number;
   copiedAt: string | null;
   hasLeft: boolean;
@@ -16,9 +16,9 @@ export type KnownObject = Pick<CopyRecord, (typeof compared)[number]> & {
 /** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
 export function createFoundStore({ prisma, dialect }: Database) {
   /** As one JSON text, which is many times faster than Prisma's objects. */
-  async function objects(ids: readonly string[]): Promise<KnownObject[]> {
+  async function readObjects(ids: readonly string[]): Promise<KnownObject[]> {
     const row = dialect.jsonObject({
-      ...Object.fromEntries(compared.map((name) => [name, `"${name}"`])),
+      ...Object.fromEntries(comparedColumns.map((name) => [name, `"${name}"`])),
       bytes: '"bytes"',
       copiedAt: dialect.jsonTime('"copiedAt"'),
       hasLeft: dialect.jsonFlag('"leftAt" IS NOT NULL'),
@@ -31,7 +31,7 @@ export function createFoundStore({ prisma, dialect }: Database) {
   }
 
   return {
-    objects,
+    objects: readObjects,
     /** The known objects in a destination, except for some IDs. */
     async *listKnownObjects(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
       for (let after = ""; ; ) {
@@ -41,11 +41,11 @@ export function createFoundStore({ prisma, dialect }: Database) {
           where: { id },
           orderBy: { id: "asc" },
           select: { id: true },
-          take: atOnce,
+          take: batchSize,
         });
         const ids = rows.map((row) => row.id).filter((copyId) => !except.has(copyId));
-        if (ids.length > 0) yield* await objects(ids);
-        if (rows.length < atOnce) return;
+        if (ids.length > 0) yield* await readObjects(ids);
+        if (rows.length < batchSize) return;
         after = rows.at(-1)?.id ?? "";
       }
     },
@@ -72,14 +72,14 @@ export function createFoundStore({ prisma, dialect }: Database) {
     put: ({ id, ...row }: FoundRow, tx: Tx = prisma) =>
       tx.copy.upsert({ where: { id }, create: { id, ...row }, update: row }),
     async forget(ids: readonly string[]): Promise<void> {
-      for (let at = 0; at < ids.length; at += atOnce)
-        await prisma.copy.deleteMany({ where: { id: { in: ids.slice(at, at + atOnce) } } });
+      for (let at = 0; at < ids.length; at += batchSize)
+        await prisma.copy.deleteMany({ where: { id: { in: ids.slice(at, at + batchSize) } } });
     },
     /** Snapshots without a local archive or a known copy. */
     nowhere: () =>
       prisma.$queryRaw<{ id: string; foundIn: string | null }[]>`
         SELECT "id", "foundIn" FROM "Snapshot" WHERE "awayAt" IS NOT NULL AND "state" IN ('verified', 'stale')
-          AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id") LIMIT ${atOnce}`,
+          AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id") LIMIT ${batchSize}`,
     noteSearch: ({ id, adopts }: DestinationRecord, at: Date, searchText: string | null) =>
       prisma.destination.updateMany({
         where: { id },

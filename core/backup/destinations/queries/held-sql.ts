@@ -26,13 +26,13 @@ export type HeldCopy = {
   isNeeded: boolean;
   takenAt: number;
   receivedAt: number;
-  /** When its snapshot came, by the wall clock of that moment and by the time that Snapkeep saw pass. */
+  /** When its snapshot was added, by the wall clock of that moment and by Snapkeep's running time. */
   startedAt: number;
   seenAt: number;
-  /** When its snapshot was found deleted. */
+  /** When Snapkeep noticed that its snapshot was deleted. */
   leftAt: number | null;
   leftSeenAt: number | null;
-  /** Set by `withClocks`. */
+  /** Set by `withCopyClocks`. */
   nowByItsClock?: number | undefined;
   clockSetBacks?: number | undefined;
   bytes: number;
@@ -41,7 +41,7 @@ export type HeldCopy = {
 };
 
 /** For a snapshot `s` and its copy `c`. A damaged archive doesn't count. */
-const isNeeded = `("s"."pinned" OR (("s"."awayAt" IS NOT NULL OR "s"."state" = 'corrupt') AND NOT EXISTS (
+const isNeededSql = `("s"."pinned" OR (("s"."awayAt" IS NOT NULL OR "s"."state" = 'corrupt') AND NOT EXISTS (
   SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId" WHERE "o"."snapshotId" = "s"."id"
     AND "o"."id" <> "c"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL)))`;
 
@@ -74,7 +74,7 @@ const flags = [
   `"c"."isStale" OR "s"."state" = 'stale'`,
   `"c"."isScripted" OR "s"."source" = 'api'`,
   `"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`,
-  isNeeded,
+  isNeededSql,
   // Once its snapshot is deleted, an upload still shows by its times: it arrived after it was taken.
   `CASE WHEN "s"."id" IS NULL THEN "c"."startedAt" > "c"."takenAt" ELSE ${isUploadSql("s")} END`,
 ];
@@ -103,7 +103,7 @@ export const buildCopyDatacentersSql = ({
 }: SqlDialect): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
   WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;
 
-/** The copies of one of them. As one text, because reading rows would take ten times as long. */
+/** The copies of one datacenter in a destination. As one JSON text, because reading rows would take ten times as long. */
 export const buildRetainedCopiesSql = (
   dialect: SqlDialect,
 ): string => `SELECT ${dialect.jsonText(dialect.jsonList(buildColumnsSql(dialect)))} AS "json"
@@ -114,31 +114,33 @@ export const buildRetainedCopiesSql = (
 const parseTimeMs = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
 
 export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacenter): HeldCopy[] {
-  return parseTransientJson<Columns[]>(json).map(([id, snapshotId, state, bytes, is, at, until]) => ({
-    id,
-    snapshotId,
-    clusterId,
-    datacenter,
-    state,
-    bytes,
-    hasFile: is[0],
-    hasFailed: is[1],
-    hasSource: is[2],
-    isStale: is[3],
-    isScripted: is[4],
-    isProven: is[5],
-    isNeeded: is[6],
-    isUpload: is[7],
-    takenAt: Date.parse(at[0]),
-    receivedAt: Date.parse(at[1]),
-    startedAt: Date.parse(at[2]),
-    seenAt: Date.parse(at[3]),
-    leftAt: parseTimeMs(until[0]),
-    leftSeenAt: parseTimeMs(until[1]),
-    lockedUntil: parseTimeMs(until[2]),
-    nextTryAt: parseTimeMs(until[3]),
-    // Node 20 needs many times as long to add fields to a copy of an object as to replace them.
-    nowByItsClock: undefined,
-    clockSetBacks: undefined,
-  }));
+  return parseTransientJson<Columns[]>(json).map(
+    ([id, snapshotId, state, bytes, flagValues, dateValues, endValues]) => ({
+      id,
+      snapshotId,
+      clusterId,
+      datacenter,
+      state,
+      bytes,
+      hasFile: flagValues[0],
+      hasFailed: flagValues[1],
+      hasSource: flagValues[2],
+      isStale: flagValues[3],
+      isScripted: flagValues[4],
+      isProven: flagValues[5],
+      isNeeded: flagValues[6],
+      isUpload: flagValues[7],
+      takenAt: Date.parse(dateValues[0]),
+      receivedAt: Date.parse(dateValues[1]),
+      startedAt: Date.parse(dateValues[2]),
+      seenAt: Date.parse(dateValues[3]),
+      leftAt: parseTimeMs(endValues[0]),
+      leftSeenAt: parseTimeMs(endValues[1]),
+      lockedUntil: parseTimeMs(endValues[2]),
+      nextTryAt: parseTimeMs(endValues[3]),
+      // Node 20 needs many times as long to add fields to a copy of an object as to replace them.
+      nowByItsClock: undefined,
+      clockSetBacks: undefined,
+    }),
+  );
 }

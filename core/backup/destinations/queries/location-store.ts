@@ -16,8 +16,19 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
      */
     async readAllAgain(destinationId: string, { isMoved }: { isMoved: boolean }, tx: Tx): Promise<void> {
       const where = { destinationId, state: { not: "expired" } } as const;
-      const unread = { state: "waiting", attempts: 0, nextTryAt: null, checkedAt: null, text: null } as const;
-      const data = { ...unread, lockedUntil: null, isLockFinal: false, ...(isMoved && { version: null }) };
+      const unverifiedFields = {
+        state: "waiting",
+        attempts: 0,
+        nextTryAt: null,
+        checkedAt: null,
+        text: null,
+      } as const;
+      const data = {
+        ...unverifiedFields,
+        lockedUntil: null,
+        isLockFinal: false,
+        ...(isMoved && { version: null }),
+      };
       await tx.copy.updateMany({ where: { ...where, leftAt: null }, data });
       if (isMoved)
         await tx.copy.updateMany({
@@ -33,7 +44,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
           AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
       return Number(row?.count ?? 0n);
     },
-    /** Makes them Snapkeep's own, with their copies in all destinations. @returns how many there were. */
+    /** Makes the found snapshots Snapkeep's own, with their copies in all destinations. @returns how many there were. */
     async accept(destinationId: string, tx: Tx): Promise<number> {
       const count = await tx.$executeRaw`
         UPDATE "Snapshot" AS "s" SET "foundIn" = NULL WHERE "foundIn" IS NOT NULL

@@ -5,7 +5,7 @@ import type { DestinationRecord } from "./destination-store.ts";
 
 /** No copy waits longer than a day, so a later time was set by a wrong clock. */
 const computeLatestValidRetry = (now: Date): Date => new Date(now.getTime() + 2 * dayMs);
-const isDue = (now: Date) => [
+const buildDueFilters = (now: Date) => [
   { nextTryAt: { lte: now } },
   { nextTryAt: { gt: computeLatestValidRetry(now) } },
 ];
@@ -25,7 +25,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
           AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")
         ORDER BY "takenAt" DESC LIMIT ${atOnce}`,
-    /** Those of these snapshots that have no copy in a destination, and are too old for `missing`. */
+    /** Of these snapshots, those that have no copy in a destination and are too old for `listSnapshotsToCopy`. */
     olderAmong: ({ id, since, createdAt }: DestinationRecord, ids: readonly string[]) =>
       prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" AS "s" WHERE "id" IN (${dialect.texts("?")})
@@ -37,11 +37,14 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
         createdAt,
         id,
       ),
-    /** Which of these snapshots, or of all with null, a destination is for, and no destination has a good copy of. */
+    /**
+     * The snapshots that a destination should copy, but that have no good copy in any. @param ids null: check all
+     * snapshots.
+     */
     async waitingForFirst(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
-      const isAsked = ids === null ? "TRUE" : `"s"."id" IN (${dialect.texts("?")})`;
+      const idCondition = ids === null ? "TRUE" : `"s"."id" IN (${dialect.texts("?")})`;
       const waitingRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
-        `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE ${isAsked} AND "s"."archiveSha256" IS NOT NULL
+        `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE ${idCondition} AND "s"."archiveSha256" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "h" ON "h"."id" = "c"."destinationId"
             WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isFound" AND "h"."heldFor" IS NULL)
           AND EXISTS (SELECT 1 FROM "Destination" AS "d" WHERE "d"."enabled"
@@ -56,7 +59,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
     },
     nextWaiting: (destinationId: string, now: Date) =>
       prisma.copy.findFirst({
-        where: { destinationId, state: "waiting", OR: [{ nextTryAt: null }, ...isDue(now)] },
+        where: { destinationId, state: "waiting", OR: [{ nextTryAt: null }, ...buildDueFilters(now)] },
         orderBy: newestFirst,
       }),
     /** The latest copies of which no file is known. */

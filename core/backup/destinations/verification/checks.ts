@@ -40,9 +40,9 @@ export function createChecks(deps: {
 
   /** Whether another copy is good or was not tried yet. */
   async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
-    const isOpen = ({ state, attempts }: CopyRecord): boolean =>
+    const isGoodOrUntried = ({ state, attempts }: CopyRecord): boolean =>
       state === "good" || ((state === "waiting" || state === "copying") && attempts === 0);
-    return (await store.of(snapshotId)).some((other) => other.id !== id && isOpen(other));
+    return (await store.of(snapshotId)).some((other) => other.id !== id && isGoodOrUntried(other));
   }
 
   /**
@@ -78,7 +78,7 @@ export function createChecks(deps: {
   }
 
   /** One error says nothing about a copy. It stops counting after a second one, or if its check is a day late. */
-  async function noteUnread({ checkDays }: DestinationRecord, copy: CopyRecord, failure: AppError) {
+  async function noteReadFailure({ checkDays }: DestinationRecord, copy: CopyRecord, failure: AppError) {
     const { state, checkedAt, nextTryAt } = copy;
     const isLate = checkedAt !== null && checkedAt < getTimeFromNow(-(checkDays + 1) * dayMs);
     const hasFailed = copy.text !== null && nextTryAt !== null && nextTryAt <= getTimeFromNow(0);
@@ -98,7 +98,7 @@ export function createChecks(deps: {
       condition = await deletion.readCopy(driver, copy);
       if (condition === "good" && copy.lockedUntil !== null) lock = await locks.read(driver, copy);
     } catch (error) {
-      if (!driver.signal.aborted) await noteUnread(destination, copy, toAppError(error));
+      if (!driver.signal.aborted) await noteReadFailure(destination, copy, toAppError(error));
       return false;
     }
     const good = {
@@ -120,7 +120,10 @@ export function createChecks(deps: {
     mayBeElsewhere,
     noteBad,
     check,
-    /** Before something else is deleted for its sake. A copy that was read within the last day only has to exist still. */
+    /**
+     * Verifies a copy before something else is deleted because of it. If it was read within the last day, it only has to
+     * exist.
+     */
     async vouch(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
       const isProven = deletion.isFresh(copy.id) && (await hasReadableFile(driver, copy).catch(() => false));
       return isProven || check(destination, driver, copy);

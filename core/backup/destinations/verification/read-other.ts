@@ -21,22 +21,22 @@ const createNoResponseError = ({ name }: DestinationRecord) =>
  * up on a silent destination, and is tried again later.
  */
 export function createReadOther({ store, ownership, checks, withDriver }: Deps) {
-  const silent = new Set<string>();
+  const unresponsiveIds = new Set<string>();
 
   return async (copy: CopyRecord): Promise<void> => {
     const destination = await store.findDestination(copy.destinationId);
     if (destination === null) return;
-    if (silent.has(destination.id)) throw createNoResponseError(destination);
+    if (unresponsiveIds.has(destination.id)) throw createNoResponseError(destination);
     // The marker is read in any case: if two destinations have come to share a location, both rows name one file.
-    const whyHeld = withDriver(destination, (driver) =>
+    const holdCheck = withDriver(destination, (driver) =>
       ownership.whyHeld(destination, driver, { atOnce: true }),
     );
-    if (!(await waitAtMost(whyHeld, destinationPatienceMs))) {
-      silent.add(destination.id);
-      void Promise.allSettled([whyHeld]).then(() => silent.delete(destination.id));
+    if (!(await waitAtMost(holdCheck, destinationPatienceMs))) {
+      unresponsiveIds.add(destination.id);
+      void Promise.allSettled([holdCheck]).then(() => unresponsiveIds.delete(destination.id));
       throw createNoResponseError(destination);
     }
-    if ((await whyHeld) === null)
+    if ((await holdCheck) === null)
       await withDriver(destination, (driver) => checks.vouch(destination, driver, copy));
   };
 }

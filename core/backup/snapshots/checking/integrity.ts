@@ -52,7 +52,7 @@ type Fault = { code: "archive_invalid" | typeof missingCode; text: string };
 export function createIntegrity(deps: IntegrityDeps) {
   const { store, archives, mountCheck, saveEnd, clock, log, fingerprintKey } = deps;
   const everyMs = deps.checksEveryMs ?? everyMsDefault;
-  const checking = createOneJobPerKey();
+  const runningChecks = createOneJobPerKey();
   /**
    * The size and time of each damaged file at its last check. If the disk's clock is ahead, a file always looks changed
    * since that check, and would be read again in every round.
@@ -61,10 +61,12 @@ export function createIntegrity(deps: IntegrityDeps) {
   const outsideTransaction = new AsyncResource("integrity");
   /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
   let steps = new Set([compareSizes]);
-  let settling = Promise.resolve();
+  let pendingSaves = Promise.resolve();
 
-  function settleLater(end: JobEnd): void {
-    settling = settling.then(() => saveEnd(end)).catch((error: unknown) => log.warn({ err: error }, failure));
+  function saveLater(end: JobEnd): void {
+    pendingSaves = pendingSaves
+      .then(() => saveEnd(end))
+      .catch((error: unknown) => log.warn({ err: error }, failure));
   }
 
   /** Saves the result of a check, with an audit entry if the state changes. */
@@ -97,7 +99,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     };
     if (!deps.isInTransaction()) await saveEnd(end);
     // Written separately after the caller's transaction, which may be rolled back because of this result.
-    else outsideTransaction.runInAsyncScope(() => settleLater(end));
+    else outsideTransaction.runInAsyncScope(() => saveLater(end));
     return { ...row, ...columns };
   }
 
@@ -154,7 +156,7 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   /** Verifies a whole archive and saves the result. Parallel calls share one check. */
   function check(id: string): Promise<void> {
-    return checking.startUnlessBusy(id, () => verifyArchive(id));
+    return runningChecks.startUnlessBusy(id, () => verifyArchive(id));
   }
 
   async function compareSizes(): Promise<void> {
@@ -234,8 +236,8 @@ export function createIntegrity(deps: IntegrityDeps) {
     start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();
-      await settling;
-      await checking.settled();
+      await pendingSaves;
+      await runningChecks.settled();
     },
   };
 }

@@ -26,14 +26,14 @@ export function createMountCheck(deps: {
   mayBeNew: boolean;
 }) {
   const { store, archives, clock, log } = deps;
-  let isThere: boolean | null = null;
+  let lastResult: boolean | null = null;
   let lastCheckMs = Number.NEGATIVE_INFINITY;
 
   /** Whether one of the stored archives is present, or none is stored. */
-  async function hasStoredArchive(present: ReadonlySet<string>): Promise<boolean> {
+  async function hasStoredArchive(presentIds: ReadonlySet<string>): Promise<boolean> {
     let isEmpty = true;
     for await (const rows of store.keptIds()) {
-      if (rows.some(({ id }) => present.has(id))) return true;
+      if (rows.some(({ id }) => presentIds.has(id))) return true;
       isEmpty = false;
     }
     return isEmpty;
@@ -43,12 +43,12 @@ export function createMountCheck(deps: {
     const mark = await archives.mark();
     const savedMark = await store.setting(settingKey);
     if (mark !== null && mark === savedMark) return true;
-    const present = new Set(await archives.list());
-    const isOurs = await hasStoredArchive(present);
+    const presentIds = new Set(await archives.list());
+    const isOurs = await hasStoredArchive(presentIds);
     if (!isOurs && !deps.mayBeNew) return false;
     // Archives that are missing here are downloaded from their copies when needed. The folder can also be that of another host.
     const now = new Date(clock.nowMs());
-    if (deps.mayBeNew && (await store.leaveToCopies(now, [...present])) > 0)
+    if (deps.mayBeNew && (await store.leaveToCopies(now, [...presentIds])) > 0)
       await store.putSetting(archivesLostKey, now.toISOString());
     // Another folder gets another mark, so that a return to the old one is noticed.
     const nextMark = mark ?? (isOurs ? savedMark : null) ?? randomUUID();
@@ -59,12 +59,12 @@ export function createMountCheck(deps: {
 
   async function checkIfOlderThan(maxAgeMs: number): Promise<boolean> {
     const nowMs = clock.monotonicMs();
-    if (isThere !== null && nowMs - lastCheckMs < maxAgeMs) return isThere;
+    if (lastResult !== null && nowMs - lastCheckMs < maxAgeMs) return lastResult;
     // No shared check: a transaction that waited for a check from outside could deadlock with it.
     const isMounted = await checkFolder();
-    if (isMounted !== isThere && !isMounted) log.error({ store: archives.label }, missingStoreText);
-    if (isMounted && isThere === false) log.warn({ store: archives.label }, "archive folder is back");
-    isThere = isMounted;
+    if (isMounted !== lastResult && !isMounted) log.error({ store: archives.label }, missingStoreText);
+    if (isMounted && lastResult === false) log.warn({ store: archives.label }, "archive folder is back");
+    lastResult = isMounted;
     lastCheckMs = nowMs;
     return isMounted;
   }
@@ -72,7 +72,7 @@ export function createMountCheck(deps: {
   return {
     isThere: () => checkIfOlderThan(checkEveryMs),
     /**
-     * Looks again, because the volume may have gone or returned since the last check.
+     * Checks again, because the volume may have gone or returned since the last check.
      * @throws AppError `storage_failed`: the volume isn't mounted, so it would later hide a new archive.
      */
     async assertThere(): Promise<void> {

@@ -16,7 +16,7 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-it("archives that an older database doesn't list raise an alert, unless they have only just come", async () => {
+it("archives that an older database doesn't list raise an alert, unless they were just added", async () => {
   const told = async () => {
     await snapkeep.runtime.watch();
     const { alarms: alerts } = await snapkeep.execute("alerts.list", {});

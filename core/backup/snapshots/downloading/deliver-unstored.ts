@@ -26,14 +26,14 @@ export async function deliverUnstored(options: {
   const { failure, delivery, signal } = options;
   const thread = openArchiveThread({ kind: "verify" });
   const [verifier] = thread.sources;
-  const give = (chunk: Buffer) => Promise.all([verifier.write(chunk), delivery.sendUnstored(chunk)]);
+  const forwardChunk = (chunk: Buffer) => Promise.all([verifier.write(chunk), delivery.sendUnstored(chunk)]);
   try {
     for await (const piece of delivery.readStored()) await verifier.write(piece);
-    for (const chunk of options.unwritten) await give(chunk);
+    for (const chunk of options.unwritten) await forwardChunk(chunk);
     for await (const chunk of options.source) {
       signal.throwIfAborted();
       options.onBytes(chunk.length);
-      await give(chunk);
+      await forwardChunk(chunk);
     }
     verifier.end();
     const { report } = await thread.result;

@@ -23,9 +23,9 @@ export function createDelivery() {
   let file: FileHandle | null = null;
   let fileBytes = 0;
   let allBytes = 0;
-  let isWhole = false;
+  let isVerified = false;
   let failure: AppError | null = null;
-  let isTaken = false;
+  let isReceived = false;
   let isClosed = false;
   const unwritten: Buffer[] = [];
   let unwrittenBytes = 0;
@@ -57,7 +57,7 @@ export function createDelivery() {
   }
 
   return {
-    /** Consul's response headers. They are available once `pieces` has yielded for the first time. */
+    /** Consul's response headers. They are available once `readPieces` has yielded for the first time. */
     headers: (): readonly HeaderPair[] => headers,
 
     /** All bytes in order, for the client. @throws AppError before the last bytes if the snapshot failed. */
@@ -65,14 +65,14 @@ export function createDelivery() {
       for (let at = 0; ; ) {
         if (failure !== null) throw failure;
         if (isClosed) throw createClientGoneError();
-        const end = isWhole ? allBytes : allBytes - heldBackBytes;
+        const end = isVerified ? allBytes : allBytes - heldBackBytes;
         if (at < end) {
           const piece =
             at < fileBytes ? await readFile(at, Math.min(end, fileBytes)) : takeUnwritten(end - at);
           at += piece.length;
           yield piece;
-        } else if (isWhole) {
-          isTaken = true;
+        } else if (isVerified) {
+          isReceived = true;
           wakeWaiters();
           return;
         } else await waitForChange();
@@ -123,16 +123,16 @@ export function createDelivery() {
     },
     /** Releases the last bytes, because the archive is verified. A later failure to store it doesn't affect the client. */
     release(): void {
-      isWhole = failure === null;
+      isVerified = failure === null;
       wakeWaiters();
     },
     /** Resolves when the client has received everything. @throws AppError `cancelled` if it left earlier. */
     async untilReceived(): Promise<void> {
-      while (!isClosed && !isTaken) await waitForChange();
-      if (!isTaken) throw createClientGoneError();
+      while (!isClosed && !isReceived) await waitForChange();
+      if (!isReceived) throw createClientGoneError();
     },
     fail(reason: AppError): void {
-      if (!isWhole) failure ??= reason;
+      if (!isVerified) failure ??= reason;
       wakeWaiters();
     },
   };

@@ -91,7 +91,7 @@ export function createOpening({
       return { id, store: archives, stateSha256: snapshot.stateSha256 ?? "" };
     },
 
-    /** Like `stored`, for callers that only read the index. Doesn't check whether the archive still exists. */
+    /** Like `findStoredArchive`, for callers that only read the index. Doesn't check whether the archive still exists. */
     async storedUnchecked(id: string): Promise<StoredArchive> {
       return { id, store: archives, stateSha256: (await row(id)).stateSha256 ?? "" };
     },

@@ -31,7 +31,7 @@ export function createRemoteArchives(deps: {
   const outsideTransaction = new AsyncResource("fetch");
   const fetches = new Map<string, { done: Promise<void>; progress: Fetching | null }>();
   const faults = new Map<string, string>();
-  let fromCopies: FromCopies = async () => {
+  let readFromCopies: FromCopies = async () => {
     throw new AppError({ code: "storage_failed", userMessage: "This archive has no copies." });
   };
 
@@ -58,7 +58,7 @@ export function createRemoteArchives(deps: {
   }
 
   async function fetchNow(id: string, bytes: number): Promise<void> {
-    await fromCopies(id, async (source, from) => {
+    await readFromCopies(id, async (source, from) => {
       const progress = { from, bytesDone: 0, bytes };
       const running = fetches.get(id);
       if (running !== undefined) running.progress = progress;
@@ -124,7 +124,7 @@ export function createRemoteArchives(deps: {
     archives: archivesWithRemote,
     write,
     setCopyReader(reader: FromCopies): void {
-      fromCopies = reader;
+      readFromCopies = reader;
     },
     /** The progress of a download, or its last error. */
     getLiveProgress: (id: string) => ({

@@ -52,7 +52,7 @@ export function createHistory(deps: {
     },
     /** Datacenters with at least one snapshot attempt. */
     datacenters: () => store.datacenters(null),
-    /** Datacenters that a good snapshot was taken of here. */
+    /** The datacenters of which Snapkeep itself has taken a good snapshot. */
     takenDatacenters: () => store.takenDatacenters(),
     async summary(reach: Reach = null, { history = true } = {}): Promise<SnapshotSummary> {
       const summary = await summarize(store, clock.nowMs(), reach, history);
@@ -70,8 +70,8 @@ export function createHistory(deps: {
     trends: (reach: Reach, filter: z.output<typeof trendsInput>) =>
       loadSnapshotTrends(store, clock.nowMs(), reach, filter),
     charts: (reach: Reach, filter: ChartsInput) => loadSnapshotCharts(store, clock.nowMs(), reach, filter),
-    async latest(sizesMost: number) {
-      const latest = await readLatest(store, clock.nowMs(), sizesMost);
+    async latest(sizesMax: number) {
+      const latest = await readLatest(store, clock.nowMs(), sizesMax);
       const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
       return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
     },
@@ -122,7 +122,7 @@ async function readNotedRestores(
   store: Pick<SnapshotStore, "restoresAmong">,
   rows: readonly Pick<SnapshotRow, "note">[],
 ) {
-  const ids = rows.flatMap(({ note }) => parseRestoreNote(note)?.id ?? []);
+  const ids = rows.map(({ note }) => parseRestoreNote(note)?.id).filter((id) => id !== undefined);
   const restores = ids.length === 0 ? [] : await store.restoresAmong(ids);
   return <Row extends SnapshotRow>(row: Row): Row => {
     const restore = restores.find(({ id }) => id === parseRestoreNote(row.note)?.id);

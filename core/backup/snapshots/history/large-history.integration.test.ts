@@ -222,27 +222,30 @@ it("filters narrow the page together", async () => {
   expect(found.total).toBe(wanted.length);
 });
 
-it.each(snapshotSorts)("the order %s holds over all pages and back, with empty values last", async (sort) => {
-  const sign = sort.startsWith("-") ? -1 : 1;
-  const rankOf = (row: (typeof all)[number]): number => {
-    if (sort.endsWith("taken")) return 0;
-    const value = sort.endsWith("size") || row.state === "failed" ? row.archiveBytes : row.durationMs;
-    return value === null ? 1e9 : sign * value;
-  };
-  const matches = new Set(plainSearch("ada"));
-  const wanted = all
-    .filter(({ id, datacenter }) => matches.has(id) && datacenter === "dc1")
-    .sort((a, b) => rankOf(a) - rankOf(b) || sign * (a.takenAt.getTime() - b.takenAt.getTime()))
-    .map(({ id }) => id);
-  const input = { q: "ada", datacenter: "dc1", sort, limit: 100 };
-  let cursor: string | undefined;
-  for (const [step, offset] of [0, 100, 200, 300, 400, 300, 200, 100, 0].entries()) {
-    const page = await snapkeep.execute("snapshots.list", { ...input, cursor });
-    expect(page.rows.map(({ id }) => id)).toEqual(wanted.slice(offset, offset + 100));
-    expect(page).toMatchObject({ offset, total: wanted.length });
-    cursor = (step < 4 ? page.nextCursor : page.previousCursor) ?? undefined;
-  }
-});
+it.each(snapshotSorts)(
+  "the order %s is kept over all pages in both directions, with empty values last",
+  async (sort) => {
+    const sign = sort.startsWith("-") ? -1 : 1;
+    const rankOf = (row: (typeof all)[number]): number => {
+      if (sort.endsWith("taken")) return 0;
+      const value = sort.endsWith("size") || row.state === "failed" ? row.archiveBytes : row.durationMs;
+      return value === null ? 1e9 : sign * value;
+    };
+    const matches = new Set(plainSearch("ada"));
+    const wanted = all
+      .filter(({ id, datacenter }) => matches.has(id) && datacenter === "dc1")
+      .sort((a, b) => rankOf(a) - rankOf(b) || sign * (a.takenAt.getTime() - b.takenAt.getTime()))
+      .map(({ id }) => id);
+    const input = { q: "ada", datacenter: "dc1", sort, limit: 100 };
+    let cursor: string | undefined;
+    for (const [step, offset] of [0, 100, 200, 300, 400, 300, 200, 100, 0].entries()) {
+      const page = await snapkeep.execute("snapshots.list", { ...input, cursor });
+      expect(page.rows.map(({ id }) => id)).toEqual(wanted.slice(offset, offset + 100));
+      expect(page).toMatchObject({ offset, total: wanted.length });
+      cursor = (step < 4 ? page.nextCursor : page.previousCursor) ?? undefined;
+    }
+  },
+);
 
 it("a cursor of 1.4.0 still works, and no cursor works in another order", async () => {
   const cursor = Buffer.from(`older ${all[9]?.takenAt.toISOString()} ${all[9]?.id}`).toString("base64url");

@@ -42,8 +42,8 @@ const suffrages = ["voter", "nonvoter", "staging"] as const;
 
 const toNumber = (value: bigint | null): number | null => (value === null ? null : Number(value));
 
-/** Converts a row for pages and programs. `live` is newer than the row while an operation runs here. */
-export function toSnapshotRow(row: SnapshotRecord, live: Progress | null): SnapshotRow {
+/** Converts a row for pages and programs. `liveProgress` is newer than the row while an operation runs here. */
+export function toSnapshotRow(row: SnapshotRecord, liveProgress: Progress | null): SnapshotRow {
   const inProgress = row.state === "taking" || row.state === "uploading";
   return toJson(snapshotRow, {
     ...row,
@@ -55,7 +55,7 @@ export function toSnapshotRow(row: SnapshotRecord, live: Progress | null): Snaps
         ? null
         : { id: row.restoredBy, at: row.restoredAt.toISOString() },
     loadProblem: toLoadProblem(row.loadProblemJson),
-    progress: inProgress ? toRowProgress(row, live) : null,
+    progress: inProgress ? toRowProgress(row, liveProgress) : null,
   });
 }
 
@@ -87,26 +87,26 @@ function toDrill(row: SnapshotRecord): SnapshotRow["drill"] {
   };
 }
 
-function toRowProgress(row: SnapshotRecord, live: Progress | null): SnapshotRow["progress"] {
+function toRowProgress(row: SnapshotRecord, liveProgress: Progress | null): SnapshotRow["progress"] {
   return {
-    phase: live?.phase ?? row.phase,
-    bytesDone: live?.bytesDone ?? Number(row.bytesDone),
-    bytesExpected: live?.bytesExpected ?? toNumber(row.bytesExpected),
-    bytesPerSecond: live?.bytesPerSecond ?? null,
+    phase: liveProgress?.phase ?? row.phase,
+    bytesDone: liveProgress?.bytesDone ?? Number(row.bytesDone),
+    bytesExpected: liveProgress?.bytesExpected ?? toNumber(row.bytesExpected),
+    bytesPerSecond: liveProgress?.bytesPerSecond ?? null,
     startedAt: row.startedAt.toISOString(),
-    firstByteMs: live?.firstByteMs ?? row.firstByteMs,
-    cancellable: live !== null,
+    firstByteMs: liveProgress?.firstByteMs ?? row.firstByteMs,
+    cancellable: liveProgress !== null,
   };
 }
 
 export function toSnapshotDetail(
   row: SnapshotRecord,
-  live: Progress | null,
+  liveProgress: Progress | null,
   copies: readonly string[],
 ): z.output<typeof storedDetail> {
   return toJson(storedDetail, {
     ...row,
-    ...toSnapshotRow(row, live),
+    ...toSnapshotRow(row, liveProgress),
     responseHeaders: storedHeaders.readOr(row.responseHeadersJson, []),
     transfer:
       row.transferMs === null || row.transferLimitMs === null

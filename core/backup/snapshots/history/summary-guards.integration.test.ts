@@ -30,7 +30,7 @@ it.each(["lastAttempts", "lastVerified"] as const)(
   },
 );
 
-it("finds the snapshots of the removal check by the name that pages show", async () => {
+it("finds the snapshots of loss detection by the name that pages show", async () => {
   const { snapshots, addSnapshots } = withRetention(await newFixture());
   await addSnapshots({ "s-check": { source: "schedule", byName: "removal check" }, "s-other": {} });
   const { rows } = await snapshots.page(listInput.parse({ q: "loss Detection" }), null);

@@ -54,8 +54,8 @@ export async function loadSnapshotCharts(
 /** The latest time at which a snapshot isn't dated in the future. */
 export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
 
-/** What alerts and metrics need of every datacenter with a row, by `keyOf`. The number of queries is fixed. */
-export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost: number) {
+/** What alerts and metrics need of every datacenter with a row, by `toScopeKey`. The number of queries is fixed. */
+export async function readLatest(store: SnapshotStore, nowMs: number, sizesPerDatacenter: number) {
   const datacenters = await store.datacenters(null);
   // Read first: a snapshot that ends between the queries would otherwise be an attempt that left no good snapshot.
   const attempts = await store.lastAttempts(datacenters, new Date(nowMs));
@@ -63,7 +63,7 @@ export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost:
     good: await store.lastVerified(datacenters, withSlack(nowMs)),
     attempts,
     ahead: await store.ahead(datacenters, withSlack(nowMs)),
-    sizes: await store.lastSizes(datacenters, toHistorySpan(nowMs), sizesMost),
+    sizes: await store.lastSizes(datacenters, toHistorySpan(nowMs), sizesPerDatacenter),
   };
 }
 

@@ -79,7 +79,7 @@ it.each([
   },
 );
 
-it("a short period has all its snapshots, and no value that says nothing", async () => {
+it("a short period has all its snapshots, and leaves out meaningless values", async () => {
   const period = { from: timeOf(4_000).toISOString(), to: timeOf(4_100).toISOString() };
   const [trend] = (await read({ ...dc, ...period })).trends;
   expect(trend).toMatchObject({ isThinned: false, restores: [], points: { length: 107 } });

@@ -6,7 +6,7 @@ import { createSqlQueries } from "./sql-queries.ts";
 
 const idsAtOnce = 5_000;
 const localArchives = { ...hasArchive, awayAt: null };
-const missing = { state: "corrupt", failureCode: missingCode } as const;
+const missingArchives = { state: "corrupt", failureCode: missingCode } as const;
 
 /** Which archives should be on the archive disk, and which of them are due to be verified. */
 export function createIntegrityStore(db: Database) {
@@ -22,7 +22,7 @@ export function createIntegrityStore(db: Database) {
       prisma.snapshot.findFirst({
         where: {
           ...localArchives,
-          NOT: missing,
+          NOT: missingArchives,
           OR: [{ checkedAt: null }, { checkedAt: { lt: before } }, { checkedAt: { gt: now } }],
         },
         orderBy: { checkedAt: { sort: "asc", nulls: "first" } },

@@ -7,7 +7,7 @@ import { buildNotReplacedSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import type { Span } from "./summary-sql.ts";
 
-type Latest = {
+type LatestSnapshot = {
   id: string;
   state: SnapshotState;
   source: SnapshotSource;
@@ -58,11 +58,11 @@ export function createLatestStore({ prisma, dialect }: Database) {
     verifiedAt: dialect.jsonTime('"verifiedAt"'),
   });
 
-  /** One step in an index for each datacenter. */
+  /** Builds a query that needs one index lookup for each datacenter. */
   const createLatestQuery =
     (condition: string, indexed = "", origin = isTaken) =>
-    async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
-      const rows = await queryJson<Datacenter & Latest>({
+    async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, LatestSnapshot>> => {
+      const rows = await queryJson<Datacenter & LatestSnapshot>({
         text: `SELECT ${dialect.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
           SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
           FROM ${dialect.elements("?", "dc")})`,
@@ -115,10 +115,10 @@ export function createLatestStore({ prisma, dialect }: Database) {
     async lastSizes(
       datacenters: readonly Datacenter[],
       period: Span,
-      most: number,
+      limit: number,
     ): Promise<Map<string, number[]>> {
       const sizes = `(SELECT ${dialect.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
-        WHERE ${inDatacenter} AND ${isTaken} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
+        WHERE ${inDatacenter} AND ${isTaken} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${limit}) AS "sized")`;
       const entry = dialect.jsonArray(dialect.json('"dc"."value"'), dialect.json(sizes));
       const rows = await queryJson<[[string, string], number[]]>({
         text: `SELECT ${dialect.jsonText(entry)} AS "json" FROM ${dialect.elements("?", "dc")}`,

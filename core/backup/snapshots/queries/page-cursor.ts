@@ -7,19 +7,19 @@ export type Cursor = Position & { isBackwards: boolean };
 
 /** Links contain cursors, so the directions keep their names from the default order. */
 export function writeCursor({ isBackwards, takenAt, id, rank }: Cursor, sort: SnapshotSort): string {
-  const words = [
+  const parts = [
     isBackwards ? "newer" : "older",
     takenAt.toISOString(),
     id,
     ...(sort === defaultSort ? [] : [sort, rank]),
   ];
-  return Buffer.from(words.join(" ")).toString("base64url");
+  return Buffer.from(parts.join(" ")).toString("base64url");
 }
 
 /** @throws AppError `invalid_input`, also for a cursor of another order. */
 export function parseCursor(text: string, sort: SnapshotSort): Cursor {
-  const words = Buffer.from(text, "base64url").toString("utf8").split(" ");
-  const [direction, time = "", id = "", cursorSort = defaultSort, rankText = "0"] = words;
+  const parts = Buffer.from(text, "base64url").toString("utf8").split(" ");
+  const [direction, time = "", id = "", cursorSort = defaultSort, rankText = "0"] = parts;
   const takenAt = new Date(time);
   const rank = Number(rankText);
   const hasPosition = !Number.isNaN(takenAt.getTime()) && id !== "" && Number.isSafeInteger(rank);

@@ -24,12 +24,12 @@ function joinSqlWithOr(parts: readonly Sql[]): Sql {
 
 const everyRow = joinSqlWithAnd([]);
 /** The index has all filtered columns, but no ranks. The rows are ten times as large. Counting every row needs neither. */
-function from(dialect: SqlDialect, { text }: Sql, sort: SnapshotSort): string {
+function buildFromSql(dialect: SqlDialect, { text }: Sql, sort: SnapshotSort): string {
   if (text === everyRow.text) return `FROM "Snapshot"`;
   return `FROM "Snapshot" ${rankSql[sort] === null ? dialect.indexedBy("Snapshot_search_idx") : ""} WHERE ${text}`;
 }
 /** As defined in the index. */
-const searched = [
+const searchedColumns = [
   { column: "note", isNullable: false },
   { column: "datacenter", isNullable: true },
   { column: "clusterName", isNullable: false },
@@ -37,14 +37,14 @@ const searched = [
   { column: "failureText", isNullable: true },
 ];
 
-/** Which rows a filter leaves of those in reach. */
+/** The condition for the rows that match a filter and are within reach. */
 export function buildSnapshotFilterSql(dialect: SqlDialect, filter: Filter, reach: Reach): Sql {
   const { clusterId, datacenter, state, source, pinned, q } = filter;
-  const same = Object.entries({ clusterId, datacenter, state, source }).flatMap(([column, value]) =>
-    value === undefined ? [] : [sql(`"${column}" = ?`, value)],
+  const equalityConditions = Object.entries({ clusterId, datacenter, state, source }).flatMap(
+    ([column, value]) => (value === undefined ? [] : [sql(`"${column}" = ?`, value)]),
   );
   return joinSqlWithAnd([
-    ...same,
+    ...equalityConditions,
     ...(pinned === undefined ? [] : [sql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
     ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
     ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
@@ -68,7 +68,7 @@ function buildTextSearchSql(dialect: SqlDialect, q: string): Sql {
     ...(file === null
       ? []
       : [sql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
-    sql(`${dialect.joined(...searched)} ${dialect.like} ?`, `%${q}%`),
+    sql(`${dialect.joined(...searchedColumns)} ${dialect.like} ?`, `%${q}%`),
     // Users search for the name that the list shows.
     ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [sql(`"byName" = ?`, lossCheckName)] : []),
     sql(`"id" ${dialect.like} ?`, `${q}%`),
@@ -77,7 +77,7 @@ function buildTextSearchSql(dialect: SqlDialect, q: string): Sql {
   ]);
 }
 
-/** The same as `measureOf`. */
+/** The same rules as `snapshotMeasures`. */
 export const measureSql: Record<Measure, string> = {
   size: `"archiveBytes"`,
   duration: `CASE WHEN "mode" <> 'file' AND "archiveBytes" IS NOT NULL THEN "durationMs" END`,
@@ -129,7 +129,7 @@ export function buildPageIdsSql(
   const direction = isDescending(sort, cursor?.isBackwards) ? "DESC" : "ASC";
   const order = [rankSql[sort] ?? [], `"takenAt"`, `"id"`].flat().map((key) => `${key} ${direction}`);
   return sql(
-    `SELECT "id", CAST(${rankSql[sort] ?? 0} AS TEXT) AS "rank" ${from(dialect, condition, sort)}
+    `SELECT "id", CAST(${rankSql[sort] ?? 0} AS TEXT) AS "rank" ${buildFromSql(dialect, condition, sort)}
       ORDER BY ${order.join(", ")} LIMIT ${limit}`,
     ...condition.params,
   );
@@ -144,7 +144,7 @@ export function buildPageCountsSql(
   const before = first === null ? null : buildAfterCursorSql(sort, { ...first, isBackwards: true });
   const offset = before === null ? "0" : `count(*) FILTER (WHERE ${before.text})`;
   return sql(
-    `SELECT count(*) AS "total", ${offset} AS "offset" ${from(dialect, matching, sort)}`,
+    `SELECT count(*) AS "total", ${offset} AS "offset" ${buildFromSql(dialect, matching, sort)}`,
     ...(before?.params ?? []),
     ...matching.params,
   );

@@ -57,18 +57,18 @@ export function splitSpanToJson([from, to]: Span, parts: number): string {
 }
 
 /** Selects from a datacenter's snapshots in a period. Ignores uploads, which say nothing about its state. */
-const buildPartSubquery = (dialect: SqlDialect, answer: string, condition: string): string =>
-  `(SELECT ${answer} FROM "Snapshot" WHERE "clusterId" = "dc"."clusterId" AND "datacenter" = "dc"."datacenter" AND "mode" <> 'file'
+const buildPartSubquery = (dialect: SqlDialect, selection: string, condition: string): string =>
+  `(SELECT ${selection} FROM "Snapshot" WHERE "clusterId" = "dc"."clusterId" AND "datacenter" = "dc"."datacenter" AND "mode" <> 'file'
       AND "takenAt" >= ${dialect.toTime(`"part"."value" ->> 0`)} AND "takenAt" < ${dialect.toTime(`"part"."value" ->> 1`)} AND ${condition})`;
 
-/** A JSON array with one answer per part. */
+/** A JSON array with one selected value per part. */
 const buildPerPartSql = (
   dialect: SqlDialect,
-  answer: string,
+  selection: string,
   { clusterId, datacenter }: Datacenter,
   parts: string,
 ): Sql => ({
-  text: `SELECT ${dialect.jsonText(dialect.jsonList(answer))} AS "json"
+  text: `SELECT ${dialect.jsonText(dialect.jsonList(selection))} AS "json"
     FROM (SELECT ? AS "clusterId", ? AS "datacenter") AS "dc", ${dialect.elements("?", "part")}`,
   params: [clusterId, datacenter, parts],
 });
@@ -83,12 +83,12 @@ export type Counts = [good: number, stale: CountAndLatest, failed: CountAndLates
  */
 export function buildStateCountsSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
   const countAndLatest = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
-  const answer = dialect.jsonArray(
+  const selection = dialect.jsonArray(
     buildPartSubquery(dialect, "count(*)", `"state" = 'verified'`),
     dialect.json(buildPartSubquery(dialect, countAndLatest, `"state" = 'stale'`)),
     dialect.json(buildPartSubquery(dialect, countAndLatest, `"state" IN ('failed', 'corrupt')`)),
   );
-  return buildPerPartSql(dialect, answer, dc, parts);
+  return buildPerPartSql(dialect, selection, dc, parts);
 }
 
 export type Size = [takenAt: string, archiveBytes: number, raftIndex: number | null];
@@ -96,16 +96,16 @@ const buildSizePointSql = (dialect: SqlDialect) =>
   dialect.jsonArray(dialect.jsonTime('"takenAt"'), '"archiveBytes"', '"raftIndex"');
 const hasSize = `"archiveBytes" IS NOT NULL`;
 
-/** The first `most` snapshots with a size in a period, as one JSON array. */
+/** The first `limit` snapshots with a size in a period, as one JSON array. */
 export const buildSizesSql = (
   dialect: SqlDialect,
   { clusterId, datacenter }: Datacenter,
   [from, to]: Span,
-  most: number,
+  limit: number,
 ): Sql => ({
   text: `SELECT ${dialect.jsonText(dialect.jsonList(buildSizePointSql(dialect)))} AS "json" FROM (
     SELECT "takenAt", "archiveBytes", "raftIndex" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "mode" <> 'file'
-      AND "takenAt" >= ? AND "takenAt" < ? AND ${hasSize} ORDER BY "takenAt", "id" LIMIT ${most}) AS "sized"`,
+      AND "takenAt" >= ? AND "takenAt" < ? AND ${hasSize} ORDER BY "takenAt", "id" LIMIT ${limit}) AS "sized"`,
   params: [clusterId, datacenter, from, to],
 });
 

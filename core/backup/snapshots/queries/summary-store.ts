@@ -91,13 +91,15 @@ export function createSummaryStore(db: Database) {
       );
       return counts;
     },
-    /** The sizes in a period, oldest first. If there are more than `most`, the latest one in each part of it. */
-    async sizes(dc: Datacenter, period: Span, most: number) {
-      const [allSizes = []] = await queryJson<(Size | null)[]>(buildSizesSql(dialect, dc, period, most + 1));
+    /** The sizes in a period, oldest first. If there are more than `limit`, the latest one in each part of it. */
+    async sizes(dc: Datacenter, period: Span, limit: number) {
+      const [allSizes = []] = await queryJson<(Size | null)[]>(buildSizesSql(dialect, dc, period, limit + 1));
       const [sizes = []] =
-        allSizes.length <= most
+        allSizes.length <= limit
           ? [allSizes]
-          : await queryJson<(Size | null)[]>(buildLatestSizesSql(dialect, dc, splitSpanToJson(period, most)));
+          : await queryJson<(Size | null)[]>(
+              buildLatestSizesSql(dialect, dc, splitSpanToJson(period, limit)),
+            );
       return sizes
         .filter((size) => size !== null)
         .map(([takenAt, archiveBytes, raftIndex]) => ({

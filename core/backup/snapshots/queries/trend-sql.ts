@@ -50,7 +50,7 @@ export function buildTrendSeries({ clusterId, datacenter }: Scope, measure: Meas
 
 export type Edge = [id: string, takenAt: string];
 
-/** The oldest or the newest rows of a series, each as an `Edge`. */
+/** The oldest or the newest rows of a series, each as a `TrendEdge`. */
 export const buildSeriesEdgeSql = (
   dialect: SqlDialect,
   { rows }: Series,
@@ -65,7 +65,7 @@ export const buildSeriesEdgeSql = (
     ...span,
   );
 
-/** For each of `partsOf`, a JSON array with the first ID in each order, or nulls. */
+/** For each of the parts from `splitSpanToJson`, a JSON array with the first ID in each order, or nulls. */
 export function buildExtremesSql(dialect: SqlDialect, { rows, orders }: Series, parts: string): Sql {
   const [from, to] = [0, 1].map((end) => dialect.toTime(`"part"."value" ->> ${end}`));
   const firstIds = orders.map(

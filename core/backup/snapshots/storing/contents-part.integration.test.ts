@@ -53,7 +53,7 @@ describe("the index beside an archive", () => {
     await snapkeep.execute("snapshots.delete", { id });
   });
 
-  it("is swept at the start when its archive never came, and left alone when it did", async () => {
+  it("is removed at the start if its archive was never stored, and kept otherwise", async () => {
     const { id } = await snapkeep.takeScheduled();
     const stray = (name: string) => writeFileSync(path.join(snapkeep.dataFolder, "archives", name), "half");
     stray("s-gone.contents");

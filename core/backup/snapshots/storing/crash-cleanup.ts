@@ -20,7 +20,7 @@ export type CleanupReport = {
   failed: number;
   removed: number;
   partials: number;
-  /** Rows that could not be settled this time. */
+  /** The number of rows that could not be cleaned up this time. */
   left: number;
 };
 
@@ -47,7 +47,7 @@ export function createCleanup(deps: Deps) {
    * The IDs of unfinished rows that no job will finish: those from before Snapkeep started, and deletions that were
    * already unfinished in the previous round. A deletion that has just begun is left to its caller.
    */
-  let abandoned = new Set<string>();
+  let abandonedIds = new Set<string>();
 
   async function finishAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
     const report = { kept: 0, failed: 0, removed: 0, partials: 0, left: rows.length };
@@ -68,9 +68,11 @@ export function createCleanup(deps: Deps) {
 
   async function runRound(): Promise<void> {
     const rows = await store.unfinished();
-    const due = rows.filter(({ id }) => abandoned.has(id));
-    abandoned = new Set([...due, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id));
-    await finishAll(due);
+    const dueRows = rows.filter(({ id }) => abandonedIds.has(id));
+    abandonedIds = new Set(
+      [...dueRows, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id),
+    );
+    await finishAll(dueRows);
   }
 
   return {
@@ -79,7 +81,7 @@ export function createCleanup(deps: Deps) {
     /** Runs once at the start, before any other operation. It also removes partials. */
     async afterCrash(): Promise<CleanupReport> {
       const rows = await store.unfinished();
-      abandoned = new Set(rows.map(({ id }) => id));
+      abandonedIds = new Set(rows.map(({ id }) => id));
       const report = await finishAll(rows);
       if (!(await mountCheck.isThere())) return report;
       return { ...report, partials: await deps.archives.removePartials(await store.remoteOnlyIds()) };

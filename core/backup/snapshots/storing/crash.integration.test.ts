@@ -156,12 +156,12 @@ const outcomesOf = (correlationId: string | undefined) =>
     .filter((entry) => entry.correlationId === correlationId)
     .map((entry) => [entry.action, entry.outcome, entry.actorName]);
 
-it("a second process on the same data folder is refused with a sentence, and touches nothing", () => {
+it("a second process on the same data folder is refused with an explanation, and changes nothing", () => {
   expect(secondStart).toMatchObject({
     code: "conflict",
     userMessage: expect.stringContaining("Another Snapkeep process is using this data folder"),
   });
-  // To a second start these would have been leftovers of a crash.
+  // A second process would have taken these files for the leftovers of a crash.
   expect(filesAtDeath).toContain(`${takes.streaming}.partial`);
 });
 
@@ -182,7 +182,7 @@ describe("after a SIGKILL and a restart", () => {
     expect(states.filter((state) => ["taking", "uploading", "deleting"].includes(state))).toEqual([]);
   });
 
-  it("every intent in the audit log has one outcome, but for a ticket that can still be used", async () => {
+  it("every intent in the audit log has one outcome, except for a ticket that can still be used", async () => {
     const intents = audit.filter((entry) => entry.outcome === "intent");
     const outcomes = audit.filter((entry) => entry.outcome !== "intent");
     const counts = intents.map(({ action, correlationId }) => {
@@ -235,7 +235,7 @@ describe("a snapshot interrupted by SIGKILL", () => {
   });
 });
 
-describe("an upload that a SIGKILL met", () => {
+describe("an upload interrupted by SIGKILL", () => {
   it.each([
     ["while bytes came in", "streaming"],
     ["with all verified but not yet in its place", "commit:before"],
@@ -250,7 +250,7 @@ describe("an upload that a SIGKILL met", () => {
     expect(outcomesOf(about[0]?.correlationId).map(([, outcome]) => outcome)).toEqual(["intent", "failed"]);
   });
 
-  it("with the archive in its place but not in the records is kept", async () => {
+  it("with its archive in place but not in the database is kept", async () => {
     const id = uploads["commit:after"];
     expect(filesAtDeath).toContain(`${id}.snap`);
     const row = await snapkeep.snapshotRow(id);
@@ -260,11 +260,11 @@ describe("an upload that a SIGKILL met", () => {
   });
 });
 
-describe("a delete that a SIGKILL met", () => {
+describe("a deletion interrupted by SIGKILL", () => {
   it.each([
     ["before the archive was removed", "remove:before", true],
     ["after the archive was removed", "remove:after", false],
-  ] as const)("%s is finished, under the act that began it", async (_when, step, hadFile) => {
+  ] as const)("%s is finished, under the action that started it", async (_when, step, hadFile) => {
     const id = deletes[step];
     expect(filesAtDeath.includes(`${id}.snap`)).toBe(hadFile);
     expect(await snapkeep.snapshotRow(id)).toBeNull();
@@ -277,7 +277,7 @@ describe("a delete that a SIGKILL met", () => {
   });
 });
 
-describe("a ticket that a SIGKILL met", () => {
+describe("a ticket that was unused at a SIGKILL", () => {
   it("gets its outcome in the log after it has expired", async () => {
     const open = audit
       .filter((entry) => entry.action === "snapshot.download" && entry.outcome === "intent")

@@ -21,7 +21,7 @@ export type AnswerFacts = {
   leader: string | null;
   leaderName?: string | null;
   consulVersion: string | null;
-  /** The result of `loadProblemColumn`. */
+  /** The result of `toLoadProblemColumn`. */
   loadProblemJson: string | null;
   /** Only if the cluster's own token took it. */
   tokenAccessorId?: string | null;

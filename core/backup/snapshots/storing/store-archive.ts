@@ -75,17 +75,20 @@ export async function storeArchive(options: {
       : { kind: "verify", outline: { fingerprintKey } },
     { onOutput: (bytes) => contents.write(bytes) },
   );
-  const verifying = createVerifierFeed(thread, archive.growing, delivery);
+  const verifierFeed = createVerifierFeed(thread, archive.growing, delivery);
   try {
     if (archive.growing !== undefined) await delivery?.follow(archive.growing.path);
     for await (const chunk of withoutClosing(source)) {
       signal.throwIfAborted();
       onBytes(chunk.length);
-      await Promise.all([archive.write(chunk), verifying.write(chunk)]);
+      await Promise.all([archive.write(chunk), verifierFeed.write(chunk)]);
     }
     signal.throwIfAborted();
     options.onAllRead?.();
-    const [{ report, inspection, isIndexed, outline }] = await Promise.all([thread.result, verifying.end()]);
+    const [{ report, inspection, isIndexed, outline }] = await Promise.all([
+      thread.result,
+      verifierFeed.end(),
+    ]);
     if (report.ok) {
       await options.assertWanted?.({ report, inspection });
       delivery?.release();
@@ -98,7 +101,7 @@ export async function storeArchive(options: {
     await contents.abort();
     await archive.abort();
     const failure: unknown = signal.aborted && signal.reason instanceof Error ? signal.reason : error;
-    throw await deliverIfPossible(failure, verifying.unwritten());
+    throw await deliverIfPossible(failure, verifierFeed.unwritten());
   }
 }
 
@@ -202,9 +205,9 @@ function createContentsPart(store: ArchiveStore, id: string) {
     // A partial index that can't be removed now is removed at the next start.
     await writer?.abort().catch(() => undefined);
   };
-  const runUnlessGivenUp = async (act: () => Promise<unknown>): Promise<void> => {
+  const runUnlessGivenUp = async (work: () => Promise<unknown>): Promise<void> => {
     if (isGivenUp) return;
-    await act().catch(giveUp);
+    await work().catch(giveUp);
   };
 
   return {

@@ -92,13 +92,13 @@ it("a stale snapshot of a healthy follower, within the bound, is verified with i
 });
 
 describe("two of three servers that are killed while a snapshot streams", () => {
-  it("from the leader leave a whole archive or a reason, never half", async () => {
+  it("from the leader leave a complete archive or an error, never a partial archive", async () => {
     await expectTruth(await takeAndKillOthers());
     await Promise.all(others().map((server) => server.restart()));
     await cluster.waitUntilReady();
   });
 
-  it("through the follower that is left, the leader among the dead, leave a reason and no file", async () => {
+  it("through the remaining follower, with the leader among them, leave an error and no file", async () => {
     const [follower] = await cluster.followers();
     if (follower === undefined) throw new Error("The cluster has no follower.");
     asked = follower;

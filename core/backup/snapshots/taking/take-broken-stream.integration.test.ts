@@ -73,7 +73,7 @@ describe.each([
 
     it.each(cuts)("%s by a reset is never stored", async (_name, at) => {
       const row = await takeWith({ kind: "cut-response", at, ending: "reset" });
-      // A reset can overtake the head of the answer; then Consul never answered at all.
+      // A reset can arrive before the response's headers. To Snapkeep, Consul then never responded.
       if (row.responseStatus === null) expect(row.failureCode).toBe("consul_unreachable");
       else await expectBroken(row);
       expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
@@ -89,7 +89,7 @@ describe.each([
   });
 
   describe("an error text after a 200", () => {
-    it("behind a whole archive is found and shown", async () => {
+    it("after a complete archive is found and shown", async () => {
       const row = await takeWith({ kind: "append-to-response", text: consulsError });
       await expectBroken(row);
       expect(row.failureText).toContain(consulsError);
@@ -106,7 +106,7 @@ describe.each([
       },
     );
 
-    it("that is all there is, is shown", async () => {
+    it("without any archive is shown", async () => {
       await proxy.use({ kind: "cut-response", at: { afterBytes: 0 }, ending: "clean" }, onSnapshot);
       const row = await takeWith({ kind: "append-to-response", text: consulsError });
       await expectBroken(row);
@@ -127,7 +127,7 @@ describe.each([
     expect(row.failureText).toMatch(/gzip/i);
   });
 
-  describe("one bit that is turned over", () => {
+  describe("a single flipped bit", () => {
     const samples = 40;
     it.each(Array.from({ length: samples }, (_, step) => step))(
       "at sample %i of 40 over the whole archive is found, or changes no content",
@@ -156,7 +156,7 @@ describe.each([
   });
 });
 
-it("none of all that left a file without a good row, or a good row without its file", async () => {
+it("none of these faults left a file without a good row, or a good row without its file", async () => {
   const rows = await snapkeep.listRows();
   const good = rows.filter((row) => row.state === "verified").map((row) => `${row.id}.snap`);
   expect(snapkeep.archiveFiles()).toEqual(good.sort());

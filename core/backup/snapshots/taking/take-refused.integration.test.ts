@@ -110,7 +110,7 @@ describe("a token", () => {
     await consul.waitUntilReady();
   }
 
-  it("that was typed for one act is used for that act instead of the cluster's own", async () => {
+  it("that was entered for one snapshot is used for it instead of the cluster's own", async () => {
     const { SecretID } = await makeToken({ Policies: [{ Name: "global-management" }] });
     expect(await snapkeep.take({ token: SecretID })).toMatchObject({ state: "verified" });
     const used = proxy.requests.find((seen) => seen.url.startsWith("/v1/snapshot"));
@@ -132,7 +132,7 @@ describe("if Consul can't be reached", () => {
     await expectNothingStored(row);
   });
 
-  describe("a snapshot that others took the place of before it was read", () => {
+  describe("a snapshot that Consul replaced before it was read", () => {
     const text =
       "failed to open snapshot: open /data/raft/snapshots/2-16-1/meta.json: no such file or directory";
     const refused = { kind: "answer-at-once", status: 500, text } as const;
@@ -144,7 +144,7 @@ describe("if Consul can't be reached", () => {
       expect(asked()).toBe(3);
     });
 
-    it("fails in Consul's words when it stays so", async () => {
+    it("fails with Consul's message if that keeps happening", async () => {
       await proxy.use(refused, { path: "/v1/snapshot" });
       const row = await snapkeep.take();
       expect(row).toMatchObject({ failureCode: "consul_error" });

@@ -140,7 +140,7 @@ it("stores every header in the order and spelling in which it came, its value un
   const direct = await exchangeRaw(`${proxy.address}/v1/snapshot?dc=dc1`, {
     headers: { "X-Consul-Token": federation.managementToken ?? "", "Accept-Encoding": "identity" },
   });
-  // The direct exchange closes its connection, and hears so.
+  // The direct request closes its connection, so its response has a header that says so.
   const names = direct.rawHeaders.filter((text, index) => index % 2 === 0 && text !== "Connection");
   expect(names).toContain("X-Consul-Knownleader");
   expect(row.responseHeaders.map(([name]) => name)).toEqual(names);
@@ -189,7 +189,7 @@ it("reports the change in size since the same datacenter's previous archive", as
 });
 
 describe("a secret", () => {
-  /** Every file of the data folder but the archives, which hold Consul's tokens by their nature. */
+  /** Every file of the data folder except the archives, which always contain Consul's tokens. */
   function filesWith(secret: string): string[] {
     const names = readdirSync(snapkeep.dataFolder, { withFileTypes: true });
     const files = names.filter((entry) => entry.isFile()).map((entry) => entry.name);

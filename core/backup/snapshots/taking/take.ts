@@ -55,8 +55,10 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
     return takeInTurn(deps, take, job, (startedRow, turn) => {
       // The duration without the waiting time, because it is the estimate for the next snapshot.
       startedMs = deps.clock.monotonicMs();
-      const stopBeat = startHeartbeat(deps, job);
-      return fetchAndStore(deps, { ...take, row: startedRow, turn }, job, measureElapsedMs).finally(stopBeat);
+      const stopHeartbeat = startHeartbeat(deps, job);
+      return fetchAndStore(deps, { ...take, row: startedRow, turn }, job, measureElapsedMs).finally(
+        stopHeartbeat,
+      );
     });
   };
   const logFields = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };

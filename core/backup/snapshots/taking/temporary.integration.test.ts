@@ -9,7 +9,7 @@ import { takeTemporary } from "./temporary.ts";
 const consul = prepareConsul();
 const newFixture = prepareRetentionFixtures();
 
-it("a temporary snapshot that couldn't get its name can be taken again", async () => {
+it("a temporary snapshot whose file couldn't be renamed can be taken again", async () => {
   const { archiveFile, archives, clock, clusters, local } = await newFixture();
   const { client, ...target } = consul.connection();
   const deps = {

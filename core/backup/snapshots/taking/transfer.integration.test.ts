@@ -35,7 +35,7 @@ beforeEach(() => proxy.clear());
 
 const onSnapshot = { path: "/v1/snapshot" };
 
-it.skipIf(hasLimits)("a Consul before 1.22.5 has no time limit, and nothing is warned of", async () => {
+it.skipIf(hasLimits)("a Consul before 1.22.5 has no time limit, so there is no warning", async () => {
   const row = await snapkeep.take();
   expect(row).toMatchObject({ state: "verified", transfer: null });
   expect(isNearLimit(row)).toBe(false);

@@ -69,8 +69,8 @@ export function createAdopter(deps: {
     return namedRow?.archiveSha256 === sha256 ? namedRow : store.goodBySha256(sha256);
   }
 
-  return async (foreign: ForeignArchive): Promise<Adoption> => {
-    const { source, name, own, signal, subject, saveLocation } = foreign;
+  return async (foreignArchive: ForeignArchive): Promise<Adoption> => {
+    const { source, name, own, signal, subject, saveLocation } = foreignArchive;
     // The copy keeps its ID if no row has it, or only a failed one. In a restored database, a snapshot that was still
     // running during the backup is marked as failed, although it has finished and was copied afterwards.
     const isIdFree =
@@ -98,14 +98,18 @@ export function createAdopter(deps: {
       datacenter,
       tokenAccessorId:
         own &&
-        (await findPreviousAccessorId(store, { clusterId: foreign.clusterId, datacenter }, own.takenAt)),
+        (await findPreviousAccessorId(
+          store,
+          { clusterId: foreignArchive.clusterId, datacenter },
+          own.takenAt,
+        )),
       ...(own !== null && { takenAt: own.takenAt }),
       durationMs: Math.round(clock.monotonicMs() - startedMs),
     };
     const auditSubject = { ...subject, target: { id, label: name } };
     // After the database was rolled back, the archive can still be in the archive folder.
     const isLocal = (await archives.stat(id))?.bytes === report.archiveBytes;
-    const row = { ...toAdoptedRow(foreign, id, clock), ...(isLocal && asLocal) };
+    const row = { ...toAdoptedRow(foreignArchive, id, clock), ...(isLocal && asLocal) };
     const end = outcomes.endAsImported(row, { report, facts, subject: auditSubject });
     await deps.saveEnd({
       ...end,
@@ -122,8 +126,8 @@ export function createAdopter(deps: {
   };
 }
 
-function toAdoptedRow(foreign: ForeignArchive, id: string, clock: SeenClock) {
-  const { name, destinationName, foundIn, changedAt, clusterId, clusterName, subject } = foreign;
+function toAdoptedRow(foreignArchive: ForeignArchive, id: string, clock: SeenClock) {
+  const { name, destinationName, foundIn, changedAt, clusterId, clusterName, subject } = foreignArchive;
   const nowMs = clock.nowMs();
   const now = new Date(nowMs);
   return {

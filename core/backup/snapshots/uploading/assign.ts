@@ -66,8 +66,8 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
     /** The same for a snapshot in the history. Its archive is in the archive folder, wherever the imported file is. */
     async forKnown(row: SnapshotRecord, options: AssignOptions): Promise<Assignment | null> {
       if (row.clusterId !== null) return null;
-      const returned = options.isInStore ? await findOriginalAssignment(row) : null;
-      return holdEarlierIfAssigned(returned ?? toNamedClusterAssignment(row, options));
+      const originalAssignment = options.isInStore ? await findOriginalAssignment(row) : null;
+      return holdEarlierIfAssigned(originalAssignment ?? toNamedClusterAssignment(row, options));
     },
   };
 }

@@ -96,16 +96,16 @@ export function createImporter(deps: Deps) {
     const idInName = parseSnapshotId(name);
     for (const id of [idInName, deriveSnapshotId(sha256)]) {
       if (id === null || (await store.find(id)) !== null) continue;
-      if (isInStore && id === idInName) return { id, isThere: true };
-      if ((await archives.stat(id)) === null) return { id, isThere: false };
+      if (isInStore && id === idInName) return { id, isInPlace: true };
+      if ((await archives.stat(id)) === null) return { id, isInPlace: false };
       // An interrupted import left this file before its row was written.
-      if ((await hashStream(await archives.open(id))) === sha256) return { id, isThere: true };
+      if ((await hashStream(await archives.open(id))) === sha256) return { id, isInPlace: true };
     }
-    return { id: newSnapshotId() as string, isThere: false };
+    return { id: newSnapshotId() as string, isInPlace: false };
   }
 
-  async function openWriter(id: string, isThere: boolean, { file, name, isScratch }: ImportOptions) {
-    if (isThere) return { how: "left" as const, writer: noArchive };
+  async function openWriter(id: string, isInPlace: boolean, { file, name, isScratch }: ImportOptions) {
+    if (isInPlace) return { how: "left" as const, writer: noArchive };
     // No row has this ID, so an existing file comes from an interrupted import.
     await deps.deletion.removeStray(id);
     // A script can write its next snapshot into the same file, which would replace a linked archive. Snapkeep never does.
@@ -154,8 +154,8 @@ export function createImporter(deps: Deps) {
       if (duplicate !== null) return importKnown(duplicate, options, subject);
       // A server that uses another folder would never find the archive.
       if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
-      const { id, isThere } = await chooseId(options, sha256);
-      const { how, writer: archiveWriter } = await openWriter(id, isThere, options);
+      const { id, isInPlace } = await chooseId(options, sha256);
+      const { how, writer: archiveWriter } = await openWriter(id, isInPlace, options);
       const startedMs = clock.monotonicMs();
       const { report, inspection, writer } = await storeArchive({
         id,

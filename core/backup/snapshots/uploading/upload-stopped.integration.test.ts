@@ -5,7 +5,7 @@ import { refusal } from "#testing/refusal.ts";
 import { administrator, startRuntime, testRequest } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-it("an upload that a stop cuts off is refused in words, and leaves an entry in the log and nothing else", async () => {
+it("an upload that a stop interrupts is refused with an explanation, and only leaves an audit entry", async () => {
   // These tests don't use Consul.
   const first = await startRuntime({ consulAddress: "127.0.0.1:1" });
   const archive = writeArchive();
