@@ -17,7 +17,7 @@ export type ArchiveFile = {
   readonly open: () => AsyncIterable<Uint8Array>;
 };
 
-/** The engine is at its full speed with pieces of this size. */
+/** The engine reaches its full speed with pieces of this size. */
 export const readBytes = 1024 * 1024;
 
 export function openStdin({ progress }: CommandIo): ArchiveFile {
@@ -60,7 +60,7 @@ function readStdin(): AsyncIterable<Uint8Array> {
 export async function isExistingPath(file: string): Promise<boolean> {
   return await stat(file).then(
     () => true,
-    (error: unknown) => !isCode(error, "ENOENT") && !isCode(error, "ENOTDIR"),
+    (error: unknown) => !hasErrorCode(error, "ENOENT") && !hasErrorCode(error, "ENOTDIR"),
   );
 }
 
@@ -103,6 +103,6 @@ export function toUnreadableFileError(name: string, error: unknown): unknown {
   );
 }
 
-function isCode(error: unknown, code: string): boolean {
+function hasErrorCode(error: unknown, code: string): boolean {
   return error instanceof Error && "code" in error && error.code === code;
 }

@@ -18,7 +18,7 @@ export function parseArguments<const Options extends Flags>(args: readonly strin
       allowPositionals: true,
       tokens: true,
     });
-    assertOneTarget(tokens);
+    assertSingleTargetValues(tokens);
     return parsed;
   } catch (error) {
     const isParseError =
@@ -30,7 +30,7 @@ export function parseArguments<const Options extends Flags>(args: readonly strin
 }
 
 /** Flags that say what a command works on. */
-const targets = [
+const targetFlags = [
   "cluster",
   "datacenter",
   "dc",
@@ -45,10 +45,10 @@ const targets = [
 ];
 
 /** Node's parser keeps the last of two values, and the command would do half of what was asked. */
-function assertOneTarget(
+function assertSingleTargetValues(
   tokens: readonly { kind: string; name?: string; value?: string | undefined }[],
 ): void {
-  for (const flag of targets) {
+  for (const flag of targetFlags) {
     const values = new Set(tokens.filter(({ name }) => name === flag).map(({ value }) => value));
     if (values.size > 1) throw new UsageError(`--${flag} takes one value. Run the command once for each.`);
   }

@@ -7,11 +7,11 @@ import { createHeldOutput } from "./held-output.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
-const namedMax = 20;
+const namesMax = 20;
 
 /** Prints the export of the keys that start with a prefix, and names those that `consul kv import` can't write. */
 export async function writeExport(archive: ArchiveFile, prefix: string, io: CommandIo): Promise<ExitCode> {
-  const heldOutput = createHeldOutput(io.out);
+  const bufferedOutput = createHeldOutput(io.out);
   const leftOutLines: string[] = [];
   const refusedLines: string[] = [];
   const counts = { keys: 0, leftOut: 0, refused: 0 };
@@ -22,9 +22,9 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
     onKey(key, fault, partition) {
       counts.keys += 1;
       if (fault === null) partitions.add(partition);
-      if (fault !== null && counts.leftOut++ < namedMax)
+      if (fault !== null && counts.leftOut++ < namesMax)
         leftOutLines.push(`  ${escapeForTerminal(key)}: ${fault}`);
-      if (fault === null && isRefusedByNewerConsul(key) && counts.refused++ < namedMax)
+      if (fault === null && isRefusedByNewerConsul(key) && counts.refused++ < namesMax)
         refusedLines.push(`  "${escapeForTerminal(key)}"`);
     },
     async onReport(report) {
@@ -34,26 +34,26 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
       return isIntact;
     },
   });
-  for await (const piece of pieces) if (piece !== "") await heldOutput.write(piece);
+  for await (const piece of pieces) if (piece !== "") await bufferedOutput.write(piece);
   if (!isIntact) return exitCodes.found;
-  await heldOutput.release();
+  await bufferedOutput.release();
   if (counts.keys === 0) await printToStderr(io, "No keys found. The export is empty.");
-  const mixed = describeMixedPartitions(partitions);
-  if (mixed !== null) {
+  const mixedPartitionsText = describeMixedPartitions(partitions);
+  if (mixedPartitionsText !== null) {
     const todo = 'Split it by the field "partition", and import each part into its own partition.';
-    await printToStderr(io, `The export ${escapeForTerminal(mixed)}. ${todo}`);
+    await printToStderr(io, `The export ${escapeForTerminal(mixedPartitionsText)}. ${todo}`);
   }
   if (counts.refused > 0) {
     const warning = `The export has ${pluralize(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
-    await printToStderr(io, withNames(warning, refusedLines, counts.refused));
+    await printToStderr(io, appendNameLines(warning, refusedLines, counts.refused));
   }
   if (counts.leftOut === 0) return exitCodes.fine;
   const problem = `Left out ${pluralize(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
-  await printToStderr(io, withNames(problem, leftOutLines, counts.leftOut));
+  await printToStderr(io, appendNameLines(problem, leftOutLines, counts.leftOut));
   return exitCodes.found;
 }
 
-const withNames = (text: string, nameLines: readonly string[], count: number): string =>
+const appendNameLines = (text: string, nameLines: readonly string[], count: number): string =>
   [text, ...nameLines, ...(count > nameLines.length ? ["  …"] : [])].join("\n");
 
 /** Consul refuses a blank at either end. In a name that is validly percent-encoded, it refuses any blank and two dots. */

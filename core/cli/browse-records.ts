@@ -22,45 +22,45 @@ export type RecordsQuestion = {
 /** Lists all records of a kind in the order of state.bin. */
 export async function listRecords(
   archive: ArchiveFile,
-  question: RecordsQuestion,
+  options: RecordsQuestion,
   io: CommandIo,
 ): Promise<ExitCode> {
   // An index has no secrets, so revealing them needs the archive.
-  const storedContents = question.reveal ? null : await openStoredIndex(archive);
-  if (storedContents === null) return await listFromArchive(archive, question, io);
+  const storedContents = options.reveal ? null : await openStoredIndex(archive);
+  if (storedContents === null) return await printFromArchive(archive, options, io);
   const { index, close } = storedContents;
   try {
     io.progress.hide();
-    const form = createForm(question, io.out.write);
+    const printer = createRecordPrinter(options, io.out.write);
     let after: string | undefined;
     do {
-      const page = await index.records(question.kind, { limit: 1000, budgetMs: 60_000, after });
-      for (const record of page.items) await form.add(record);
+      const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after });
+      for (const record of page.items) await printer.add(record);
       after = page.next ?? undefined;
     } while (after !== undefined);
-    await form.end();
+    await printer.end();
     return exitCodes.fine;
   } finally {
     await close();
   }
 }
 
-async function listFromArchive(
+async function printFromArchive(
   archive: ArchiveFile,
-  question: RecordsQuestion,
+  options: RecordsQuestion,
   io: CommandIo,
 ): Promise<ExitCode> {
-  const heldOutput = createHeldOutput(io.out);
-  const form = createForm(question, heldOutput.write);
-  const report = await readRecords(archive, question, form.add);
+  const bufferedOutput = createHeldOutput(io.out);
+  const printer = createRecordPrinter(options, bufferedOutput.write);
+  const report = await readRecords(archive, options, printer.add);
   io.progress.hide();
   if (!report.ok) {
-    heldOutput.drop();
+    bufferedOutput.drop();
     await printArchiveFindings(io, archive.name, report);
     return exitCodes.found;
   }
-  await form.end();
-  await heldOutput.release();
+  await printer.end();
+  await bufferedOutput.release();
   return exitCodes.fine;
 }
 
@@ -70,13 +70,13 @@ async function readRecords(
   { kind, reveal }: RecordsQuestion,
   add: (record: ShownRecord) => Promise<void> | undefined,
 ): Promise<VerifyReport> {
-  const fingerprintOf = createRunFingerprinter();
+  const fingerprint = createRunFingerprinter();
   let pendingRecords: ShownRecord[] = [];
   const verifier = createArchiveVerifier({
     visitor: {
       other: (record) => {
         if (record.kind === kind)
-          pendingRecords.push(reveal ? record : { ...record, ...redactRecord(record, fingerprintOf) });
+          pendingRecords.push(reveal ? record : { ...record, ...redactRecord(record, fingerprint) });
       },
     },
   });
@@ -94,15 +94,15 @@ async function readRecords(
   return report;
 }
 
-type Form = {
+type RecordPrinter = {
   readonly add: (record: ShownRecord) => Promise<void> | undefined;
   readonly end: () => Promise<void>;
 };
 
-function createForm(
+function createRecordPrinter(
   { kind, format }: RecordsQuestion,
   write: (text: string) => Promise<void> | undefined,
-): Form {
+): RecordPrinter {
   if (format === "json") {
     const list = createJsonList(write, { kind }, "records");
     return {

@@ -20,7 +20,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       "--export only works with a PREFIX, not with --get, --get-id, --search or --records.",
     );
   if (reveal === true && records === undefined) throw new UsageError("--reveal requires --records.");
-  const key = toKey(get, getId);
+  const key = parseWantedKey(get, getId);
   if (key !== undefined && (values.format ?? values.json) !== undefined) {
     throw new UsageError("--get prints the raw value and can't be combined with --format or --json.");
   }
@@ -47,7 +47,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** Accepts the key's text or the `keyId` from the JSON output. */
-function toKey(text: string | undefined, id: string | undefined): WantedKey | undefined {
+function parseWantedKey(text: string | undefined, id: string | undefined): WantedKey | undefined {
   if (text !== undefined) return { key: Buffer.from(text), ns: null };
   if (id === undefined) return undefined;
   try {

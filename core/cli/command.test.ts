@@ -111,7 +111,7 @@ describe("snapkeep", slow, () => {
     );
   });
 
-  it("gives all of a long output, through a pipe as into a file", async () => {
+  it("writes a long output completely, to a pipe and to a file", async () => {
     const { code, out } = await fixture.run(["browse", "many.snap", "--search", "*", "--format", "json"]);
     expect(code).toBe(0);
     const { keys } = JSON.parse(out) as { keys: { key: string }[] };

@@ -7,9 +7,13 @@ import type { CommandIo } from "./io.ts";
 /** `snapkeep completion bash|zsh|fish` */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [shell] = requirePositionals(parseArguments(args, {}).positionals, 1, 1, "bash, zsh or fish");
-  const script = Object.entries({ bash, zsh, fish }).find(([name]) => name === shell)?.[1];
-  if (script === undefined) throw new UsageError("Use completion bash, zsh or fish.");
-  await io.out.write(script());
+  const buildScript = Object.entries({
+    bash: buildBashScript,
+    zsh: buildZshScript,
+    fish: buildFishScript,
+  }).find(([name]) => name === shell)?.[1];
+  if (buildScript === undefined) throw new UsageError("Use completion bash, zsh or fish.");
+  await io.out.write(buildScript());
   return exitCodes.fine;
 }
 
@@ -28,7 +32,7 @@ const joinNames = (entries: readonly Named[]): string => entries.map(([name]) =>
 const quoteForShell = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** Also for bash 3.2 of macOS, and without the package bash-completion. Without a match, bash offers files. */
-function bash(): string {
+function buildBashScript(): string {
   const values = allActions.flatMap(([call, action]) =>
     listFlagsWithHelp(action)
       .filter(([, flag]) => flag.type === "string")
@@ -66,7 +70,7 @@ complete -o default -F _snapkeep snapkeep
 }
 
 /** Works with `source`, and as the file `_snapkeep` in a folder of `fpath`. */
-function zsh(): string {
+function buildZshScript(): string {
   const formatZshCommands = (entries: readonly Named[]) =>
     `all=(${entries.map(([name, { summary }]) => quoteForShell(`${name}:${summary}`)).join(" ")}); _describe command all`;
   const calls = allActions.map(([call, action]) => {
@@ -100,7 +104,7 @@ function formatZshFlag([name, { type, multiple, value, choices, text }]: [string
   return `${multiple === true ? "*" : ""}--${name}=${about}:${name}:${offer}`;
 }
 
-function fish(): string {
+function buildFishScript(): string {
   const formatFishLine = (condition: string, rest: string) =>
     `complete -c snapkeep -n '${condition}' ${rest}`;
   const formatFishCommands = (after: string, entries: readonly Named[]) =>

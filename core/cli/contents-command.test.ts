@@ -51,7 +51,7 @@ afterAll(() => fixture?.close());
 const obeyed = /[^\P{Cc}\n\t]/u;
 
 describe("snapkeep diff", slow, () => {
-  it("ends with 0 where nothing differs", async () => {
+  it("exits with 0 if nothing differs", async () => {
     const { code, out, errors } = await fixture.runHere(["diff", "a.snap", "a.snap"]);
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     expect(out).toContain("no differences\n");
@@ -72,7 +72,7 @@ describe("snapkeep diff", slow, () => {
     expect(out).not.toMatch(obeyed);
   });
 
-  it("shows values line by line, and secrets only where they are to be revealed", async () => {
+  it("shows values line by line, and secrets only with --reveal", async () => {
     const { out } = await fixture.runHere(["diff", "a.snap", "b.snap", "--values"]);
     expect(out).toContain('    -  "port": 80\n    +  "port": 81\n');
     expect(out).toMatch(/ {4}value: binary, 256 B, SHA-256 40aff2e9d2d8922e… → binary, 512 B/);
@@ -242,7 +242,7 @@ describe("snapkeep browse", slow, () => {
     ).toMatchObject({ code: 0, out: "x" });
   });
 
-  it("lists records of every kind without a secret, until one is to be revealed", async () => {
+  it("lists records of every type, and shows secrets only with --reveal", async () => {
     const table = await fixture.runHere(["browse", "a.snap", "--records", "tokens"]);
     expect(table.out).toMatch(/^IDENTITY +SECRETID .*\nt-1 +redacted \w{12} .*robot\n\n1 record\n$/);
     const open = await fixture.runHere([
@@ -296,7 +296,7 @@ describe("snapkeep browse", slow, () => {
     expect(out).toBe((await fixture.runHere(["browse", "a.snap", "app/"])).out);
     const records = await fixture.runHere(["browse", "kept.snap", "--records", "tokens"]);
     // The fingerprints use the key of the index's creator.
-    expect(records.out).toContain(`redacted ${fingerprintOf(Buffer.from("secret-one-of-a-token"))}`);
+    expect(records.out).toContain(`redacted ${computeFingerprint(Buffer.from("secret-one-of-a-token"))}`);
     await fixture.write("other.snap", writeArchive({ records: recordsB }));
     await fixture.write("other.contents", index);
     expect((await fixture.runHere(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
@@ -314,12 +314,15 @@ describe("snapkeep browse", slow, () => {
   });
 });
 
-const fingerprintOf = (secret: Uint8Array) =>
+const computeFingerprint = (secret: Uint8Array) =>
   createHmac("sha256", "test").update(secret).digest("hex").slice(0, 12);
 
 async function makeIndex(archive: Buffer): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), fingerprintOf });
+  const writer = createContentsIndexWriter({
+    onBytes: (chunk) => chunks.push(chunk),
+    fingerprintOf: computeFingerprint,
+  });
   async function* source() {
     yield archive;
   }

@@ -31,7 +31,7 @@ export async function openStoredIndex(
   const handle = await open(archive.file.replace(/\.snap$/, ".contents"), "r").catch(() => null);
   if (handle === null) return null;
   try {
-    const index = await openContentsIndex(await toSource(handle));
+    const index = await openContentsIndex(await createIndexSource(handle));
     if (await isIndexForArchive(index, archive)) return { index, report: null, close: () => handle.close() };
   } catch (error) {
     await handle.close();
@@ -42,7 +42,7 @@ export async function openStoredIndex(
   return null;
 }
 
-async function toSource(handle: FileHandle): Promise<IndexSource> {
+async function createIndexSource(handle: FileHandle): Promise<IndexSource> {
   const { size } = await handle.stat();
   return {
     bytes: size,

@@ -15,20 +15,20 @@ export type DiffForm = {
   readonly end: (result: CompareResult) => Promise<void>;
 };
 
-export function createDiffForm(question: DiffQuestion, write: Write): DiffForm {
-  switch (question.format) {
+export function createDiffForm(options: DiffQuestion, write: Write): DiffForm {
+  switch (options.format) {
     case "pretty":
-      return createPrettyForm(question, write);
+      return createPrettyPrinter(options, write);
     case "json":
-      return createJsonForm(question, write);
+      return createJsonPrinter(options, write);
     case "jsonl":
-      return createLinesForm(question, write);
+      return createJsonLinesPrinter(options, write);
     default:
-      return question.format satisfies never;
+      return options.format satisfies never;
   }
 }
 
-function createPrettyForm(question: DiffQuestion, write: Write): DiffForm {
+function createPrettyPrinter(options: DiffQuestion, write: Write): DiffForm {
   let count = 0;
   return {
     add: (difference) => {
@@ -38,9 +38,9 @@ function createPrettyForm(question: DiffQuestion, write: Write): DiffForm {
     end: async (result) => {
       if (result.outcome !== "compared") return;
       if (count > 0) await write("\n");
-      await write(`A ${escapeForTerminal(question.a)} → B ${escapeForTerminal(question.b)}: `);
+      await write(`A ${escapeForTerminal(options.a)} → B ${escapeForTerminal(options.b)}: `);
       await write(count === 0 ? "no differences\n" : `${formatCount(count)} listed\n`);
-      const kinds = selectKindCounts(question, result);
+      const kinds = selectKindCounts(options, result);
       if (kinds.length > 0) await writeCounts(write, kinds);
     },
   };
@@ -61,30 +61,30 @@ async function writeCounts(write: Write, kinds: readonly KindCounts[]): Promise<
   await writeTable(write, heading, rows);
 }
 
-function createJsonForm(question: DiffQuestion, write: Write): DiffForm {
-  const list = createJsonList(write, { a: question.a, b: question.b }, "differences");
+function createJsonPrinter(options: DiffQuestion, write: Write): DiffForm {
+  const list = createJsonList(write, { a: options.a, b: options.b }, "differences");
   return {
     add: (difference) => list.add(toJsonDifference(difference)),
     end: async (result) => {
-      await list.end(toTail(question, result));
+      await list.end(toJsonSummary(options, result));
     },
   };
 }
 
-function createLinesForm(question: DiffQuestion, write: Write): DiffForm {
+function createJsonLinesPrinter(options: DiffQuestion, write: Write): DiffForm {
   return {
     add: (difference) => write(`${JSON.stringify(toJsonDifference(difference))}\n`),
     end: async (result) => {
-      await write(`${JSON.stringify(toTail(question, result))}\n`);
+      await write(`${JSON.stringify(toJsonSummary(options, result))}\n`);
     },
   };
 }
 
-function toTail(question: DiffQuestion, { outcome, summary, reports }: CompareResult): object {
+function toJsonSummary(options: DiffQuestion, { outcome, summary, reports }: CompareResult): object {
   const [a, b] = reports.map(({ ok, findings }: VerifyReport) => ({ ok, findings }));
   return {
     outcome,
-    summary: summary && { ...summary, kinds: selectKindCounts(question, { outcome, summary, reports }) },
+    summary: summary && { ...summary, kinds: selectKindCounts(options, { outcome, summary, reports }) },
     archives: { a, b },
   };
 }

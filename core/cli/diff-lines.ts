@@ -17,11 +17,12 @@ const signs: { readonly [change in DifferenceChange]: string } = {
 /** "~ kv  app/config  value 12 B → 14 B", followed by the values if they were requested. */
 export function toTextDifference({ difference, values }: FullDifference): string {
   const { change, kind } = difference;
-  const line = `${signs[change]} ${kind.padEnd(16)} ${toName(difference)}  ${toNote(difference)}`.trimEnd();
+  const line =
+    `${signs[change]} ${kind.padEnd(16)} ${formatRecordName(difference)}  ${describeChange(difference)}`.trimEnd();
   return `${line}\n${values === null ? "" : toTextValues(difference, values)}`;
 }
 
-function toName(difference: Difference): string {
+function formatRecordName(difference: Difference): string {
   if (difference.kind !== "kv") return escapeForTerminal(difference.identity);
   const { partition, namespace } = difference;
   const ns = [partition && `partition=${partition}`, namespace && `namespace=${namespace}`]
@@ -31,7 +32,7 @@ function toName(difference: Difference): string {
   return ns === "" ? key : `[${escapeForTerminal(ns)}] ${key}`;
 }
 
-function toNote(difference: Difference): string {
+function describeChange(difference: Difference): string {
   if (difference.change === "touched") return "rewritten unchanged";
   if (difference.kind !== "kv") return difference.byConsul?.text ?? (difference.churn ? "churn" : "");
   const { before, after, parts } = difference;
@@ -40,13 +41,14 @@ function toNote(difference: Difference): string {
     return before ? formatValueSize(before) : after ? formatValueSize(after) : "";
   const sizes = parts.map((part) => {
     if (part === "value") return `value ${formatValueSize(before)} → ${formatValueSize(after)}`;
-    if (part === "session") return `session ${toWord(before.session)} → ${toWord(after.session)}`;
+    if (part === "session")
+      return `session ${formatSession(before.session)} → ${formatSession(after.session)}`;
     return `${part} ${before[part]} → ${after[part]}`;
   });
   return sizes.join(", ");
 }
 
-function toWord(text: string): string {
+function formatSession(text: string): string {
   return text === "" ? "none" : escapeForTerminal(text);
 }
 

@@ -27,7 +27,7 @@ export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
   const [a = "", b = ""] = requirePositionals(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
   assertLatestIsNamed([a, b], values);
-  const question: DiffQuestion = {
+  const options: DiffQuestion = {
     a,
     b,
     source: values,
@@ -38,11 +38,11 @@ export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
     values: values.values === true,
     reveal: values.reveal === true,
   };
-  if (question.reveal && !question.values) throw new UsageError("--reveal requires --values.");
-  if (question.prefix !== null && question.kinds.size > 0 && !question.kinds.has("kv")) {
+  if (options.reveal && !options.values) throw new UsageError("--reveal requires --values.");
+  if (options.prefix !== null && options.kinds.size > 0 && !options.kinds.has("kv")) {
     throw new UsageError("--prefix only works for keys. Omit --type or use --type kv.");
   }
-  return question;
+  return options;
 }
 
 /** Whether the arguments select a difference. */

@@ -19,19 +19,19 @@ const fieldCharsMax = 400;
 export function toTextValues(difference: Difference, values: DifferenceValues): string {
   const lines =
     values.of === "record"
-      ? values.fields.map((field) => toFieldLine(field, difference))
+      ? values.fields.map((field) => formatFieldLine(field, difference))
       : toValueLines(values.before, values.after);
   if (lines.length === 0 && difference.change === "changed") return `${indent}only automatic changes\n`;
   return lines.map((line) => `${indent}${line}\n`).join("");
 }
 
 /** For a record on only one side, there is nothing to compare its fields with. */
-function toFieldLine({ path, before, after }: FieldDifference, { change }: Difference): string {
+function formatFieldLine({ path, before, after }: FieldDifference, { change }: Difference): string {
   const text = {
-    added: () => toFieldText(after, withoutEmpty),
-    removed: () => toFieldText(before, withoutEmpty),
-    changed: () => `${toFieldText(before)} → ${toFieldText(after)}`,
-    touched: () => `${toFieldText(before)} → ${toFieldText(after)}`,
+    added: () => formatFieldValue(after, withoutEmpty),
+    removed: () => formatFieldValue(before, withoutEmpty),
+    changed: () => `${formatFieldValue(before)} → ${formatFieldValue(after)}`,
+    touched: () => `${formatFieldValue(before)} → ${formatFieldValue(after)}`,
   }[change]();
   return `${toPath(path)}: ${text}`;
 }
@@ -59,7 +59,7 @@ function isEmpty(value: unknown): boolean {
   return value === null || value === "" || value === 0 || value === false;
 }
 
-function toFieldText(
+function formatFieldValue(
   value: FieldDifference["before"],
   filterJson: (json: unknown) => unknown = (json) => json,
 ): string {
@@ -74,16 +74,16 @@ function toFieldText(
 function toValueLines(before: ShownValue | null, after: ShownValue | null): string[] {
   const isText = (side: ShownValue | null) =>
     side === null || (side.state === "open" && describeValue(side.bytes) !== "binary");
-  const inWords = [before, after]
+  const valueSummary = [before, after]
     .filter((side) => side !== null)
-    .map(toValueWord)
+    .map(summarizeValue)
     .join(" → ");
-  if (!isText(before) || !isText(after)) return [`value: ${inWords}`];
+  if (!isText(before) || !isText(after)) return [`value: ${valueSummary}`];
   const decodeOpenValue = (side: ShownValue | null) =>
     side?.state === "open" ? side.bytes.toString("utf8") : "";
   const diff = diffTexts(decodeOpenValue(before), decodeOpenValue(after), { pretty: true });
   if (diff.kind === "lines" && diff.hunks.length > 0) return toDiffLines(diff);
-  if (diff.kind !== "lines") return [`value: ${inWords}, too large for a line-by-line diff`];
+  if (diff.kind !== "lines") return [`value: ${valueSummary}, too large for a line-by-line diff`];
   return before !== null && after !== null && diff.pretty
     ? ["the same JSON with different formatting or order"]
     : ["an empty value"];
@@ -101,7 +101,7 @@ function toDiffLines({ hunks }: Extract<TextDiff, { kind: "lines" }>): string[] 
   ]);
 }
 
-function toValueWord(value: ShownValue): string {
+function summarizeValue(value: ShownValue): string {
   if (value.state === "too-large") return `${formatBytes(value.bytes)}, too large to show`;
   if (value.state === "closed") {
     return `redacted by rule ${escapeForTerminal(value.rule)} (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;

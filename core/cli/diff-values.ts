@@ -26,19 +26,22 @@ export type DifferenceValues =
 export async function* withValues(
   differences: readonly Difference[],
   archives: readonly [ArchiveFile, ArchiveFile],
-  question: DiffQuestion,
-  fingerprintOf: Fingerprinter,
+  options: DiffQuestion,
+  fingerprint: Fingerprinter,
 ): AsyncGenerator<{ difference: Difference; values: DifferenceValues | null }> {
   const collectOffsets = (side: "before" | "after") =>
     new Set(
-      differences.flatMap((difference) => (hasValues(difference) ? (difference[side]?.offset ?? []) : [])),
+      differences
+        .filter(hasValues)
+        .map((difference) => difference[side]?.offset)
+        .filter((offset) => offset !== undefined),
     );
   const a = createSideReader(archives[0], collectOffsets("before"));
   const b = createSideReader(archives[1], collectOffsets("after"));
   try {
     for (const difference of differences) {
       const pair = hasValues(difference) ? await readPair(difference, a, b) : null;
-      const values = pair === null ? null : toValues(difference, pair, question, fingerprintOf);
+      const values = pair === null ? null : toValues(difference, pair, options, fingerprint);
       yield { difference, values };
     }
   } finally {
@@ -65,17 +68,17 @@ function toValues(
   difference: Difference,
   { before, after }: Pair,
   { reveal, includeChurn }: DiffQuestion,
-  fingerprintOf: Fingerprinter,
+  fingerprint: Fingerprinter,
 ): DifferenceValues {
   if (difference.kind === "kv") {
     const rule = reveal ? null : findCredentialRule(Buffer.from(difference.key).toString("utf8"));
-    const toShownSide = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprintOf);
+    const toShownSide = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprint);
     return { of: "key", before: toShownSide(before), after: toShownSide(after) };
   }
   const { kind, identity } = difference;
   const toShownFields = (record: FoundRecord | null) => {
     const recordFields = record?.of === "record" ? record.fields : {};
-    return reveal ? recordFields : redactFields(kind, recordFields, fingerprintOf);
+    return reveal ? recordFields : redactFields(kind, recordFields, fingerprint);
   };
   const differingFields = diffFields(toShownFields(before), toShownFields(after), { kind, identity });
   return { of: "record", fields: differingFields.filter(({ churn }) => includeChurn || !churn) };
@@ -84,12 +87,12 @@ function toValues(
 function toShownValue(
   record: FoundRecord,
   rule: string | null,
-  fingerprintOf: Fingerprinter,
+  fingerprint: Fingerprinter,
 ): ShownValue | null {
   if (record.of !== "key") return null;
   const { value, valueBytes: bytes } = record;
   if (value === null) return { state: "too-large", bytes };
   return rule === null
     ? { state: "open", bytes: value }
-    : { state: "closed", rule, bytes, fingerprint: fingerprintOf(value) };
+    : { state: "closed", rule, bytes, fingerprint: fingerprint(value) };
 }

@@ -18,26 +18,30 @@ type Archives = readonly [ArchiveFile, ArchiveFile];
 
 /** `snapkeep diff A B`: the differences in `differenceOrder`, keys sorted by their bytes. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const question = parseDiffQuestion(args);
+  const options = parseDiffQuestion(args);
   const archives: Archives = [
-    await findArchive(question.a, question.source, io),
-    await findArchive(question.b, question.source, io),
+    await findArchive(options.a, options.source, io),
+    await findArchive(options.b, options.source, io),
   ];
   const pipe = archives.find(({ canReopen }) => !canReopen);
-  if (question.values && pipe !== undefined) {
+  if (options.values && pipe !== undefined) {
     throw new UsageError(
       `--values reads each archive twice, so ${escapeForTerminal(pipe.name)} can't be a pipe.`,
     );
   }
   try {
-    const { result, count } = await (question.values ? printWithValues : print)(archives, question, io);
+    const { result, count } = await (options.values ? printWithValues : printWhileComparing)(
+      archives,
+      options,
+      io,
+    );
     if (result.outcome === "compared") return count > 0 ? exitCodes.found : exitCodes.fine;
-    await printArchiveFindings(io, question.a, result.reports[0]);
-    await printArchiveFindings(io, question.b, result.reports[1]);
+    await printArchiveFindings(io, options.a, result.reports[0]);
+    await printArchiveFindings(io, options.b, result.reports[1]);
     if (result.outcome === "keys-unsorted") await printToStderr(io, unsortedSentence);
     return exitCodes.found;
   } catch (error) {
-    throw toUnreadableFileError(`${question.a} or ${question.b}`, error);
+    throw toUnreadableFileError(`${options.a} or ${options.b}`, error);
   }
 }
 
@@ -47,56 +51,62 @@ const unsortedSentence =
 type Printed = { readonly result: CompareResult; readonly count: number };
 
 /** Lists the differences while the archives are being read. */
-async function print(archives: Archives, question: DiffQuestion, io: CommandIo): Promise<Printed> {
+async function printWhileComparing(
+  archives: Archives,
+  options: DiffQuestion,
+  io: CommandIo,
+): Promise<Printed> {
   // JSON lines are written immediately. Each is complete, and the last one says whether they are valid.
-  const heldOutput = question.format === "jsonl" ? null : createHeldOutput(io.out);
-  let form: DiffForm = createDiffForm(question, (heldOutput ?? io.out).write);
+  const bufferedOutput = options.format === "jsonl" ? null : createHeldOutput(io.out);
+  let printer: DiffForm = createDiffForm(options, (bufferedOutput ?? io.out).write);
   let count = 0;
-  let isVoid = false;
-  const result = await compare(archives, question, {
+  let isOutputInvalid = false;
+  const result = await compare(archives, options, {
     onDifference: (difference) => {
-      if (isVoid || !isWanted(question, difference)) return undefined;
+      if (isOutputInvalid || !isWanted(options, difference)) return undefined;
       count += 1;
-      return form.add({ difference, values: null });
+      return printer.add({ difference, values: null });
     },
     onRestart: () => {
-      isVoid ||= count > 0 && heldOutput?.drop() !== true;
+      isOutputInvalid ||= count > 0 && bufferedOutput?.drop() !== true;
       count = 0;
-      form = isVoid ? form : createDiffForm(question, (heldOutput ?? io.out).write);
+      printer = isOutputInvalid ? printer : createDiffForm(options, (bufferedOutput ?? io.out).write);
     },
   });
   io.progress.hide();
-  const outcome = isVoid ? ({ ...result, outcome: "keys-unsorted", summary: null } as const) : result;
-  if (outcome.outcome !== "compared" && heldOutput?.drop() === true) {
-    form = createDiffForm(question, heldOutput.write);
+  const outcome = isOutputInvalid
+    ? ({ ...result, outcome: "keys-unsorted", summary: null } as const)
+    : result;
+  if (outcome.outcome !== "compared" && bufferedOutput?.drop() === true) {
+    printer = createDiffForm(options, bufferedOutput.write);
   }
-  await form.end(outcome);
-  await heldOutput?.release();
+  await printer.end(outcome);
+  await bufferedOutput?.release();
   return { result: outcome, count };
 }
 
 /** Lists the differences at the end, and reads both archives again for their values. */
-async function printWithValues(archives: Archives, question: DiffQuestion, io: CommandIo): Promise<Printed> {
+async function printWithValues(archives: Archives, options: DiffQuestion, io: CommandIo): Promise<Printed> {
   const differences: Difference[] = [];
-  const result = await compare(archives, question, {
+  const result = await compare(archives, options, {
     onDifference: (difference) => {
-      if (isWanted(question, difference)) differences.push(difference);
+      if (isWanted(options, difference)) differences.push(difference);
       return undefined;
     },
     onRestart: () => void differences.splice(0),
   });
-  const form = createDiffForm(question, io.out.write);
+  const printer = createDiffForm(options, io.out.write);
   if (result.outcome === "compared") {
     const [{ withValues }, { createRunFingerprinter }] = await Promise.all([
       import("./diff-values.ts"),
       import("./fingerprinter.ts"),
     ]);
-    for await (const difference of withValues(differences, archives, question, createRunFingerprinter())) {
-      await form.add(difference);
+    for await (const difference of withValues(differences, archives, options, createRunFingerprinter())) {
+      await printer.add(difference);
     }
   }
   io.progress.hide();
-  await form.end(result);
+  await printer.end(result);
   return { result, count: differences.length };
 }
 

@@ -62,8 +62,8 @@ export async function writeDrill(write: Write, drillResult: DrillResult): Promis
 function describeVersions({ consulVersion, archiveVersions, sameVersion }: DrillResult): string {
   const takenBy =
     archiveVersions.length === 0 ? "an unknown version" : escapeForTerminal(archiveVersions.join(", "));
-  const words = `Tested with Consul ${consulVersion}; snapshot taken by ${takenBy}`;
-  return sameVersion === false ? `${words} (different version)` : words;
+  const text = `Tested with Consul ${consulVersion}; snapshot taken by ${takenBy}`;
+  return sameVersion === false ? `${text} (different version)` : text;
 }
 
 function describeDurations({ durationMs }: DrillResult, report: TempConsulReport | null): string {

@@ -28,7 +28,7 @@ import type { CommandIo } from "./io.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 
 /** The exit code of a shell for SIGTERM. */
-const terminated = 143;
+const sigtermExitCode = 143;
 
 /** `snapkeep drill FILE`. Needs a consul program and some disk space, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -40,8 +40,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { readEnv } = await import("#core/kernel/env.ts");
   const env = readEnvOrThrowUsage(readEnv);
   // By default, SIGTERM ends the process without its exit listeners, which end Consul.
-  process.once("SIGTERM", () => process.exit(terminated));
-  const spool = await toReopenable(archive);
+  process.once("SIGTERM", () => process.exit(sigtermExitCode));
+  const spool = await spoolIfPipe(archive);
   try {
     const binary = await findConsulBinary(env);
     const drillResult = await runDrillOnArchive(
@@ -60,10 +60,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
 }
 
-type DrillQuestion = { file: string; open: ArchiveFile["open"]; binary: ConsulBinary; timeLimitMs: number };
+type DrillOptions = { file: string; open: ArchiveFile["open"]; binary: ConsulBinary; timeLimitMs: number };
 
 async function runDrillOnArchive(
-  { file, open, binary, timeLimitMs }: DrillQuestion,
+  { file, open, binary, timeLimitMs }: DrillOptions,
   io: CommandIo,
 ): Promise<DrillResult> {
   const phaseTexts: Record<TempConsulPhase, string> = {
@@ -98,7 +98,7 @@ async function runDrillOnArchive(
 }
 
 /** The archive is read three times, so input from a pipe is stored first. */
-async function toReopenable(
+async function spoolIfPipe(
   archive: ArchiveFile,
 ): Promise<Pick<ArchiveFile, "open"> & { remove(): Promise<void> }> {
   if (archive.canReopen) return { open: archive.open, remove: async () => undefined };

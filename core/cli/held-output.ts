@@ -1,13 +1,13 @@
 import type { Output } from "./output.ts";
 
 /** Above this limit, unverified output is printed, so that memory stays constant. */
-const heldCharsMax = 32 * 1024 * 1024;
+const bufferedCharsMax = 32 * 1024 * 1024;
 
 export type HeldOutput = {
   readonly write: (text: string) => Promise<void> | undefined;
-  /** Drops the held output. Returns false if a part was already printed and must be declared invalid. */
+  /** Drops the buffered output. Returns false if a part was already printed and must be declared invalid. */
   readonly drop: () => boolean;
-  /** Prints the held output and everything that follows. */
+  /** Prints the buffered output and everything that follows. */
   readonly release: () => Promise<void>;
 };
 
@@ -15,25 +15,25 @@ export type HeldOutput = {
  * Holds back data from an archive until the last byte is verified, because data before a fault can be wrong. Only a
  * very long output starts earlier.
  */
-export function createHeldOutput(out: Output, charsMax = heldCharsMax): HeldOutput {
-  let heldTexts: string[] = [];
+export function createHeldOutput(out: Output, charsMax = bufferedCharsMax): HeldOutput {
+  let bufferedTexts: string[] = [];
   let chars = 0;
   let isReleased = false;
   const release = async (): Promise<void> => {
     isReleased = true;
-    const texts = heldTexts;
-    heldTexts = [];
+    const texts = bufferedTexts;
+    bufferedTexts = [];
     for (const text of texts) await out.write(text);
   };
   return {
     write: (text) => {
       if (isReleased) return out.write(text);
-      heldTexts.push(text);
+      bufferedTexts.push(text);
       chars += text.length;
       return chars < charsMax ? undefined : release();
     },
     drop: () => {
-      heldTexts = [];
+      bufferedTexts = [];
       chars = 0;
       return !isReleased;
     },

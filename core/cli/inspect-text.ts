@@ -32,7 +32,7 @@ export async function writeInspection(write: Write, inspected: Inspected, kvDeta
   if (kvDetails && unlisted.count > 0) {
     await write(` ${pluralize(unlisted.count, "key")} in prefixes that are not listed\n\n`);
   }
-  await writeTable(write, [" What", "Details"], toFacts(inspection));
+  await writeTable(write, [" What", "Details"], toFactRows(inspection));
   await writeLoadProblem(write, inspection);
   if (inspection.servers.length === 0) return;
   await write("\n");
@@ -51,17 +51,17 @@ function escapePrefixNames(inspection: Inspection): Inspection {
   return { ...inspection, kv: { ...inspection.kv, prefixes } };
 }
 
-function toFacts(inspection: Inspection): Row[] {
+function toFactRows(inspection: Inspection): Row[] {
   const { kv, counts } = inspection;
-  const list = ({ names, hasMore }: Inspection["datacenters"]) =>
+  const formatNames = ({ names, hasMore }: Inspection["datacenters"]) =>
     names.length === 0 ? "-" : escapeForTerminal(names.join(", ")) + (hasMore ? ", …" : "");
   const largest = kv.count === 0 ? "" : `, the largest ${formatBytes(kv.largestValueBytes)}`;
   return [
     [" Created", inspection.createdAt ?? "-"],
     [" Edition", inspection.edition],
-    [" Datacenters", list(inspection.datacenters)],
-    [" Server versions", list(inspection.serverVersions)],
-    [" Consul versions", list(inspection.consulVersions)],
+    [" Datacenters", formatNames(inspection.datacenters)],
+    [" Server versions", formatNames(inspection.serverVersions)],
+    [" Consul versions", formatNames(inspection.consulVersions)],
     [" Cluster ID", escapeForTerminal(inspection.clusterId ?? "-")],
     [" Keys", `${pluralize(kv.count, "key")}, ${formatBytes(kv.valueBytes)} of values${largest}`],
     [

@@ -8,15 +8,16 @@ export function createJsonList(
   name: string,
 ) {
   let isFirst = true;
-  const open = `${JSON.stringify(head).slice(0, -1)}${Object.keys(head).length > 0 ? "," : ""}${JSON.stringify(name)}:[`;
-  const start = () => {
-    const text = isFirst ? `${open}\n` : ",\n";
+  const opening = `${JSON.stringify(head).slice(0, -1)}${Object.keys(head).length > 0 ? "," : ""}${JSON.stringify(name)}:[`;
+  const takeSeparator = () => {
+    const text = isFirst ? `${opening}\n` : ",\n";
     isFirst = false;
     return text;
   };
   return {
-    add: (item: unknown) => write(start() + JSON.stringify(item)),
+    add: (item: unknown) => write(takeSeparator() + JSON.stringify(item)),
     /** @param tail more fields, after the list */
-    end: (tail: object) => write(`${isFirst ? open : "\n"}]${JSON.stringify({ "": 0, ...tail }).slice(5)}\n`),
+    end: (tail: object) =>
+      write(`${isFirst ? opening : "\n"}]${JSON.stringify({ "": 0, ...tail }).slice(5)}\n`),
   };
 }

@@ -20,19 +20,19 @@ const batchChars = 64 * 1024;
 export function createOutput(stream: Writable, beforeWrite: () => void = () => undefined): Output {
   let text = "";
   let failure: Error | null = null;
-  const fail = (error: unknown): Error => {
+  const recordFailure = (error: unknown): Error => {
     const reason = error instanceof Error ? error.message : String(error);
     failure ??= isClosed(error) ? new PipeClosed() : new OutputFailed(`Can't write the output: ${reason}.`);
     return failure;
   };
   // Without a listener, the error would end the process with a stack trace.
-  stream.on("error", fail);
+  stream.on("error", recordFailure);
 
   const send = async (bytes: string | Uint8Array): Promise<void> => {
     if (failure !== null) throw failure;
     beforeWrite();
     await new Promise<void>((resolve, reject) => {
-      stream.write(bytes, (error) => (error ? reject(fail(error)) : resolve()));
+      stream.write(bytes, (error) => (error ? reject(recordFailure(error)) : resolve()));
     });
   };
   const flush = async (): Promise<void> => {

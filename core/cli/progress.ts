@@ -38,7 +38,7 @@ export function createProgress(
       if (now() < nextDrawMs) return;
       nextDrawMs = now() + drawEveryMs;
       isShown = true;
-      const line = toLine(name, sum, totalBytes).slice(0, Math.max(10, (stream.columns || 80) - 1));
+      const line = formatBar(name, sum, totalBytes).slice(0, Math.max(10, (stream.columns || 80) - 1));
       stream.write(`\r\u001b[2K${line}`);
     },
     hide: () => {
@@ -48,7 +48,7 @@ export function createProgress(
   };
 }
 
-function toLine(name: string, bytes: number, totalBytes: number | null): string {
+function formatBar(name: string, bytes: number, totalBytes: number | null): string {
   const label = escapeForTerminal(name).slice(-40);
   if (totalBytes === null || totalBytes === 0) return `${label}  ${formatBytes(bytes)}`;
   // If an archive is read twice, the bar starts again.

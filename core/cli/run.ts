@@ -33,7 +33,7 @@ export async function runCommandLine(
   commands: Commands = fileCommands,
 ): Promise<ExitCode> {
   try {
-    const exitCode = await dispatch(args, io, commands);
+    const exitCode = await dispatchCommand(args, io, commands);
     await io.out.flush();
     await io.errors.flush();
     return exitCode;
@@ -42,7 +42,11 @@ export async function runCommandLine(
   }
 }
 
-async function dispatch(args: readonly string[], io: CommandIo, commands: Commands): Promise<ExitCode> {
+async function dispatchCommand(
+  args: readonly string[],
+  io: CommandIo,
+  commands: Commands,
+): Promise<ExitCode> {
   const [name, ...rest] = args;
   const beforeNames = args.slice(0, args.includes("--") ? args.indexOf("--") : args.length);
   if (name === undefined || beforeNames.includes("--help") || beforeNames.includes("-h") || name === "help") {

@@ -14,8 +14,8 @@ const synonyms = new Map([
 const editsMax = 2;
 
 /** The command that the user probably meant, or null. */
-export function suggestCommand(typed: string, commands: readonly string[]): string | null {
-  const word = typed.toLowerCase();
+export function suggestCommand(enteredName: string, commands: readonly string[]): string | null {
+  const word = enteredName.toLowerCase();
   const nearest = closest(word, commands);
   const isNear = distance(word, nearest) <= Math.min(editsMax, word.length / 2);
   return synonyms.get(word) ?? (isNear ? nearest : null);

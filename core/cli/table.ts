@@ -1,10 +1,10 @@
-/** A line of cells; numbers are set to the right. */
+/** A row of cells. Numbers are aligned to the right. */
 export type Row = readonly (string | { readonly right: string })[];
 
 type Write = (text: string) => Promise<void> | undefined;
 
 /** The widths come from the first rows, because knowing all of them would need all rows in memory. */
-const rowsHeld = 500;
+const measuredRowsMax = 500;
 const cellCharsMax = 60;
 const gap = "  ";
 
@@ -13,12 +13,12 @@ const gap = "  ";
  * that is wider than in the first rows shifts the rest of its row.
  */
 export function createTable(write: Write, headings: Row) {
-  let heldRows: Row[] | null = [headings];
+  let bufferedRows: Row[] | null = [headings];
   let widths: number[] = [];
   const release = async (): Promise<void> => {
-    if (heldRows === null) return;
-    const rows = heldRows;
-    heldRows = null;
+    if (bufferedRows === null) return;
+    const rows = bufferedRows;
+    bufferedRows = null;
     widths = headings.map((_, at) =>
       Math.min(cellCharsMax, Math.max(...rows.map((row) => countCellCharacters(row[at] ?? "")))),
     );
@@ -26,9 +26,9 @@ export function createTable(write: Write, headings: Row) {
   };
   return {
     add: (row: Row): Promise<void> | undefined => {
-      if (heldRows === null) return write(formatRow(row, widths));
-      heldRows.push(row);
-      return heldRows.length > rowsHeld ? release() : undefined;
+      if (bufferedRows === null) return write(formatRow(row, widths));
+      bufferedRows.push(row);
+      return bufferedRows.length > measuredRowsMax ? release() : undefined;
     },
     /** Once, after the last row. */
     end: release,

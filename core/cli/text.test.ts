@@ -98,7 +98,7 @@ describe("JSON", () => {
   });
 });
 
-describe("held output", () => {
+describe("buffered output", () => {
   it("prints only what was written after the last drop", async () => {
     const { texts, write } = collector();
     const held = createHeldOutput({ write: (piece) => write(String(piece)), flush: async () => undefined });

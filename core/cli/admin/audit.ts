@@ -9,12 +9,12 @@ import { withRecords } from "./with-records.ts";
 /** snapkeep audit verify|archive */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [action, ...rest] = args;
-  if (action === "verify") return verify(rest, io);
+  if (action === "verify") return verifyAuditLog(rest, io);
   if (action === "archive") return archiveAuditLog(rest, io);
   throw new UsageError("Use audit verify or audit archive.");
 }
 
-async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, audit.actions.verify.flags);
   const format = parseFormatFlag(values, audit.actions.verify.flags);
   return withRecords(async (local) => {
@@ -27,10 +27,10 @@ async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode>
   });
 }
 
-type Local = Parameters<Parameters<typeof withRecords>[0]>[0];
+type LocalRuntime = Parameters<Parameters<typeof withRecords>[0]>[0];
 
 async function verifyFiles(
-  local: Local,
+  local: LocalRuntime,
   files: readonly string[],
   format: "text" | "json",
   io: CommandIo,

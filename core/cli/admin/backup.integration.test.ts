@@ -129,7 +129,7 @@ describe("a backup of a running Snapkeep that takes snapshots", () => {
     expect(rows.filter(([, state]) => state === "corrupt")).toEqual([]);
   });
 
-  it("is a tar that stock tools open, and whose sums they check", () => {
+  it("is a tar that standard tools can open, and whose checksums they can verify", () => {
     const unpacked = path.join(folder, "unpacked");
     mkdirSync(unpacked);
     execFileSync("tar", ["-xf", file, "-C", unpacked]);
@@ -161,7 +161,7 @@ describe("a backup of a running Snapkeep that takes snapshots", () => {
   });
 });
 
-it("killed in the middle, it leaves the earlier backup whole, and the next one nothing of it", async () => {
+it("if killed in the middle, leaves the earlier backup complete, and the next one removes its leftovers", async () => {
   const target = path.join(folder, "nightly.tar");
   copyFileSync(file, target);
   const earlier = readFileSync(target);
@@ -226,7 +226,7 @@ it("on a full disk it fails with an explanation, and leaves no file", { tags: "l
   expect(errors).toMatch(/is full\. Free up space/);
 });
 
-describe("a restore refuses, and leaves nothing", () => {
+describe("a restore refuses the following, and leaves no files", () => {
   const refusal = async (from: string, to = path.join(folder, "refused")) => {
     const errors = await restoreBackup(direct(to, from)).then(
       () => "restored",

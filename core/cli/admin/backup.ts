@@ -55,7 +55,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       style === undefined ? undefined : parseChoiceFlag("addressing-style", style, addressingStyles, "auto");
     const addressOptions = { prefix: values.prefix, addressingStyle };
     const configs = values.restore === true ? await resolveDestinationConfigs(file, addressOptions) : [];
-    assertFit(addressOptions, configs[0]?.kind);
+    assertAddressOptionsApply(addressOptions, configs[0]?.kind);
     if (configs.length === 0 && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
     if (values.restore !== true) return await backUp(options, format, io);
@@ -104,7 +104,7 @@ async function resolveDestinationConfigs(name: string, options: AddressOptions):
   return [{ kind: "folder", path: path.resolve(name) }];
 }
 
-function assertFit(
+function assertAddressOptionsApply(
   { prefix, addressingStyle }: AddressOptions,
   kind: DriverConfig["kind"] | undefined,
 ): void {
@@ -147,10 +147,10 @@ async function backUp(options: BackupOptions, format: "text" | "json", io: Comma
   return written.missing > 0 ? exitCodes.found : exitCodes.fine;
 }
 
-type Written = Awaited<ReturnType<typeof writeBackup>>;
-type Restored = Awaited<ReturnType<typeof restoreBackup>>;
+type BackupResult = Awaited<ReturnType<typeof writeBackup>>;
+type RestoreResult = Awaited<ReturnType<typeof restoreBackup>>;
 
-function describeWrittenBackup(file: string, written: Written, withArchives: boolean): string[] {
+function describeWrittenBackup(file: string, written: BackupResult, withArchives: boolean): string[] {
   const contents = withArchives
     ? `database and ${pluralize(written.archives, "archive")}`
     : "database without archives";
@@ -170,7 +170,7 @@ function describeWrittenBackup(file: string, written: Written, withArchives: boo
   ];
 }
 
-function describeRestoredBackup(restored: Restored, { env, withArchives }: BackupOptions): string[] {
+function describeRestoredBackup(restored: RestoreResult, { env, withArchives }: BackupOptions): string[] {
   return [
     `${escapeForTerminal(restored.dataFolder)}: restored database and ${pluralize(restored.archives, "archive")}.`,
     ...((withArchives && restored.archives > 0) || env.isRehearsal

@@ -34,14 +34,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
         { clusterId, datacenter },
       ]),
     );
-    const labelOf = createLabelerForClusters(await local.clusters.list());
+    const formatDatacenter = createLabelerForClusters(await local.clusters.list());
     const missing: (MissingPath & { datacenter: string })[] = [];
     const missingRows: string[][] = [];
     for (const dc of changedDatacenters.values()) {
       const page = await local.execute("changes.list", { ...dc, since, limit: 1 });
       for (const path of page.missing?.places ?? []) {
         missing.push({ datacenter: dc.datacenter, ...path });
-        missingRows.push(toMissingCells(path, labelOf(dc)));
+        missingRows.push(toMissingCells(path, formatDatacenter(dc)));
       }
     }
     const { datacenters } = await local.execute("losses.list", { datacenter });
@@ -58,14 +58,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       await writeTable(
         write,
         columns,
-        rows.map((row) => toChangeCells(row, labelOf(row))),
+        rows.map((row) => toChangeCells(row, formatDatacenter(row))),
       );
       if (losses.length > 0) {
         await write("\nLosses\n");
         await writeTable(
           write,
           lossColumns,
-          losses.flatMap((loss) => toLossRows(loss, labelOf(loss))),
+          losses.flatMap((loss) => toLossRows(loss, formatDatacenter(loss))),
         );
       }
       if (missing.length > 0) {
@@ -77,11 +77,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       await io.errors.write(
         `${pluralize(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
       );
-    for (const line of datacenters.flatMap((dc) => describeIncompleteCheck(dc, labelOf(dc))))
+    for (const line of datacenters.flatMap((dc) => describeIncompleteCheck(dc, formatDatacenter(dc))))
       await io.errors.write(`${line}\n`);
-    const isQuiet =
+    const hasNoChanges =
       waiting === 0 && rows.every(({ added, changed, removed }) => added + changed + removed === 0);
-    return values["exit-code"] === true && !isQuiet ? exitCodes.found : exitCodes.fine;
+    return values["exit-code"] === true && !hasNoChanges ? exitCodes.found : exitCodes.fine;
   });
 }
 

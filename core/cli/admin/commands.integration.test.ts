@@ -49,7 +49,7 @@ describe("snapkeep token", () => {
     expect((await get("/api/v1/snapshots", authorization)).status).toBe(401);
   });
 
-  it("says what is wrong, on stderr and with 2", async () => {
+  it("prints usage errors on stderr, and exits with 2", async () => {
     const wrong: [string[], RegExp][] = [
       [["token"], /token create, token list or token revoke/],
       [
@@ -92,7 +92,7 @@ describe("snapkeep user", () => {
     expect(await status()).toBe(200);
   });
 
-  it("makes an account with a password for one sign-in, resets it, and ends its sessions", async () => {
+  it("creates an account with a one-time password, resets it, and ends its sessions", async () => {
     const made = await run("user", "create", "night-shift", "--role", "administrator", "--break-glass");
     const password = noteSecret(made.out.trim());
     expect((await signIn("night-shift", password)).cookie).not.toContain("session_token=");
@@ -189,7 +189,7 @@ it("without a Snapkeep, it reports that and creates nothing", async () => {
   removeTempFolder(empty);
 });
 
-it("works while no server runs, but refuses to write with another key than the server's, and makes none", async () => {
+it("works while no server runs, but refuses to write with another key than the server's, and creates no key", async () => {
   const withKey = { SNAPKEEP_SECRET: noteSecret("a master key of the server, long enough") };
   const other = await startRuntime({ consulAddress: "", env: withKey });
   await other.stop();
@@ -220,7 +220,7 @@ describe("snapkeep doctor", () => {
     expect(code).toBe(1);
   });
 
-  it("knows a key that isn't the records'", async () => {
+  it("detects a key that doesn't belong to the database", async () => {
     const secret = noteSecret("another-key-of-at-least-thirty-two-letters");
     const { code, out } = await runInProcess(server.dataFolder, ["doctor", "--json"], {
       SNAPKEEP_PORT: new URL(server.origin).port,

@@ -269,7 +269,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/rebuild.md, %s", (way) 
     expect(gone.text.trim()).toMatch(/ACL not found$/);
   });
 
-  it("and a Snapkeep with its history, whose contents can be looked at", async () => {
+  it("and a Snapkeep with its history, whose contents can be browsed", async () => {
     expect(said.get("Snapkeep from archives")).toContain("3 archives imported.");
     const snapkeep = await openHistory(path.join(folder, "data"));
     const rows = await snapkeep.listRows();

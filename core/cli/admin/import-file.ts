@@ -24,13 +24,16 @@ export type FileImport = { readonly file: string } & (
 );
 
 /** Stores the file itself, or `content` if the archive was unpacked from a gzip or tar file. */
-type Store = (name: string, content?: AsyncIterable<Buffer>) => Promise<Imported>;
+type ArchiveImporter = (name: string, content?: AsyncIterable<Buffer>) => Promise<Imported>;
 
 /**
  * Imports a file, or each archive in it. An unreadable file doesn't stop the import, but a store that can't be written
  * does.
  */
-export async function* importFile({ name, file }: FolderFile, store: Store): AsyncGenerator<FileImport> {
+export async function* importFile(
+  { name, file }: FolderFile,
+  storeArchive: ArchiveImporter,
+): AsyncGenerator<FileImport> {
   try {
     if (name.endsWith("partial")) {
       yield {
@@ -41,22 +44,26 @@ export async function* importFile({ name, file }: FolderFile, store: Store): Asy
       return;
     }
     const fileKind = detectFileKind(await readStart(file));
-    if (mayWrap(fileKind)) yield* importWrapped(name, file, store);
+    if (mayWrap(fileKind)) yield* importWrapped(name, file, storeArchive);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
-    else yield toSkippedResult(name, fileKind) ?? toFileImport(name, await store(name));
+    else yield toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name));
   } catch (error) {
     yield { file: name, outcome: "unreadable", text: describeFileError(error) };
   }
 }
 
-async function* importWrapped(outer: string, file: string, store: Store): AsyncGenerator<FileImport> {
+async function* importWrapped(
+  outer: string,
+  file: string,
+  storeArchive: ArchiveImporter,
+): AsyncGenerator<FileImport> {
   const source = createReadStream(file, { highWaterMark: 1024 * 1024 });
   let isEmpty = true;
   try {
     for await (const { name: inner, found: fileKind, content } of unwrap(source)) {
       const name = inner === "" ? outer : `${outer}/${inner}`;
-      const result = toSkippedResult(name, fileKind) ?? toFileImport(name, await store(name, content));
+      const result = toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name, content));
       if (result.outcome === "other") continue;
       isEmpty = false;
       yield result;

@@ -114,7 +114,7 @@ function mixedFolder(): string {
   return folder;
 }
 
-describe("a folder of good, bad, doubled and foreign files", () => {
+describe("a folder of good, bad, duplicate and unrelated files", () => {
   let dataFolder: string;
   let folder: string;
   beforeAll(async () => {
@@ -172,7 +172,7 @@ describe("a folder of good, bad, doubled and foreign files", () => {
       expect(statSync(path.join(dataFolder, "archives", `${id}.snap`)).mode & 0o777).toBe(0o600);
   });
 
-  it("and its contents can be looked at", async () => {
+  it("and its contents can be browsed", async () => {
     const snapkeep = await startSnapkeep(dataFolder);
     const [newest] = await snapkeep.listRows();
     expect(statSync(path.join(dataFolder, "archives", `${newest?.id}.contents`)).size).toBeGreaterThan(0);
@@ -313,7 +313,7 @@ describe("exit code 0 means that every archive is safe", () => {
   });
 });
 
-it("the store itself: every archive stays where it is, under its id", async () => {
+it("importing the archive folder itself keeps every archive in place, under its ID", async () => {
   const archives = newFolder();
   for (const [at, { id }] of taken.entries()) copyTo(archives, `${id}.snap`, at, 0o600);
   const env = { SNAPKEEP_ARCHIVES: archives };
@@ -332,7 +332,7 @@ it("the store itself: every archive stays where it is, under its id", async () =
 });
 
 describe("killed in the middle", () => {
-  it("and run again: nothing is lost, and nothing double", async () => {
+  it("and run again, it loses nothing and creates no duplicates", async () => {
     const dataFolder = await newRecords();
     const folder = newFolder();
     for (let at = 0; at < 3; at += 1) copyTo(folder, `copy-${at}.snap`, at, at === 1 ? 0o600 : 0o644);
@@ -403,7 +403,7 @@ it("works beside a server that runs, which shows the rows at once and then compa
 
 // Only root can have files of other users.
 it.runIf(process.getuid?.() === 0)(
-  "run by root, it makes files that belong to the server's user, who can read them all",
+  "run by root, it creates files that belong to the server's user, who can read them all",
   async () => {
     const user = 12_345;
     const dataFolder = await newRecords();
@@ -434,7 +434,7 @@ it.runIf(process.getuid?.() === 0)(
   },
 );
 
-it("says what is wrong, on stderr and with 2", async () => {
+it("prints usage errors on stderr, and exits with 2", async () => {
   const dataFolder = await newRecords();
   expect(await importFolder(dataFolder, ["/nowhere"])).toMatchObject({ code: 2, out: "" });
   expect(await importFolder(dataFolder, [])).toMatchObject({ code: 2, out: "" });

@@ -25,7 +25,7 @@ export const describeKeyRotation = (rotation: Rotation): string[] => [
     "The old key still decrypts these secrets in old backups. Replace them now:",
     describeSecretsToReplace(rotation),
   ),
-  ...formatSection("Also check:", checkLines(rotation)),
+  ...formatSection("Also check:", describeRemainingChecks(rotation)),
 ];
 
 function describeRotationResult({ counts, compactFault, keyFile, database }: Rotation): string[] {
@@ -102,7 +102,13 @@ function describeSecretsToReplace({ clusters, destinations, channels, usersWithA
   ];
 }
 
-function checkLines({ clusters, destinations, commandLineTokens, keyFile, database }: Rotation): string[] {
+function describeRemainingChecks({
+  clusters,
+  destinations,
+  commandLineTokens,
+  keyFile,
+  database,
+}: Rotation): string[] {
   const isKeySent = keyFile !== null && database === "sqlite";
   return [
     ...destinations.flatMap(({ name, isEncrypted, hasBackups }) =>

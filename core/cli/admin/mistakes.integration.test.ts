@@ -37,14 +37,14 @@ it.each([
   ["import DATA/nothing", "file not found"],
   ["backup -", "can't use a pipe"],
   ["backup --restore DATA/agent.hcl/a", "not a directory"],
-])("%s is refused in a sentence", async (line, words) => {
+])("%s is refused with an explanation", async (line, words) => {
   const { code, errors } = await run(line);
   expect(errors).toContain(words);
   expect(errors).not.toContain("    at ");
   expect(code).toBe(2);
 });
 
-it("an invalid variable is refused in a sentence", async () => {
+it("an invalid variable is refused with an explanation", async () => {
   expect((await run("token list", { SNAPKEEP_PORT: "x" })).errors).toMatch(
     /^snapkeep: Invalid env.+\nRun .+\n$/,
   );

@@ -55,12 +55,12 @@ function describeToken(token: TokenView, clusters: Clusters): string {
 }
 
 function describeGrants({ grants }: TokenView, clusters: Clusters): string {
-  const labelOf = createLabelerForClusters(clusters);
+  const formatDatacenter = createLabelerForClusters(clusters);
   return grants
     .map(({ role, clusterId, datacenter }) => {
       if (clusterId === null) return `${role} for all clusters`;
       const clusterName = clusters.find(({ id }) => id === clusterId)?.name ?? clusterId;
-      return `${role} for ${datacenter === null ? clusterName : labelOf({ clusterId, clusterName, datacenter })}`;
+      return `${role} for ${datacenter === null ? clusterName : formatDatacenter({ clusterId, clusterName, datacenter })}`;
     })
     .join(", ");
 }

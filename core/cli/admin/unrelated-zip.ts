@@ -35,13 +35,13 @@ async function* readZipMembers(handle: FileHandle): AsyncGenerator<{ name: strin
   for (let remaining = count; remaining > 0; remaining -= 1) {
     const entry = requireSignature(await readRange(handle, at, 46), signatures.entry);
     const name = await readRange(handle, at + entry.length, entry.readUInt16LE(28));
-    yield { name: name.toString("latin1"), start: await startOfMember(handle, entry) };
+    yield { name: name.toString("latin1"), start: await readMemberStart(handle, entry) };
     at += entry.length + name.length + entry.readUInt16LE(30) + entry.readUInt16LE(32);
   }
   if (at !== size - end.length) throw new Error("There may be more members.");
 }
 
-async function startOfMember(handle: FileHandle, entry: Buffer): Promise<Buffer> {
+async function readMemberStart(handle: FileHandle, entry: Buffer): Promise<Buffer> {
   if ((entry.readUInt16LE(8) & 1) === 1) throw new Error("The member is encrypted.");
   const localAt = entry.readUInt32LE(42);
   const local = requireSignature(await readRange(handle, localAt, 30), signatures.local);

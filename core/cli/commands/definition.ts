@@ -2,7 +2,7 @@
 export type Flag = {
   readonly type: "string" | "boolean";
   readonly multiple?: boolean;
-  /** What the help calls its value. The shells complete FILE with file names. */
+  /** The name of its value in the help. The shells complete FILE with file names. */
   readonly value?: string;
   readonly choices?: readonly string[];
   readonly text: string;

@@ -39,7 +39,7 @@ function examineWithScratchFile(
   options: CheckOptions,
 ): Promise<ExaminationResult | Unexamined> {
   const { target, open, safetyFile, serverIds, say, ...restoreDetails } = options;
-  const fresh = {
+  const newSnapshot = {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
       const { meta } = await fetchSnapshot(target, file, token, signal);
       if (areOtherServers(serverIds, extractServerIds(meta)))
@@ -54,7 +54,15 @@ function examineWithScratchFile(
   const { settleMs } = target.timeouts;
   const { signal } = new AbortController();
   return examine(
-    { ...restoreDetails, fresh, readPrimary: fetchPrimary, sent, before, settleMs, inProcess: true },
+    {
+      ...restoreDetails,
+      fresh: newSnapshot,
+      readPrimary: fetchPrimary,
+      sent,
+      before,
+      settleMs,
+      inProcess: true,
+    },
     { clock: systemClock, signal, say },
   );
 }

@@ -30,19 +30,19 @@ export type NodesResult = {
   problem: string | null;
 };
 
-export async function readNodesBefore(archive: ArchiveFile, where: Where): Promise<NodesBefore> {
+export async function readNodesBefore(archive: ArchiveFile, connection: Where): Promise<NodesBefore> {
   const collector = createArchived();
   await verifyArchive(archive.open(), {
     visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
   });
   const archived = collector.result();
-  const replacements = await findReplaced(where, archived).catch(nullIfExpected);
+  const replacements = await findReplaced(connection, archived).catch(nullIfExpected);
   return { archived, replaced: replacements?.replaced ?? [] };
 }
 
 /** Repairs the nodes if that was asked for, and finds out what is left to do. */
 export async function checkNodes(
-  where: Where,
+  connection: Where,
   nodesBefore: NodesBefore,
   { repair, endSessions }: Pick<RestoreOptions, "repair" | "endSessions">,
 ): Promise<{ nodes: NodesResult; steps: NextStep[] }> {
@@ -52,8 +52,8 @@ export async function checkNodes(
     return null;
   };
   if (repair !== "no")
-    Object.assign(nodes, await repairNodes(where, nodesBefore, { endSessions }).catch(recordProblem));
-  const remainingPlan = await buildNodeRepairPlan(where, nodesBefore).catch(recordProblem);
+    Object.assign(nodes, await repairNodes(connection, nodesBefore, { endSessions }).catch(recordProblem));
+  const remainingPlan = await buildNodeRepairPlan(connection, nodesBefore).catch(recordProblem);
   if (remainingPlan === null)
     return {
       nodes,
@@ -65,12 +65,12 @@ export async function checkNodes(
 
 function toRepairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | "address">[]): NextStep[] {
   const sameAddressNodes = nodes.filter(({ oldAddress, address }) => oldAddress === address).length;
-  const trouble = findWorstNodeProblem({ staleNodes: nodes.length, sameAddressNodes, unsyncedNodes: 0 });
-  if (trouble === null) return [];
+  const worstProblem = findWorstNodeProblem({ staleNodes: nodes.length, sameAddressNodes, unsyncedNodes: 0 });
+  if (worstProblem === null) return [];
   return [
     {
-      title: `Repair the nodes: ${trouble.title} (${formatShortList(nodes.map(({ name }) => name))})`,
-      text: `${trouble.detail} Use a token from FILE with node:write.`,
+      title: `Repair the nodes: ${worstProblem.title} (${formatShortList(nodes.map(({ name }) => name))})`,
+      text: `${worstProblem.detail} Use a token from FILE with node:write.`,
       command: "snapkeep restore --repair-only FILE",
     },
   ];

@@ -46,7 +46,7 @@ export type RestoreResult = {
   readonly nextSteps: readonly string[];
 };
 
-type OutcomeWords = Pick<RestoreResult, "outcome" | "text" | "verdict" | "report">;
+type OutcomeSummary = Pick<RestoreResult, "outcome" | "text" | "verdict" | "report">;
 
 export const exitOf: Record<RestoreEnd, ExitCode> = {
   restored: exitCodes.fine,
@@ -57,7 +57,7 @@ export const exitOf: Record<RestoreEnd, ExitCode> = {
 };
 
 /** The outcome if Consul received nothing, or refused before it read the archive. */
-export function fromRefusal({ state, text }: Outcome): OutcomeWords {
+export function fromRefusal({ state, text }: Outcome): OutcomeSummary {
   return { outcome: state === "refused" ? "refused" : "not_sent", text, verdict: null, report: null };
 }
 
@@ -67,7 +67,7 @@ export function fromCheck(
   { state, text: before, consulStatus, cutBy, isAllSent = false }: Outcome,
   examination: ExaminationResult | Unexamined,
   hasSafety: boolean,
-): OutcomeWords {
+): OutcomeSummary {
   const mayServersDiffer = isAllSent && examination.isMissingOnNewLeader === true;
   if ("problem" in examination) {
     const text = describeFailedComparison(examination, {
@@ -91,7 +91,7 @@ export function fromCheck(
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function describeNextSteps(
   { outcome, safetyFile }: Pick<RestoreResult, "outcome" | "safetyFile">,
-  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads, lines = [] }: Replaced,
+  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads, lines = [] }: ReplacedFacts,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];
   const compareStep: NextStep = {
@@ -134,7 +134,7 @@ export async function writeNextSteps(out: CommandIo["out"], steps: readonly stri
 }
 
 /** What the restore has replaced, as far as the file and the target show. */
-type Replaced = {
+type ReplacedFacts = {
   hasAclTokens: boolean;
   hasSessions: boolean;
   isSecondary: boolean;

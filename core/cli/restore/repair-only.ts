@@ -13,8 +13,8 @@ export async function runRepairOnly(
   { out }: CommandIo,
 ): Promise<ExitCode> {
   const { client, datacenter } = target;
-  const where = { client, datacenter, token: undefined };
-  const { nodes, steps } = await checkNodes(where, await readNodesBefore(archive, where), options);
+  const connection = { client, datacenter, token: undefined };
+  const { nodes, steps } = await checkNodes(connection, await readNodesBefore(archive, connection), options);
   const nextSteps = steps.map(formatNextStep);
   if (options.format === "json")
     await out.write(`${JSON.stringify({ file: archive.name, datacenter, nodes, nextSteps })}\n`);

@@ -288,7 +288,7 @@ describe("nothing is sent", () => {
     expect(putRequests()).toEqual([]);
   });
 
-  it("over a file that is there", async () => {
+  it("if the file for the safety snapshot already exists", async () => {
     const taken = readFileSync(path.join(fixture.folder, "a.snap"));
     expect(await restore(["--safety-out", "a.snap"])).toMatchObject({
       code: 2,
@@ -349,7 +349,7 @@ describe("after the first byte, only the comparison says how it ended", () => {
     expect(await isReplaced("marked-lost")).toBe(true);
   });
 
-  it("a connection cut in the body: unchanged, after two looks", async () => {
+  it("a connection cut in the body: unchanged, after two comparisons", async () => {
     await mark("marked-cut");
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
     const { code, out, errors } = await restore(["--json"]);
@@ -373,7 +373,7 @@ describe("after the first byte, only the comparison says how it ended", () => {
     expect(await isReplaced("marked-unsafe")).toBe(false);
   });
 
-  it("a cut of an archive whose state is large: looked at again once Consul had the time for all of it", async () => {
+  it("a cut archive with a large state: compared again after Consul had the time to apply all of it", async () => {
     // 30 MB of zeros, compressed to about 30 KB. Consul writes them to disk uncompressed, so that size counts.
     const records = Array.from({ length: 60 }, (_, at) => ({
       type: 2,
@@ -404,7 +404,7 @@ describe("after the first byte, only the comparison says how it ended", () => {
     expect(errors).toContain("Retrying…");
   });
 
-  it("a refusal in Consul's words, after two looks: unchanged", async () => {
+  it("a refusal with Consul's message: unchanged, after two comparisons", async () => {
     await mark("marked-refused");
     await proxy.use({ kind: "answer-at-once", status: 403, text: "Permission denied" }, put);
     const { code, out } = await restore(["--json"]);
@@ -415,7 +415,7 @@ describe("after the first byte, only the comparison says how it ended", () => {
     expect(await isReplaced("marked-refused")).toBe(false);
   });
 
-  it("a 200 of something that replaced nothing: unproven", async () => {
+  it("a 200 from a server that replaced nothing: unproven", async () => {
     await mark("marked-lie");
     await proxy.use({ kind: "answer-at-once", status: 200, text: "" }, put);
     const { code, out } = await restore(["--json"]);
@@ -486,7 +486,7 @@ it.each([
   expect(errors).toContain("the data in dc1 may have been replaced");
 });
 
-it("many keys come back whole", async () => {
+it("restores many keys completely", async () => {
   await seedKeys({ client: server.target(), count: 2_000 });
   await fixture.write("many.snap", await fetchArchive(server.target()));
   await restore([]);

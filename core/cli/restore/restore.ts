@@ -27,9 +27,9 @@ import { openTarget, type RestoreTarget } from "./target.ts";
 import { assertAccepted, selectPreflightWarnings, toText } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
 
-const terminated = 143;
+const sigtermExitCode = 143;
 
-type Say = (text: string) => Promise<void>;
+type StepPrinter = (text: string) => Promise<void>;
 
 /** `snapkeep restore FILE`. Needs only a file and Consul's own variables, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -38,26 +38,26 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const archive = await findArchive(options.name, options.source, io, forRestore);
   if (!archive.canReopen)
     throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
-  const say: Say = async (text) => {
+  const printStep: StepPrinter = async (text) => {
     io.progress.hide();
     await io.errors.write(`${text}\n`);
     await io.errors.flush();
   };
-  await say(`Verifying ${escapeForTerminal(archive.name)}…`);
+  await printStep(`Verifying ${escapeForTerminal(archive.name)}…`);
   const facts = await readFacts(archive);
   if (!facts.report.ok) {
     await printArchiveFindings(io, archive.name, facts.report);
-    await say("Nothing was sent to Consul.");
+    await printStep("Nothing was sent to Consul.");
     return exitCodes.found;
   }
-  await say(describeVerifiedArchive(facts));
+  await printStep(describeVerifiedArchive(facts));
   let target: RestoreTarget;
   let safety: Safety | null;
-  let before: Before;
+  let before: FactsBeforeRestore;
   try {
     target = await openTarget(options.datacenter, { isRestoring: options.repair !== "only" });
     if (options.repair === "only") return await runRepairOnly({ options, archive, target }, io);
-    await say(
+    await printStep(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${formatRaftIndexSuffix(target)}`,
     );
     const checkedIds = await readTargetIds(target);
@@ -65,10 +65,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
     const warnings = selectPreflightWarnings(preflight.lines);
     for (const warning of warnings)
-      await say(`Warning: ${escapeForTerminal(toText(warning))} [${warning.name}]`);
+      await printStep(`Warning: ${escapeForTerminal(toText(warning))} [${warning.name}]`);
     assertAccepted(warnings, options);
-    await confirm(options, target, io);
-    safety = await saveSafetySnapshot(options, target, say);
+    await confirmDatacenter(options, target, io);
+    safety = await saveSafetySnapshot(options, target, printStep);
     await assertUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
     await assertSameServers(target, checkedIds, safety?.serverIds);
   } catch (error) {
@@ -76,11 +76,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await printToStderr(io, appendNothingSent(error.userMessage));
     return exitCodes.found;
   }
-  return await sendAndReport({ options, archive, facts, target, safety, before, say, io });
+  return await sendAndReport({ options, archive, facts, target, safety, before, printStep, io });
 }
 
 /** Facts about the target that must be read first, because the restore overwrites them. */
-type Before = Preflight & { nodes: NodesBefore };
+type FactsBeforeRestore = Preflight & { nodes: NodesBefore };
 
 /** Consul's message can end with or without a full stop. */
 function appendNothingSent(message: string): string {
@@ -110,28 +110,34 @@ function formatRaftIndexSuffix({ appliedIndex }: RestoreTarget): string {
 }
 
 /** @throws UsageError unless the name of the datacenter was given or is typed now */
-async function confirm(options: RestoreOptions, target: RestoreTarget, io: CommandIo): Promise<void> {
+async function confirmDatacenter(
+  options: RestoreOptions,
+  target: RestoreTarget,
+  io: CommandIo,
+): Promise<void> {
   const name = target.datacenter;
   const question = `This replaces all data in ${name}. Type ${name} to continue: `;
-  const typed = options.confirm ?? (await askOnTerminal(io, question));
-  if (typed !== name)
-    throw new UsageError(`'${escapeForTerminal(typed)}' doesn't match ${name}. Nothing was sent to Consul.`);
+  const enteredName = options.confirm ?? (await askOnTerminal(io, question));
+  if (enteredName !== name)
+    throw new UsageError(
+      `'${escapeForTerminal(enteredName)}' doesn't match ${name}. Nothing was sent to Consul.`,
+    );
 }
 
 async function saveSafetySnapshot(
   { withoutSafety, safetyFile }: RestoreOptions,
   target: RestoreTarget,
-  say: Say,
+  printStep: StepPrinter,
 ): Promise<Safety | null> {
   if (withoutSafety !== null) {
-    await say(`No safety snapshot: ${escapeForTerminal(withoutSafety)}`);
+    await printStep(`No safety snapshot: ${escapeForTerminal(withoutSafety)}`);
     return null;
   }
   const file = safetyFile ?? toSafetySnapshotPath(target.datacenter, Date.now());
   await assertFree(file);
-  await say(`Taking a safety snapshot of ${target.datacenter}…`);
+  await printStep(`Taking a safety snapshot of ${target.datacenter}…`);
   const safety = await takeSafety(target, file);
-  await say(
+  await printStep(
     `Saved to ${escapeForTerminal(file)}: ${formatBytes(safety.bytes)}, raft index ${formatCount(safety.raftIndex)}, verified`,
   );
   return safety;
@@ -143,23 +149,24 @@ type Run = {
   readonly facts: RestoreFacts;
   readonly target: RestoreTarget;
   readonly safety: Safety | null;
-  readonly before: Before;
-  readonly say: Say;
+  readonly before: FactsBeforeRestore;
+  readonly printStep: StepPrinter;
   readonly io: CommandIo;
 };
 
 async function sendAndReport(run: Run): Promise<ExitCode> {
   const { options, target, safety, facts, before, io } = run;
-  const sendOutcome = await send(run);
+  const sendOutcome = await sendToConsul(run);
   io.progress.hide();
   const isSent = sendOutcome.state === "succeeded" || sendOutcome.state === "unknown";
   const { token, reason, ...outcome } = isSent
     ? await compareAfterRestore(run, sendOutcome)
     : { ...fromRefusal(sendOutcome), token: undefined, reason: sendOutcome.reason };
-  const where = { client: target.client, datacenter: target.datacenter, token };
-  const nodeCheck = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
+  const connection = { client: target.client, datacenter: target.datacenter, token };
+  const nodeCheck =
+    outcome.outcome === "restored" ? await checkNodes(connection, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
-  const joining = joinSteps(before.lines, {
+  const joinClientSteps = joinSteps(before.lines, {
     isOriginUnknown: before.origin.kind === "unknown",
     keepsCommand: true,
   });
@@ -183,7 +190,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
               isSecondary: target.primary != null,
               ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
               hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
-              nodeSteps: [...joining, ...(nodeCheck?.steps ?? [])],
+              nodeSteps: [...joinClientSteps, ...(nodeCheck?.steps ?? [])],
             },
           ),
     ...outcome,
@@ -194,8 +201,8 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   return isUnrepaired ? exitCodes.unproven : exitOf[restoreResult.outcome];
 }
 
-async function send({ archive, facts, target, say }: Run): Promise<Outcome> {
-  await say(`Sending ${formatBytes(facts.report.archiveBytes)} to ${target.address}…`);
+async function sendToConsul({ archive, facts, target, printStep }: Run): Promise<Outcome> {
+  await printStep(`Sending ${formatBytes(facts.report.archiveBytes)} to ${target.address}…`);
   const outcome = await sendArchive({
     client: target.client,
     datacenter: target.datacenter,
@@ -208,9 +215,9 @@ async function send({ archive, facts, target, say }: Run): Promise<Outcome> {
     beforeFirstByte: async () => warnWhenKilled(target),
     onBytes: () => undefined,
     // A failed message must not change the outcome.
-    onAllSent: () => void say("Sent. Consul is applying the snapshot…").catch(() => undefined),
+    onAllSent: () => void printStep("Sent. Consul is applying the snapshot…").catch(() => undefined),
   });
-  await say(outcome.text);
+  await printStep(outcome.text);
   return outcome;
 }
 
@@ -222,13 +229,15 @@ function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
   process.prependListener("SIGINT", warn);
   process.once("SIGTERM", () => {
     warn();
-    process.exit(terminated);
+    process.exit(sigtermExitCode);
   });
 }
 
 async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
-  const { options, archive, facts, target, safety, say } = run;
-  await say(`Comparing a new snapshot of ${target.datacenter} with ${escapeForTerminal(archive.name)}…`);
+  const { options, archive, facts, target, safety, printStep } = run;
+  await printStep(
+    `Comparing a new snapshot of ${target.datacenter} with ${escapeForTerminal(archive.name)}…`,
+  );
   const tokens = options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined];
   const examination = await checkRestore({
     target,
@@ -240,7 +249,7 @@ async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
     stateBytes: facts.report.stateBytes,
     tokens,
     isAnswered: sendOutcome.state === "succeeded",
-    say,
+    say: printStep,
   }).catch((error: unknown) => {
     const { code, message, reason } = toAppError(error);
     return { problem: message, code, reason };

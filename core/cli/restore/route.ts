@@ -10,14 +10,14 @@ export async function fetchRestoreRoute(
   facts: RestoreFacts,
   { client, datacenter }: RestoreTarget,
 ): Promise<Route> {
-  const withoutCluster = { clusterId: null, clusterName: "" };
-  const label = { ...withoutCluster, datacenter: facts.datacenter };
+  const noCluster = { clusterId: null, clusterName: "" };
+  const label = { ...noCluster, datacenter: facts.datacenter };
   const file = {
     serverIds: extractServerIds(facts.report.meta),
     datacenters: facts.datacenter === null ? [] : [facts.datacenter],
   };
   const target = {
-    ...withoutCluster,
+    ...noCluster,
     datacenter,
     servers: await readAnsweringServers({ client, datacenter }),
   };

@@ -45,7 +45,7 @@ export type RestoreTarget = {
  * @throws UsageError for an invalid variable; AppError in Consul's words
  */
 export async function openTarget(dcName: string | null, { isRestoring = true } = {}): Promise<RestoreTarget> {
-  const { env, client, hasToken } = connect();
+  const { env, client, hasToken } = connectFromEnv();
   const address = client.addresses[0] ?? "";
   const agent = await readAgentSelf(client).catch(async (error) =>
     Promise.reject(await explainDenial(error, client, hasToken)),
@@ -90,11 +90,11 @@ async function assertMayRestore(client: ConsulClient): Promise<void> {
 }
 
 async function assertAcceptsWrites(client: ConsulClient, datacenter: string): Promise<void> {
-  const words = await findWriteRestriction(client, { datacenter });
-  if (words !== null)
+  const restriction = await findWriteRestriction(client, { datacenter });
+  if (restriction !== null)
     throw new AppError({
       code: "consul_error",
-      userMessage: `${words.title}. ${words.detail} ${words.todo}`,
+      userMessage: `${restriction.title}. ${restriction.detail} ${restriction.todo}`,
     });
 }
 
@@ -108,7 +108,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
   return new AppError({ code: error.code, userMessage, cause: error });
 }
 
-function connect(): { env: Env; client: ConsulClient; hasToken: boolean } {
+function connectFromEnv(): { env: Env; client: ConsulClient; hasToken: boolean } {
   const env = readEnvOrThrowUsage(readEnv);
   try {
     const connection = followConnectionFromEnv({

@@ -19,8 +19,8 @@ type Server = { address: string; token: string; isLocal: boolean };
 
 /** @throws UsageError or AppError for wrong flags or variables */
 export function connect(flags: ServerFlags): Api {
-  const server = findServer(flags);
-  return async (path, body) => requestJson(server(), path, body);
+  const getServer = findServer(flags);
+  return async (path, body) => requestJson(getServer(), path, body);
 }
 
 /** Downloads a file, for as long as it takes. `fetch` gives up after five minutes without data. @throws RequestFailed */
@@ -62,8 +62,8 @@ function findServer(flags: ServerFlags): () => Server {
 }
 
 /** An address without a scheme gets https, so that the token is encrypted. Only loopback gets http. */
-function parseAddress(typed: string): string {
-  const text = stripQuotes(typed);
+function parseAddress(enteredAddress: string): string {
+  const text = stripQuotes(enteredAddress);
   const scheme = /^(?:localhost|127\.0\.0\.1|\[::1\])(?:[:/]|$)/i.test(text) ? "http" : "https";
   const full = text.includes("://") ? text : `${scheme}://${text}`;
   const url = URL.canParse(full) ? new URL(full) : null;

@@ -103,8 +103,8 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const page = await api<DatacenterPage>(
     `/clusters/${encodeURIComponent(clusterId)}/datacenters/${encodeURIComponent(datacenter)}`,
   );
-  const labelOf = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
-  return { ...page, name: escapeForTerminal(labelOf(chosen)) };
+  const formatDatacenter = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
+  return { ...page, name: escapeForTerminal(formatDatacenter(chosen)) };
 }
 
 async function announceLatest(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {

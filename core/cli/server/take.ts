@@ -40,8 +40,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await printToStderr(io, `The result of ${escapeForTerminal(id)} is unknown. ${snapshot.message}`);
     return exitCodes.found;
   }
-  const labelOf = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
-  const { isGood, text } = judgeSnapshot(snapshot, labelOf(chosen));
+  const formatDatacenter = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
+  const { isGood, text } = judgeSnapshot(snapshot, formatDatacenter(chosen));
   if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
   else if (isGood) await io.out.write(`${escapeForTerminal(id)}\n`);
   await io.out.flush();

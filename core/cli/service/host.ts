@@ -42,7 +42,7 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
     workingFolder: "/",
   };
   const existing = readUnitVariables(unit ?? fromSample);
-  const newVariables = isNewFile ? newSettings(existing, flags) : null;
+  const newVariables = isNewFile ? collectNewSettings(existing, flags) : null;
   const env = readEnv({ ...existing, ...newVariables });
   assertFlagsApply(flags, env);
   const isNewData = !hasInstallation(env.SNAPKEEP_DATA);
@@ -78,10 +78,10 @@ const hasSystemEntry = (table: string, name: string): boolean =>
 
 function findProgram(): Program {
   const root = path.resolve(realpathSync(process.argv[1] ?? ""), "..", "..");
-  const has = (file: string) => existsSync(path.join(root, file));
-  if (!has("scripts/snapkeep.mjs") || !has("deploy/systemd"))
+  const hasFile = (file: string) => existsSync(path.join(root, file));
+  if (!hasFile("scripts/snapkeep.mjs") || !hasFile("deploy/systemd"))
     throw new UsageError("Run this command from the installed package, or from a checkout.");
-  if (!has("dist/app/main.mjs") && !has("dist/main.mjs"))
+  if (!hasFile("dist/app/main.mjs") && !hasFile("dist/main.mjs"))
     throw new UsageError(
       `The service can't build Snapkeep. Run npm run build in ${escapeForTerminal(root)} first.`,
     );
@@ -89,7 +89,7 @@ function findProgram(): Program {
 }
 
 /** Data that was moved to the service keeps the archive folder of its last start. */
-function newSettings(existing: Variables, flags: Variables): Variables {
+function collectNewSettings(existing: Variables, flags: Variables): Variables {
   const givenVariables = { ...readShellSettings(), ...flags };
   const { SNAPKEEP_ARCHIVES } = withNotedArchives(readEnv({ ...existing, ...givenVariables }));
   return SNAPKEEP_ARCHIVES === undefined ? givenVariables : { ...givenVariables, SNAPKEEP_ARCHIVES };

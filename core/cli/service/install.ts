@@ -62,9 +62,9 @@ async function install(flags: Variables, mayStart: boolean, io: CommandIo) {
   const plan = planInstall(host, mayStart);
   const since = new Date();
   const fault =
-    (await perform(plan.first, plan.user, io)) ??
+    (await performSteps(plan.first, plan.user, io)) ??
     checkFolderOwners(host, plan.user) ??
-    (await perform(plan.steps, plan.user, io));
+    (await performSteps(plan.steps, plan.user, io));
   if (fault !== null) {
     await printToStderr(io, escapeForTerminal(fault));
     return null;
@@ -101,7 +101,10 @@ function describeDryRun({ first, steps }: Plan): string[] {
     const detail = "run" in step ? step.run.join(" ") : "isSecret" in step ? "" : step.content;
     return [
       `Would ${step.text}`,
-      ...detail.split("\n").flatMap((line) => (line === "" ? [] : [`    ${line}`])),
+      ...detail
+        .split("\n")
+        .filter((line) => line !== "")
+        .map((line) => `    ${line}`),
     ];
   });
   return [
@@ -111,7 +114,7 @@ function describeDryRun({ first, steps }: Plan): string[] {
 }
 
 /** @returns what has failed, or null */
-async function perform(steps: readonly Step[], user: string, io: CommandIo): Promise<string | null> {
+async function performSteps(steps: readonly Step[], user: string, io: CommandIo): Promise<string | null> {
   for (const step of steps) {
     try {
       performStep(step, user);
@@ -141,7 +144,7 @@ function performStep(step: Step, user: string): void {
   }
 }
 
-/** A hidden folder (see `isHidden`) is mounted into the service, so its parents' permissions don't count. */
+/** A hidden folder (see `isHiddenFromService`) is mounted into the service, so its parents' permissions don't count. */
 function isUnwritableBy(user: string, folder: string): boolean {
   const asUser = [
     "setpriv",

@@ -22,7 +22,12 @@ export async function listServiceFolders(env: Env): Promise<Folders> {
   const faults: string[] = [];
   try {
     const destinations = settings === undefined ? [] : readSettings(settings).settings.destinations;
-    others.push(...destinations.flatMap(({ config }) => (config?.kind === "folder" ? [config.path] : [])));
+    others.push(
+      ...destinations
+        .map(({ config }) => config)
+        .filter((config) => config?.kind === "folder")
+        .map((config) => config.path),
+    );
   } catch (error) {
     faults.push(`Could not read the destinations of the settings file. ${toErrorMessage(error)}`);
   }
@@ -42,7 +47,7 @@ async function listDestinationFolders(env: Env): Promise<string[]> {
     env,
     mayMigrate: false,
   });
-  return destinations.flatMap(({ kind, place: location }) => (kind === "folder" ? [location] : []));
+  return destinations.filter(({ kind }) => kind === "folder").map(({ place }) => place);
 }
 
 /** The file with the setup token stays until the next start, so only the database shows if setup is done. */

@@ -43,7 +43,10 @@ export const isServiceActive = (): boolean => runProgram(["systemctl", "is-activ
 /** Parses the output of `systemctl show`. */
 export function parseUnit(output: string): Unit | null {
   const getPropertyValues = (name: string) =>
-    output.split("\n").flatMap((line) => (line.startsWith(`${name}=`) ? [line.slice(name.length + 1)] : []));
+    output
+      .split("\n")
+      .filter((line) => line.startsWith(`${name}=`))
+      .map((line) => line.slice(name.length + 1));
   const getFirstValue = (name: string) => getPropertyValues(name)[0] ?? "";
   const splitPropertyValue = (name: string) =>
     [...getFirstValue(name).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(

@@ -52,7 +52,7 @@ export function toUnit(sample: string, { node, root }: Program): string {
 const formatChecksumComment = (text: string): string =>
   `# From snapkeep service install, which updates this file until you edit it. ${createHash("sha256").update(text).digest("hex").slice(0, 12)}`;
 
-/** Whether the unit is still as `toUnit` has written it. */
+/** Whether the unit is still as `buildUnitText` has written it. */
 export function isUnedited(unit: string): boolean {
   const [firstLine, ...rest] = unit.split("\n");
   return firstLine === formatChecksumComment(rest.join("\n"));

@@ -29,7 +29,7 @@ export async function listArchives(folder: string, keys: readonly string[], io: 
   const archives: FolderArchive[] = [];
   for (const folderFile of await listFilesOldestFirst(folder)) {
     if (neverChosen.test(folderFile.name.replaceAll(path.sep, "/"))) continue;
-    const archive = fromName(folderFile) ?? (await fromStart(folderFile, keys, io));
+    const archive = parseArchiveName(folderFile) ?? (await readArchiveFacts(folderFile, keys, io));
     if (archive !== null) archives.push(archive);
   }
   // Names only have seconds. Within one, the file that was written last comes first.
@@ -45,14 +45,14 @@ export async function openInFolder(file: string, keys: readonly string[], io: Co
 const readFileStart = (file: string): Promise<Buffer> =>
   readStart(file).catch((error: unknown) => Promise.reject(toUnreadableFileError(file, error)));
 
-function fromName({ file }: FolderFile): FolderArchive | null {
+function parseArchiveName({ file }: FolderFile): FolderArchive | null {
   const copy = parseCopyName(file.split(path.sep).slice(-3).join("/"));
   if (copy === null) return null;
   const { cluster, datacenter, takenAt } = copy;
   return { file, takenMs: takenAt.getTime(), cluster, datacenter, origins: [path.dirname(file)] };
 }
 
-async function fromStart({ file, changedMs }: FolderFile, keys: readonly string[], io: CommandIo) {
+async function readArchiveFacts({ file, changedMs }: FolderFile, keys: readonly string[], io: CommandIo) {
   const start = await readFileStart(file);
   if (detectFileKind(start).kind === "other" && !isEncrypted(start) && !/\.snap\b/.test(path.basename(file)))
     return null;

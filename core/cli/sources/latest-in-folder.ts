@@ -88,10 +88,11 @@ function selectOneDatacenter(
   archives: readonly FolderArchive[],
   search: FolderSearch,
 ): FolderArchive[] {
-  const fits = (name: string | null, flagValue: string | undefined) =>
+  const matchesFlag = (name: string | null, flagValue: string | undefined) =>
     flagValue === undefined || name === toSafeFolderName(flagValue.trim());
   const matches = archives.filter(
-    ({ cluster, datacenter }) => fits(cluster, search.cluster) && fits(datacenter, search.datacenter),
+    ({ cluster, datacenter }) =>
+      matchesFlag(cluster, search.cluster) && matchesFlag(datacenter, search.datacenter),
   );
   if (archives.length === 0 || selectLatestPerDatacenter(matches).length === 1) return matches;
   const fault =
@@ -109,10 +110,10 @@ function selectOneDatacenter(
  * So servers that were replaced one at a time still count as one datacenter.
  */
 function selectLatestPerDatacenter(newestFirst: readonly FolderArchive[]): FolderArchive[] {
-  const seen = new Set<string>();
+  const seenOrigins = new Set<string>();
   return newestFirst.filter(({ origins }) => {
-    const isFirst = !origins.some((origin) => seen.has(origin));
-    for (const origin of origins) seen.add(origin);
+    const isFirst = !origins.some((origin) => seenOrigins.has(origin));
+    for (const origin of origins) seenOrigins.add(origin);
     return isFirst;
   });
 }

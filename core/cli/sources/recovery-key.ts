@@ -54,8 +54,8 @@ export function wrapWithDecryption(
     try {
       const start = await takeStart(rest);
       if (isEncrypted(start) && keys.length === 0) await printToStderr(io, needsKeyText(archive.name));
-      const whole = prependChunk(start, rest);
-      yield* isEncrypted(start) && keys.length > 0 ? decryptChunks(whole) : whole;
+      const chunks = prependChunk(start, rest);
+      yield* isEncrypted(start) && keys.length > 0 ? decryptChunks(chunks) : chunks;
     } finally {
       await rest.return(undefined);
     }

@@ -27,7 +27,7 @@ import type { AccessService } from "./service.ts";
 
 /** What users can do with their own account, whatever their role. */
 const accountChangeDefaults = { permission: null, audit: "change" } as const;
-const look = { permission: null, audit: "none", input: z.object({}) } as const;
+const readDefaults = { permission: null, audit: "none", input: z.object({}) } as const;
 
 export function createAccountOperations(deps: { access: AccessService }) {
   const { account, secondFactor, passkeys, passwords, store, confirmation } = deps.access.own;
@@ -41,21 +41,21 @@ export function createAccountOperations(deps: { access: AccessService }) {
     password: string,
     field = "password",
   ) => {
-    const self = requireUserCaller(caller);
-    await passwords.assertCurrent({ userId: self.userId, password, address: request.address, field }, tx);
-    return self;
+    const user = requireUserCaller(caller);
+    await passwords.assertCurrent({ userId: user.userId, password, address: request.address, field }, tx);
+    return user;
   };
 
   const sessionsPart = {
     "account.get": defineOperation({
-      ...look,
+      ...readDefaults,
       output: accountView,
       auditAction: "account.get",
       target,
       run: ({ caller }) => account.get(requireUserCaller(caller)),
     }),
     "account.confirmation": defineOperation({
-      ...look,
+      ...readDefaults,
       output: confirmationView,
       signIn: "any",
       auditAction: "account.confirmation",
@@ -78,7 +78,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       },
     }),
     "account.sessions": defineOperation({
-      ...look,
+      ...readDefaults,
       output: sessionList,
       auditAction: "account.sessions",
       target,
@@ -183,7 +183,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
 
   const passkeyPart = {
     "account.passkeys": defineOperation({
-      ...look,
+      ...readDefaults,
       output: passkeyList,
       auditAction: "account.passkeys",
       target,

@@ -53,7 +53,7 @@ export const sessionRef = z.object({ id: idSchema });
 
 /** For changes of the user's own sign-in. */
 export const withPassword = z.object({ password: currentPassword });
-/** The same secret three times: as text, as a link, as a picture. */
+/** The new secret in three forms: as text, as a link and as a QR code. */
 export const totpBegun = z.object({
   secret: z.string(),
   uri: z.string(),

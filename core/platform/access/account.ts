@@ -17,25 +17,25 @@ export function createAccount(deps: {
 }) {
   const { store, clock } = deps;
   return {
-    async get(self: UserCaller): Promise<AccountView> {
-      const user = await store.findUser(self.userId);
+    async get(caller: UserCaller): Promise<AccountView> {
+      const user = await store.findUser(caller.userId);
       if (user === null) throw createNotFoundError("person");
       return {
         id: user.id,
-        name: self.name,
-        role: self.role,
-        grants: [...self.grants],
+        name: caller.name,
+        role: caller.role,
+        grants: [...caller.grants],
         grantsFrom: user.grantsFrom,
         breakGlass: user.breakGlass,
-        signedInWith: self.signedInWith,
+        signedInWith: caller.signedInWith,
         ways: toSignInMethods(user, deps.provider),
         recoveryCodesLeft: await deps.secondFactor.recoveryCodesLeft(user.id),
         passkeySupport: deps.passkeys.support,
       };
     },
 
-    async sessions(self: UserCaller): Promise<SessionView[]> {
-      const rows = await store.listSessions(self.userId, new Date(clock.nowMs()));
+    async sessions(caller: UserCaller): Promise<SessionView[]> {
+      const rows = await store.listSessions(caller.userId, new Date(clock.nowMs()));
       return rows.map((row) => ({
         id: row.id,
         startedAt: row.createdAt.toISOString(),
@@ -44,7 +44,7 @@ export function createAccount(deps: {
         address: row.ipAddress,
         userAgent: row.userAgent,
         signedInWith: row.signedInWith,
-        current: row.id === self.sessionId,
+        current: row.id === caller.sessionId,
       }));
     },
   };

@@ -2,7 +2,7 @@ import { isGlobalAdministrator, parseGrants } from "./grants.ts";
 import type { UserRow } from "./store.ts";
 
 export type LocalSignIn = "all" | "break-glass";
-type Candidate = Pick<UserRow, "id" | "grantsJson" | "breakGlass" | "disabledAt" | "accounts">;
+type LockoutCandidate = Pick<UserRow, "id" | "grantsJson" | "breakGlass" | "disabledAt" | "accounts">;
 
 export const isLocal = (user: Pick<UserRow, "accounts">): boolean =>
   user.accounts.some((account) => account.providerId === "credential");
@@ -11,16 +11,16 @@ export const isLocal = (user: Pick<UserRow, "accounts">): boolean =>
  * The administrators who can sign in without the identity provider. If only break-glass accounts are allowed and none
  * exists, all local administrators count, so that the setting can't lock everyone out.
  */
-export function listFallbackAdministrators<User extends Candidate>(
+export function listFallbackAdministrators<User extends LockoutCandidate>(
   users: readonly User[],
   mode: LocalSignIn,
 ): User[] {
-  const local = users.filter(
+  const localAdministrators = users.filter(
     (user) =>
       user.disabledAt === null && isLocal(user) && isGlobalAdministrator(parseGrants(user.grantsJson)),
   );
-  const breakGlass = local.filter((user) => user.breakGlass);
-  return mode === "all" || breakGlass.length === 0 ? local : breakGlass;
+  const breakGlass = localAdministrators.filter((user) => user.breakGlass);
+  return mode === "all" || breakGlass.length === 0 ? localAdministrators : breakGlass;
 }
 
 /**
@@ -29,14 +29,14 @@ export function listFallbackAdministrators<User extends Candidate>(
  * @returns why the change from `before` to `after` is rejected, or null.
  */
 export function describeAdministratorLockout(
-  before: readonly Candidate[],
-  after: readonly Candidate[],
+  before: readonly LockoutCandidate[],
+  after: readonly LockoutCandidate[],
   { mode, provider, unproven }: { mode: LocalSignIn; provider: string | null; unproven: ReadonlySet<string> },
 ): string | null {
-  const isProven = ({ id }: Candidate) => !unproven.has(id);
-  const isLastRemoved = (counts: (candidate: Candidate) => boolean) =>
-    listFallbackAdministrators(before, mode).some(counts) &&
-    !listFallbackAdministrators(after, mode).some(counts);
+  const isProven = ({ id }: LockoutCandidate) => !unproven.has(id);
+  const isLastRemoved = (isCounted: (candidate: LockoutCandidate) => boolean) =>
+    listFallbackAdministrators(before, mode).some(isCounted) &&
+    !listFallbackAdministrators(after, mode).some(isCounted);
   if (!isLastRemoved(isProven) && !isLastRemoved(() => true)) return null;
   return provider === null
     ? "This is the last administrator for all clusters. Add another one first."

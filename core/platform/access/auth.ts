@@ -45,13 +45,15 @@ const serverOnlyPlugin = {
         return { token: session.token };
       },
     ),
-    /** Whose second factor is being waited for in this browser. */
+    /** The user whose second factor this browser still has to enter. */
     pendingSecondFactor: createAuthEndpoint.serverOnly({ method: "GET" }, async (ctx) => {
       const cookie = ctx.context.createAuthCookie("two_factor");
       const identifier = await ctx.getSignedCookie(cookie.name, ctx.context.secret);
       if (typeof identifier !== "string") return null;
-      const waiting = await ctx.context.internalAdapter.findVerificationValue(identifier);
-      return waiting === null || waiting.expiresAt < new Date() ? null : { userId: waiting.value };
+      const verification = await ctx.context.internalAdapter.findVerificationValue(identifier);
+      return verification === null || verification.expiresAt < new Date()
+        ? null
+        : { userId: verification.value };
     }),
   },
 };

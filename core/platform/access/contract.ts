@@ -48,7 +48,7 @@ export const permissionsOfRole: Record<Role, readonly Permission[]> = {
 
 export type AccessDecision = { allowed: true } | { allowed: false; reason: string };
 
-const holds = (grant: Grant, permission: Permission): boolean => {
+const hasPermission = (grant: Grant, permission: Permission): boolean => {
   const knownRole = roles.find((role) => role === grant.role);
   return knownRole !== undefined && permissionsOfRole[knownRole].includes(permission);
 };
@@ -68,29 +68,29 @@ export function evaluateAccess(
 ): AccessDecision {
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];
-  const able = lists.map((grants) => grants.filter((grant) => holds(grant, permission)));
-  const needed = formatNeededRoles(permission);
-  if (able.some((grants) => grants.length === 0)) {
-    const hasOwnGrant = able[0]?.length !== 0;
+  const permittingLists = lists.map((grants) => grants.filter((grant) => hasPermission(grant, permission)));
+  const neededRoles = formatNeededRoles(permission);
+  if (permittingLists.some((grants) => grants.length === 0)) {
+    const hasOwnGrant = permittingLists[0]?.length !== 0;
     return {
       allowed: false,
       reason: hasOwnGrant
-        ? `The token's creator no longer has the ${needed} role`
-        : `Requires the ${needed} role`,
+        ? `The token's creator no longer has the ${neededRoles} role`
+        : `Requires the ${neededRoles} role`,
     };
   }
   if (scopes === null) return { allowed: true };
-  const missing = scopes.find(
-    (scope) => !able.every((grants) => grants.some((grant) => covers(grant, scope))),
+  const uncoveredScope = scopes.find(
+    (scope) => !permittingLists.every((grants) => grants.some((grant) => covers(grant, scope))),
   );
-  if (missing === undefined) return { allowed: true };
+  if (uncoveredScope === undefined) return { allowed: true };
   const where =
-    missing.clusterId === null
+    uncoveredScope.clusterId === null
       ? "for all clusters"
-      : missing.datacenter === null
+      : uncoveredScope.datacenter === null
         ? "for the whole cluster"
         : "there";
-  return { allowed: false, reason: `Requires the ${needed} role ${where}` };
+  return { allowed: false, reason: `Requires the ${neededRoles} role ${where}` };
 }
 
 /**
@@ -104,12 +104,13 @@ export const canReadForeignMessages = (caller: Caller): boolean =>
 export type Reach = readonly Scope[] | null;
 
 export function computeReach(rights: Rights, permission: Permission): Reach {
-  const filterPermitting = (grants: readonly Grant[]) => grants.filter((grant) => holds(grant, permission));
+  const filterPermitting = (grants: readonly Grant[]) =>
+    grants.filter((grant) => hasPermission(grant, permission));
   const ownGrants = filterPermitting(rights.grants);
-  const both =
+  const effectiveGrants =
     rights.within === undefined ? ownGrants : intersectGrants(ownGrants, filterPermitting(rights.within));
-  if (both.some((grant) => grant.clusterId === null)) return null;
-  return both.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
+  if (effectiveGrants.some((grant) => grant.clusterId === null)) return null;
+  return effectiveGrants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
 }
 
 /** The scopes that a role of each list covers. */

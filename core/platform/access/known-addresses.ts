@@ -8,7 +8,7 @@ const addressesMax = 20;
 const stored = z.array(z.object({ from: z.string(), atMs: z.number() }));
 const storedAddresses = defineStoredJson("the sign-in addresses of a user", stored);
 
-async function read(store: AccessStore, clock: Clock, userId: string) {
+async function readRecentAddresses(store: AccessStore, clock: Clock, userId: string) {
   const text = await store.readSetting(userKeys.addresses(userId));
   const since = clock.nowMs() - keptMs;
   return storedAddresses.readOr(text, []).filter((entry) => entry.atMs > since);
@@ -20,7 +20,7 @@ export async function listKnownAddresses(
   clock: Clock,
   userId: string,
 ): Promise<string[]> {
-  return (await read(store, clock, userId)).map((entry) => entry.from);
+  return (await readRecentAddresses(store, clock, userId)).map((entry) => entry.from);
 }
 
 export async function noteAddress(
@@ -29,7 +29,7 @@ export async function noteAddress(
   userId: string,
   from: string,
 ): Promise<void> {
-  const others = (await read(store, clock, userId)).filter((entry) => entry.from !== from);
+  const others = (await readRecentAddresses(store, clock, userId)).filter((entry) => entry.from !== from);
   const addresses = [{ from, atMs: clock.nowMs() }, ...others].slice(0, addressesMax);
   await store.writeSetting(userKeys.addresses(userId), JSON.stringify(addresses));
 }

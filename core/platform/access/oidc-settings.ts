@@ -61,8 +61,8 @@ export function readOidcSettings(env: Env): OidcSettings | null {
 /** Codes and keys are sent to the issuer, so plain HTTP is only allowed on the Snapkeep host itself. */
 function validateIssuer(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
-  const local = url !== null && ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
-  if (url === null || !(url.protocol === "https:" || (url.protocol === "http:" && local)))
+  const isLoopback = url !== null && ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
+  if (url === null || !(url.protocol === "https:" || (url.protocol === "http:" && isLoopback)))
     throw createSettingError("SNAPKEEP_OIDC_ISSUER", "must be an https address");
   if (url.search !== "" || url.hash !== "")
     throw createSettingError("SNAPKEEP_OIDC_ISSUER", "must be the issuer URL without a query string");
@@ -98,6 +98,6 @@ function splitCommaList(text: string | undefined): string[] {
     .filter(Boolean);
 }
 
-function createSettingError(variable: string, words: string, cause?: unknown): AppError {
-  return new AppError({ code: "invalid_input", userMessage: `${variable} ${words}.`, cause });
+function createSettingError(variable: string, problem: string, cause?: unknown): AppError {
+  return new AppError({ code: "invalid_input", userMessage: `${variable} ${problem}.`, cause });
 }

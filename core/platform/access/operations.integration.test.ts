@@ -52,7 +52,7 @@ it("a user is created, promoted, disabled and removed, and the audit log has eac
   expect(stored).not.toContain(made.password);
 });
 
-it("the last administrator's own hand is stayed, too, and the refusal is in the log", async () => {
+it("the last administrator can't lock out their own account, and the refusal is in the log", async () => {
   const disable = verdict(snapkeep.execute("people.disable", { id: ada.userId }, ada));
   expect(await disable).toBe(
     "conflict: This is the last administrator for all clusters. Add another one first.",
@@ -75,7 +75,7 @@ it("the administrator of one cluster can't manage users", async () => {
   }
 });
 
-it("one's own password, sessions and codes are changed by the current password, and never by a program", async () => {
+it("users change their own password, sessions and codes with the current password, and programs can't", async () => {
   const run = snapkeep.execute;
   const elsewhere = sessionOf(await signIn("ada", password));
   expect((await run("account.sessions", {}, ada)).sessions.map((row) => row.current).sort()).toEqual([

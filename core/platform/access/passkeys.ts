@@ -20,7 +20,7 @@ const passkeysMax = 20;
  * move to a host with an older Node.
  */
 const algorithms = [-8, -7, -257];
-const askingUser = { residentKey: "required", userVerification: "required" } as const;
+const authenticatorSelectionRules = { residentKey: "required", userVerification: "required" } as const;
 
 export type Passkeys = ReturnType<typeof createPasskeys>;
 
@@ -68,7 +68,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
         userID: new TextEncoder().encode(userId),
         supportedAlgorithmIDs: algorithms,
         attestationType: "none",
-        authenticatorSelection: askingUser,
+        authenticatorSelection: authenticatorSelectionRules,
         excludeCredentials: existingPasskeys.map((row) => ({
           id: row.credentialID,
           ...parseTransports(row.transports),
@@ -82,15 +82,15 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
     async finish(userId: string, name: string, response: unknown, tx: Tx): Promise<PasskeyView> {
       assertAvailable();
       const answer = response as RegistrationResponseJSON;
-      const checked = await verifyRegistrationResponse({
+      const verification = await verifyRegistrationResponse({
         ...expected,
         supportedAlgorithmIDs: algorithms,
         response: answer,
         expectedChallenge: (challenge) => challenges.take(challenge, userId),
       }).catch(() => null);
-      const made = checked?.registrationInfo;
-      if (checked?.verified !== true || made === undefined) throw createNotAcceptedError();
-      if ((await store.findPasskey(made.credential.id)) !== null) {
+      const registration = verification?.registrationInfo;
+      if (verification?.verified !== true || registration === undefined) throw createNotAcceptedError();
+      if ((await store.findPasskey(registration.credential.id)) !== null) {
         throw new AppError({ code: "conflict", userMessage: "This passkey is already registered." });
       }
       const row = await store.addPasskey(
@@ -98,14 +98,14 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
           id: randomBytes(12).toString("base64url"),
           name,
           userId,
-          publicKey: Buffer.from(made.credential.publicKey).toString("base64"),
-          credentialID: made.credential.id,
-          counter: made.credential.counter,
-          deviceType: made.credentialDeviceType,
-          backedUp: made.credentialBackedUp,
-          transports: made.credential.transports?.join(",") ?? null,
+          publicKey: Buffer.from(registration.credential.publicKey).toString("base64"),
+          credentialID: registration.credential.id,
+          counter: registration.credential.counter,
+          deviceType: registration.credentialDeviceType,
+          backedUp: registration.credentialBackedUp,
+          transports: registration.credential.transports?.join(",") ?? null,
           createdAt: new Date(clock.nowMs()),
-          aaguid: made.aaguid,
+          aaguid: registration.aaguid,
         },
         tx,
       );
@@ -133,7 +133,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
       const answer = response as AuthenticationResponseJSON;
       const row = await store.findPasskey(String(answer.id));
       if (row === null) throw createNotAcceptedError("unauthenticated");
-      const checked = await verifyAuthenticationResponse({
+      const verification = await verifyAuthenticationResponse({
         ...expected,
         response: answer,
         expectedChallenge: (challenge) => challenges.take(challenge, null),
@@ -144,8 +144,8 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
           ...parseTransports(row.transports),
         },
       }).catch(() => null);
-      if (checked?.verified !== true) throw createNotAcceptedError("unauthenticated");
-      await store.setPasskeyCounter(row.id, checked.authenticationInfo.newCounter);
+      if (verification?.verified !== true) throw createNotAcceptedError("unauthenticated");
+      await store.setPasskeyCounter(row.id, verification.authenticationInfo.newCounter);
       return { userId: row.userId, passkey: row.name ?? "passkey" };
     },
   };
@@ -181,23 +181,23 @@ const challengesMax = 10_000;
  * oldest. After a restart, users repeat the sign-in.
  */
 function createChallenges(clock: Clock) {
-  const waiting = new Map<string, { userId: string | null; untilMs: number }>();
+  const openChallenges = new Map<string, { userId: string | null; untilMs: number }>();
 
   return {
     add(challenge: string, userId: string | null): void {
       const nowMs = clock.nowMs();
-      for (const [key, entry] of waiting) {
-        if (entry.untilMs > nowMs && waiting.size < challengesMax) break;
-        waiting.delete(key);
+      for (const [key, entry] of openChallenges) {
+        if (entry.untilMs > nowMs && openChallenges.size < challengesMax) break;
+        openChallenges.delete(key);
       }
-      waiting.set(challenge, { userId, untilMs: nowMs + lifeMs });
+      openChallenges.set(challenge, { userId, untilMs: nowMs + lifeMs });
     },
 
     /** @returns whether the challenge is known, belongs to this user, is recent and unused. */
     take(challenge: string, userId: string | null): boolean {
-      const entry = waiting.get(challenge);
+      const entry = openChallenges.get(challenge);
       if (entry === undefined || entry.userId !== userId) return false;
-      waiting.delete(challenge);
+      openChallenges.delete(challenge);
       return entry.untilMs > clock.nowMs();
     },
   };

@@ -9,7 +9,7 @@ import type { Throttle } from "./throttle.ts";
 export type Passwords = ReturnType<typeof createPasswords>;
 
 /** An entered password, its form field, and the client's address. */
-type Typed = { userId: string; password: string; address: string; field: string };
+type EnteredPassword = { userId: string; password: string; address: string; field: string };
 
 /** Local passwords and one-time passwords. */
 export function createPasswords(deps: {
@@ -29,7 +29,7 @@ export function createPasswords(deps: {
     await store.setPasswordHash(userId, await hasher.hash(password), tx);
   }
 
-  async function assertOther(userId: string, password: string, tx?: Tx): Promise<void> {
+  async function assertNotCurrent(userId: string, password: string, tx?: Tx): Promise<void> {
     if (!(await isRight(userId, password, tx))) return;
     throw new AppError({
       code: "invalid_input",
@@ -53,26 +53,26 @@ export function createPasswords(deps: {
      * Confirms the password before a signed-in user changes their account, so that an unlocked screen isn't enough.
      * @throws AppError `invalid_input` if it is wrong, `conflict` if the user has no local password.
      */
-    async assertCurrent({ userId, password, address, field }: Typed, tx: Tx): Promise<void> {
+    async assertCurrent({ userId, password, address, field }: EnteredPassword, tx: Tx): Promise<void> {
       if ((await store.passwordHash(userId, tx)) === null) {
         throw new AppError({
           code: "conflict",
           userMessage: "This account signs in through the identity provider and has no password.",
         });
       }
-      const forgive = throttle.begin(`password ${userId}`, address, true);
+      const markSucceeded = throttle.begin(`password ${userId}`, address, true);
       if (!(await isRight(userId, password, tx)))
         throw new AppError({
           code: "invalid_input",
           field,
           userMessage: "The current password is wrong.",
         });
-      forgive();
+      markSucceeded();
     },
 
     /** @throws AppError `invalid_input` if the password didn't change. */
     async change(userId: string, password: string, tx: Tx): Promise<void> {
-      await assertOther(userId, password, tx);
+      await assertNotCurrent(userId, password, tx);
       await set(userId, password, tx);
       await store.removeSetting(userKeys.oneTime(userId), tx);
     },
@@ -107,7 +107,7 @@ export function createPasswords(deps: {
      */
     async choose(userId: string, password: string, tx: Tx): Promise<boolean> {
       if ((await store.removeSetting(userKeys.oneTime(userId), tx)).count === 0) return false;
-      await assertOther(userId, password, tx);
+      await assertNotCurrent(userId, password, tx);
       await set(userId, password, tx);
       return true;
     },

@@ -39,8 +39,9 @@ export function isAllowedDomain(
   { allowedDomains: domains, trustEmail }: Pick<OidcSettings, "allowedDomains" | "trustEmail">,
 ): boolean {
   if (domains.length === 0) return true;
-  const said = claims.email_verified;
-  const verified = said === true || said === "true" || (said === undefined && trustEmail);
+  const verifiedClaim = claims.email_verified;
+  const verified =
+    verifiedClaim === true || verifiedClaim === "true" || (verifiedClaim === undefined && trustEmail);
   // Exactly one @: mail programs disagree about the domain of `a@one@other`.
   const [, domain] = typeof claims.email === "string" ? (/^[^@\s]+@([^@\s]+)$/.exec(claims.email) ?? []) : [];
   return verified && domain !== undefined && domains.includes(domain.toLowerCase());
@@ -52,10 +53,10 @@ export function findUndecidedChecks(
   settings: OidcSettings,
 ): { domain?: boolean; groups?: boolean } {
   const { allowedDomains, groupRoles, groupsClaim } = settings;
-  const atBest = { email: `user@${allowedDomains[0]}`, email_verified: true, ...idToken };
-  const atWorst = { email: "", email_verified: false, ...idToken };
+  const bestCaseClaims = { email: `user@${allowedDomains[0]}`, email_verified: true, ...idToken };
+  const worstCaseClaims = { email: "", email_verified: false, ...idToken };
   return {
-    domain: isAllowedDomain(atBest, settings) !== isAllowedDomain(atWorst, settings),
+    domain: isAllowedDomain(bestCaseClaims, settings) !== isAllowedDomain(worstCaseClaims, settings),
     groups: groupRoles.length > 0 && getNestedClaim(idToken, groupsClaim) === undefined,
   };
 }

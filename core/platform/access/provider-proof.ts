@@ -27,19 +27,19 @@ export function hasTwoFactorClaim(
 /**
  * What the policy asks of the provider, as parameters of the redirect. The browser can remove them, so only the claims
  * of the ID token count.
- * @param again the user must authenticate, even with a session at the provider.
+ * @param mustReauthenticate the user must authenticate, even with a session at the provider.
  */
 export function buildProviderAuthParams(
   policy: SignInPolicy,
   settings: OidcSettings,
-  again: boolean,
+  mustReauthenticate: boolean,
 ): Record<string, string> {
   const asksLevel = policy.twoFactor !== "off" && settings.twoFactorAcr.length > 0;
   const asksMethods = policy.twoFactor !== "off" && !policy.providerEnforcesTwoFactor;
   return {
     ...(asksMethods ? { claims: methodsRequest } : {}),
     ...(asksLevel ? { acr_values: settings.twoFactorAcr.join(" ") } : {}),
-    ...(again ? { prompt: "login", max_age: "0" } : {}),
+    ...(mustReauthenticate ? { prompt: "login", max_age: "0" } : {}),
   };
 }
 
@@ -50,12 +50,12 @@ export function buildProviderAuthParams(
  */
 export async function resolveAuthTime(
   claims: Claims,
-  { issuer, again }: { issuer: string; again: boolean },
+  { issuer, again: mustReauthenticate }: { issuer: string; again: boolean },
   store: AccessStore,
   nowMs: number,
 ): Promise<Date> {
   const sendsTime = (await store.readSetting(sendsTimeKey)) === issuer;
-  if (typeof claims.auth_time !== "number") return new Date(again && !sendsTime ? nowMs : 0);
+  if (typeof claims.auth_time !== "number") return new Date(mustReauthenticate && !sendsTime ? nowMs : 0);
   if (!sendsTime) await store.writeSetting(sendsTimeKey, issuer);
   return new Date(Math.max(0, Math.min(nowMs, claims.auth_time * 1_000)));
 }

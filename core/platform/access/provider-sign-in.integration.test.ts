@@ -127,7 +127,7 @@ describe("signing in with the identity provider", () => {
     expect((await fixture.db.prisma.session.findFirst())?.ipAddress).toBe(address);
   });
 
-  it("keeps no token of the provider, in no column", async () => {
+  it("stores none of the provider's tokens in any column", async () => {
     await signedIn("grace");
     const [account] = await fixture.db.prisma.account.findMany();
     expect(account).toMatchObject({ accessToken: null, refreshToken: null, idToken: null, password: null });
@@ -190,7 +190,7 @@ describe("signing in with the identity provider", () => {
 });
 
 describe("users of the identity provider are rejected", () => {
-  it("when no group of theirs has a role, without an account made for them", async () => {
+  it("if none of their groups has a role, and no account is created", async () => {
     expect(await signIn("mallory")).toMatchObject({ problem: "groups", who: "mallory@acme.example" });
     expect(await fixture.db.prisma.user.count()).toBe(0);
     await nobodyCameIn();
@@ -227,7 +227,7 @@ describe("users of the identity provider are rejected", () => {
     ["groups", { groups: [] }],
     ["domain", { email: "linus@elsewhere.example" }],
   ])(
-    "and keep nothing of an earlier sign-in: no session, and no rights for their API tokens (%s)",
+    "and keep nothing of an earlier sign-in: no session, and no permissions for their API tokens (%s)",
     async (problem, change) => {
       const { caller, setCookies } = await signedIn("linus");
       const other = await signedIn("grace");
@@ -259,7 +259,7 @@ describe("users of the identity provider are rejected", () => {
     await nobodyCameIn();
   });
 
-  it("with an address of which a provider like Microsoft Entra says nothing, until an administrator vouches for it", async () => {
+  it("with an address whose verification the provider doesn't report, like Microsoft Entra, until an administrator trusts such addresses", async () => {
     const { grace } = okta.people;
     delete grace?.email_verified;
     const trusting = fixture.build({ oidc: settings({ trustEmail: true }) });
@@ -311,7 +311,7 @@ describe("users of the identity provider are rejected", () => {
     await nobodyCameIn();
   });
 
-  it("with a made-up code, and when the provider itself says no", async () => {
+  it("with a made-up code, and when the provider refuses them", async () => {
     const { url, browser } = await away();
     const state = new URL(url).searchParams.get("state") ?? "";
     const query = new URLSearchParams({ code: "made-up", state, iss: okta.issuer });
@@ -342,13 +342,13 @@ describe("while the identity provider is down", () => {
     expect(await signIn("grace")).toHaveProperty("caller");
   });
 
-  it("with local sign-in for break-glass accounts alone, the others are sent to the provider", async () => {
+  it("if only break-glass accounts can sign in locally, other users are sent to the provider", async () => {
     const access = fixture.build({ localSignIn: "break-glass" });
     await fixture.addUser("ada", "administrator");
     await fixture.addUser("bob", "administrator");
     const local = (username: string) =>
       verdict(access.signIn({ username, password }, new Headers(), address));
-    // No user is marked for emergencies yet, so the setting locks out nobody.
+    // No break-glass account exists yet, so the setting locks out nobody.
     expect(await local("bob")).toBe("ok");
     await fixture.addUser("glass", "administrator", { breakGlass: true });
     expect(await local("bob")).toBe(
@@ -418,7 +418,7 @@ describe("if the userinfo endpoint fails", () => {
   });
 });
 
-it("another issuer's discovery document is not believed", async () => {
+it("another issuer's discovery document is rejected", async () => {
   const { port } = new URL(okta.issuer);
   const access = fixture.build({ oidc: settings({ issuer: `http://localhost:${port}` }) });
   expect(await verdict(away(access))).toBe("conflict: Okta is not responding. Local accounts still work.");

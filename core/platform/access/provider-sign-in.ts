@@ -36,7 +36,7 @@ type ProviderAttempt = Attempt & {
   who: string | null;
 };
 
-/** Other roles after a sign-in. `from`: the groups that gave them. */
+/** A change of a user's roles at a sign-in. `from`: the groups that gave the new ones. */
 export type GroupRoles = {
   provider: string;
   userId: string;
@@ -82,14 +82,14 @@ export function createProviderSignIn(deps: {
     const provider = toProviderConfig(
       { ...settings, clientSecret },
       await fetchDiscoveryDocument(settings.issuer, deps.proxies),
-      judge,
+      evaluateClaims,
     );
     created = { auth: deps.createAuth(provider), clientSecret };
     return created.auth;
   }
 
   /** Stores the groups' roles in the attempt. The user gets them when the session starts. */
-  async function judge(claims: Claims, isPartial: boolean): Promise<boolean> {
+  async function evaluateClaims(claims: Claims, isPartial: boolean): Promise<boolean> {
     const attempt = getCurrentSignInAttempt() as ProviderAttempt | null;
     if (attempt === null) return false;
     attempt.who = deriveProviderUserName(claims, settings.issuer);
@@ -99,9 +99,10 @@ export function createProviderSignIn(deps: {
       settings,
       deps.findCluster,
     );
-    const isCut = hasTooManyGroups(claims, settings.groupsClaim);
+    const areGroupsOmitted = hasTooManyGroups(claims, settings.groupsClaim);
     if (!undecided.domain && !isAllowedDomain(claims, settings)) attempt.problem = "domain";
-    else if (!undecided.groups && granted === null) attempt.problem = isCut ? "many-groups" : "groups";
+    else if (!undecided.groups && granted === null)
+      attempt.problem = areGroupsOmitted ? "many-groups" : "groups";
     if (attempt.problem !== null) {
       await revokeAccess(claims);
       return false;
@@ -110,7 +111,7 @@ export function createProviderSignIn(deps: {
       attempt.problem = "unreachable";
       return false;
     }
-    if (isCut) granted.from += `, since ${settings.name} didn't send the groups: too many`;
+    if (areGroupsOmitted) granted.from += `, since ${settings.name} didn't send the groups: too many`;
     attempt.granted = granted;
     const request = { issuer: settings.issuer, again: (await getOAuthState())?.again === true };
     attempt.proof = {
@@ -226,8 +227,8 @@ export function createProviderSignIn(deps: {
 }
 
 async function awaitWithTimeout(work: Promise<Response>): Promise<Response | null> {
-  const late = new Promise<null>((resolve) => setTimeout(() => resolve(null), exchangeMs).unref());
-  return Promise.race([work.catch(() => null), late]);
+  const timeout = new Promise<null>((resolve) => setTimeout(() => resolve(null), exchangeMs).unref());
+  return Promise.race([work.catch(() => null), timeout]);
 }
 
 /** The library reports errors as a code in its redirect URL. */

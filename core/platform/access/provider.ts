@@ -68,13 +68,13 @@ export async function fetchDiscoveryDocument(issuer: string, proxies: Proxies): 
 /**
  * The settings of the sign-in library for the provider: PKCE with S256, state and nonce. The ID token is verified
  * against the issuer, the client and the published keys before its claims are used.
- * @param judge decides about the claims. Rejected users get no account and no session. `isPartial`: the userinfo
+ * @param evaluateClaims decides about the claims. Rejected users get no account and no session. `isPartial`: the userinfo
  * endpoint has failed, so a missing claim is unknown.
  */
 export function toProviderConfig(
   settings: OidcSettings,
   discovered: Discovered,
-  judge: (claims: Claims, isPartial: boolean) => Promise<boolean>,
+  evaluateClaims: (claims: Claims, isPartial: boolean) => Promise<boolean>,
 ): GenericOAuthConfig {
   return {
     providerId,
@@ -96,11 +96,13 @@ export function toProviderConfig(
     accountSubject: ({ tokens }) => toProviderAccountId(settings, decodeClaims(tokens.idToken)),
     getUserInfo: async (tokens) => {
       if (tokens.idToken === undefined || tokens.idToken === "") return null;
-      const signed = decodeClaims(tokens.idToken);
-      const more = await readUserInfo(settings, discovered, signed, tokens.accessToken).catch(() => null);
-      const claims = { ...more, ...signed };
+      const signedClaims = decodeClaims(tokens.idToken);
+      const userInfoClaims = await readUserInfo(settings, discovered, signedClaims, tokens.accessToken).catch(
+        () => null,
+      );
+      const claims = { ...userInfoClaims, ...signedClaims };
       if (typeof claims.sub !== "string" || claims.sub === "") return null;
-      if (!(await judge(claims, more === null))) return null;
+      if (!(await evaluateClaims(claims, userInfoClaims === null))) return null;
       // A unique address, so that an identity is never merged with an account by its email.
       const mailbox = createHash("sha256")
         .update(`${settings.issuer} ${claims.sub}`)

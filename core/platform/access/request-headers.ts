@@ -8,16 +8,16 @@ const cookieCharsMax = 16_384;
  * cookies.
  */
 export function toAuthLibraryHeaders(headers: Headers, address: string, cookies: string | null): Headers {
-  const only = new Headers({ [addressHeader]: address });
+  const libraryHeaders = new Headers({ [addressHeader]: address });
   const userAgent = headers.get("user-agent");
-  if (userAgent !== null) only.set("user-agent", userAgent.slice(0, 300));
+  if (userAgent !== null) libraryHeaders.set("user-agent", userAgent.slice(0, 300));
   const line = (headers.get("cookie") ?? "").slice(0, cookieCharsMax);
-  if (cookies === null) return only;
+  if (cookies === null) return libraryHeaders;
   const pairs = line
     .split(/;\s*/)
     .filter((pair) => pair.split("=")[0]?.endsWith(cookies) === true && pair !== "");
-  if (pairs.length > 0) only.set("cookie", pairs.join("; "));
-  return only;
+  if (pairs.length > 0) libraryHeaders.set("cookie", pairs.join("; "));
+  return libraryHeaders;
 }
 
 /** Converts the cookies of a response to the header of the next request. */

@@ -51,7 +51,7 @@ const withRecovery = (browser: Headers, recoveryCode: string) =>
   fixture.access.secondFactor({ recoveryCode }, browser, address);
 
 describe("an authenticator app", () => {
-  it("is set up by a link that apps read, a picture of it, and one right code", async () => {
+  it("is set up with a link for apps or its QR code, and one correct code", async () => {
     const bob = await fixture.addUser("bob");
     const { secondFactor } = fixture.access.own;
     const begun = await fixture.db.transaction((tx) => secondFactor.begin(bob, "bob", tx));
@@ -77,7 +77,7 @@ describe("an authenticator app", () => {
     expect(await fixture.access.authenticate(cookies)).toEqual(caller);
   });
 
-  it("shows codes that work once, also in another browser, and an older one never again", async () => {
+  it("has codes that work once, also in another browser, and an older code never works again", async () => {
     const [one, two, three] = [await firstStep(), await firstStep(), await firstStep()];
     const code = codeNow();
     expect((await withCode(one, code)).next).toBe("done");
@@ -86,14 +86,14 @@ describe("an authenticator app", () => {
     expect((await withCode(two, codeNow(1))).next).toBe("done");
   });
 
-  it("shows a code that lets in one of two that use it at the same moment", async () => {
+  it("has codes that admit only one of two simultaneous sign-ins", async () => {
     const browsers = [await firstStep(), await firstStep()];
     const verdicts = await Promise.all(browsers.map((browser) => verdict(withCode(browser, codeNow()))));
     expect(verdicts.sort()).toEqual(["ok", wrong]);
     expect(await fixture.db.prisma.session.count()).toBe(1);
   });
 
-  it("is not guessed: five wrong codes end it there, the right one included", async () => {
+  it("can't be guessed: after five wrong codes, the sign-in also refuses the right one", async () => {
     const browser = await firstStep();
     for (let i = 0; i < 5; i += 1) expect(await verdict(withCode(browser, "000000"))).toBe(wrong);
     expect(await verdict(withCode(browser, codeNow()))).toMatch(/^rate_limited/);
@@ -101,7 +101,7 @@ describe("an authenticator app", () => {
     expect(await verdict(withCode(browser, codeNow(), "10.0.0.9"))).toBe(tooLong);
   });
 
-  it("closes after ten wrong codes in a row, wherever they come from", async () => {
+  it("is locked after ten wrong codes in a row, from any addresses", async () => {
     for (let i = 0; i < 10; i += 1) {
       expect(await verdict(withCode(await firstStep(), "000000", `10.1.0.${i}`))).toBe(wrong);
     }
@@ -126,7 +126,7 @@ describe("an authenticator app", () => {
     expect(caller.name).toBe("ada");
   });
 
-  it("leaves neither its secret nor a recovery code to be read in the records", async () => {
+  it("leaves neither its secret nor a recovery code readable in the database", async () => {
     const row = await fixture.db.prisma.twoFactor.findFirst();
     const stored = JSON.stringify(row);
     expect(stored).not.toContain(app.secret.base32);
@@ -145,7 +145,7 @@ describe("a recovery code", () => {
     expect((await withRecovery(await firstStep(), second)).next).toBe("done");
   });
 
-  it("lets in one of two that use it at the same moment", async () => {
+  it("admits only one of two simultaneous sign-ins", async () => {
     const browsers = [await firstStep(), await firstStep()];
     const [code = ""] = recoveryCodes;
     const answers = await Promise.allSettled(browsers.map((browser) => withRecovery(browser, code)));
@@ -153,7 +153,7 @@ describe("a recovery code", () => {
     expect(await fixture.db.prisma.session.count()).toBe(1);
   });
 
-  it("is worthless after new ones were made", async () => {
+  it("is invalid after new codes were created", async () => {
     const { secondFactor } = fixture.access.own;
     const fresh = await fixture.db.transaction((tx) => secondFactor.newRecoveryCodes(userId, tx));
     expect(await verdict(withRecovery(await firstStep(), recoveryCodes[0] ?? ""))).toBe(wrongRecovery);
@@ -170,7 +170,7 @@ describe("a one-time password", () => {
     given = await fixture.addNewcomer("bob");
   });
 
-  it("begins no session before another one is chosen, and never works again", async () => {
+  it("starts no session before a new password is chosen, and never works again", async () => {
     expect(await signIn(given)).toEqual({ next: "password", caller: null, setCookies: [] });
     expect(await fixture.db.prisma.session.count()).toBe(0);
     expect(await verdict(signIn(given, given))).toMatch(/^invalid_input: This is your current password/);
@@ -180,7 +180,7 @@ describe("a one-time password", () => {
     expect((await signIn(own)).next).toBe("done");
   });
 
-  it("lets in one of two that choose another one with it at the same moment", async () => {
+  it("admits only one of two sign-ins that choose a new password with it at the same moment", async () => {
     const all = await Promise.allSettled([signIn(given, own), signIn(given, `${own} too`), signIn(given)]);
     const sessions = all.filter((one) => one.status === "fulfilled" && one.value.next === "done");
     expect(sessions).toHaveLength(1);

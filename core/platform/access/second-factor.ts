@@ -12,7 +12,7 @@ import { generateRandomText } from "./one-time-password.ts";
 import { type AccessStore, userKeys } from "./store.ts";
 
 /** The defaults of authenticator apps. */
-const form = { algorithm: "SHA1", digits: 6, period: 30 } as const;
+const totpDefaults = { algorithm: "SHA1", digits: 6, period: 30 } as const;
 const secretBytes = 20;
 const recoveryCodeCount = 10;
 /** The library's prefix for secrets in base 32. */
@@ -33,10 +33,10 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   const decrypt = async (data: string) =>
     symmetricDecrypt({ key: await loadEncryptionKey(), data }).catch(() => null);
   const createTotp = (secret: string, name = "") =>
-    new TOTP({ ...form, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
+    new TOTP({ ...totpDefaults, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
 
   /** The app stays in force after its key is lost, because otherwise a password alone would sign in. */
-  async function open(row: StoredApp, field: "secret" | "backupCodes", tx?: Tx): Promise<string> {
+  async function decryptOrThrow(row: StoredApp, field: "secret" | "backupCodes", tx?: Tx): Promise<string> {
     const text = await decrypt(row[field]);
     if (text !== null) return text;
     const name = (await store.findUser(row.userId, tx))?.username ?? "NAME";
@@ -47,10 +47,10 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
 
   /** @returns the time step that this code belongs to, now or half a minute to either side; null for none. */
   async function findCodeTimeStep(row: StoredApp, code: string, tx?: Tx): Promise<number | null> {
-    const secret = (await open(row, "secret", tx)).slice(secretMark.length);
+    const secret = (await decryptOrThrow(row, "secret", tx)).slice(secretMark.length);
     const timestamp = clock.nowMs();
     const delta = createTotp(secret).validate({ token: code, timestamp, window: 1 });
-    return delta === null ? null : TOTP.counter({ period: form.period, timestamp }) + delta;
+    return delta === null ? null : TOTP.counter({ period: totpDefaults.period, timestamp }) + delta;
   }
 
   /** If the same or an older code is used twice, only the first call returns true. Needs an open transaction. */
@@ -61,7 +61,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     return true;
   }
 
-  async function newCodes(): Promise<{ shown: string[]; encrypted: string }> {
+  async function generateRecoveryCodes(): Promise<{ shown: string[]; encrypted: string }> {
     const plainCodes = Array.from(
       { length: recoveryCodeCount },
       () => `${generateRandomText(5)}-${generateRandomText(5)}`,
@@ -69,24 +69,24 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     return { shown: plainCodes, encrypted: await encrypt(JSON.stringify(plainCodes.map(hashRecoveryCode))) };
   }
 
-  async function enabled(userId: string, tx?: Tx) {
+  async function findEnabledApp(userId: string, tx?: Tx) {
     const row = await store.findTwoFactor(userId, tx);
     return row === null || row.verified === false ? null : row;
   }
 
   async function readRecoveryCodes(userId: string, tx?: Tx): Promise<unknown[]> {
-    const row = await enabled(userId, tx);
-    return parseCodes(row && (await open(row, "backupCodes", tx)));
+    const row = await findEnabledApp(userId, tx);
+    return parseCodes(row && (await decryptOrThrow(row, "backupCodes", tx)));
   }
 
   return {
     findCodeTimeStep,
     takeStep,
-    enabled,
+    enabled: findEnabledApp,
 
     /** @returns whether this is an unused code of the user's app. It is used afterwards. */
     async takeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
-      const row = await enabled(userId, tx);
+      const row = await findEnabledApp(userId, tx);
       const step = row === null ? null : await findCodeTimeStep(row, code, tx);
       return step !== null && takeStep(userId, step, tx);
     },
@@ -94,26 +94,26 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     /** The same for a recovery code. */
     async takeRecoveryCode(userId: string, code: string, tx: Tx): Promise<boolean> {
       const codes = await readRecoveryCodes(userId, tx);
-      const left = codes.filter((hash) => hash !== hashRecoveryCode(code));
-      if (left.length === codes.length) return false;
-      await store.confirmTwoFactor(userId, await encrypt(JSON.stringify(left)), tx);
+      const remainingCodes = codes.filter((hash) => hash !== hashRecoveryCode(code));
+      if (remainingCodes.length === codes.length) return false;
+      await store.confirmTwoFactor(userId, await encrypt(JSON.stringify(remainingCodes)), tx);
       return true;
     },
 
     /** The library would fail on unreadable codes without a reason. @throws AppError `conflict` */
     async assertRecoveryCodesReadable(row: StoredApp): Promise<void> {
-      await open(row, "backupCodes");
+      await decryptOrThrow(row, "backupCodes");
     },
 
     /** Codes of a lost key don't count. A user with a passkey still needs the account's page, to replace the app. */
     async recoveryCodesLeft(userId: string): Promise<number> {
-      const row = await enabled(userId);
+      const row = await findEnabledApp(userId);
       return parseCodes(row && (await decrypt(row.backupCodes))).length;
     },
 
     /** @throws AppError `conflict` if an app is already set up. It must be disabled first. */
     async begin(userId: string, name: string, tx: Tx): Promise<TotpBegun> {
-      if ((await enabled(userId, tx)) !== null) {
+      if ((await findEnabledApp(userId, tx)) !== null) {
         throw new AppError({ code: "conflict", userMessage: "An authenticator app is already set up." });
       }
       const secret = new Secret({ buffer: new Uint8Array(randomBytes(secretBytes)).buffer }).base32;
@@ -121,7 +121,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       const row = { id: generateRandomText(24), userId, secret: encrypted, backupCodes: await encrypt("[]") };
       await store.putTwoFactor(row, tx);
       const uri = createTotp(secret, name).toString();
-      return { secret, uri, qr: toPath(uri) };
+      return { secret, uri, qr: toQrPath(uri) };
     },
 
     /** @returns the recovery codes, shown once. @throws AppError `invalid_input` for a wrong code. */
@@ -132,17 +132,17 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       }
       const step = await findCodeTimeStep(row, code, tx);
       if (step === null || !(await takeStep(userId, step, tx))) throw createWrongCodeError();
-      const codes = await newCodes();
+      const codes = await generateRecoveryCodes();
       await store.confirmTwoFactor(userId, codes.encrypted, tx);
       await store.changeUser(userId, { twoFactorEnabled: true }, tx);
       return codes.shown;
     },
 
     async newRecoveryCodes(userId: string, tx: Tx): Promise<string[]> {
-      if ((await enabled(userId, tx)) === null) {
+      if ((await findEnabledApp(userId, tx)) === null) {
         throw new AppError({ code: "conflict", userMessage: "No authenticator app is set up." });
       }
-      const codes = await newCodes();
+      const codes = await generateRecoveryCodes();
       await store.confirmTwoFactor(userId, codes.encrypted, tx);
       return codes.shown;
     },
@@ -177,7 +177,7 @@ export function hashRecoveryCode(text: string): string {
 }
 
 /** The dark squares as a single path, with one rectangle per horizontal run. */
-function toPath(text: string): TotpBegun["qr"] {
+function toQrPath(text: string): TotpBegun["qr"] {
   const { data, size } = encode(text, { ecc: "M", border: 4 });
   const runs = data.flatMap((row, y) =>
     row.flatMap((dark, x) => {

@@ -44,7 +44,7 @@ describe("before the first administrator", () => {
     }
   });
 
-  it("the setup token makes one administrator, signed in, and works once", async () => {
+  it("the setup token creates one administrator, signs them in, and works once", async () => {
     const token = await setupToken();
     const { caller } = await setUp(token);
     expect(caller).toMatchObject({ kind: "person", name: "ada", role: "administrator" });
@@ -60,7 +60,7 @@ describe("before the first administrator", () => {
     ]);
   });
 
-  it("of two that use it at once, one becomes the administrator", async () => {
+  it("of two simultaneous setups with the token, only one creates an administrator", async () => {
     const token = await setupToken();
     const verdicts = await Promise.all([
       verdict(setUp(token, "ada")),
@@ -71,7 +71,7 @@ describe("before the first administrator", () => {
     expect(await fixture.db.prisma.user.count()).toBe(1);
   });
 
-  it("a wrong token is refused and leaves the right one good", async () => {
+  it("a wrong token is refused, and the right one stays valid", async () => {
     const token = await setupToken();
     expect(await verdict(setUp("wrong"))).toBe(wrongToken);
     expect(await verdict(setUp(`${token}x`))).toBe(wrongToken);
@@ -79,7 +79,7 @@ describe("before the first administrator", () => {
     expect(await verdict(setUp(token))).toBe("ok");
   });
 
-  it("a restart prints another token, and the old one is worthless", async () => {
+  it("a restart prints another token, and the old one is invalid", async () => {
     const old = await setupToken();
     const token = await setupToken();
     expect(await verdict(setUp(old))).toBe(wrongToken);
@@ -101,7 +101,7 @@ describe("before the first administrator", () => {
     expect(await verdict(setUp(token))).toBe("ok");
   });
 
-  it("a set-up that breaks off leaves no half account, and the token is still good", async () => {
+  it("an interrupted setup leaves no partial account, and the token stays valid", async () => {
     const token = await setupToken();
     const other = new Sqlite(fixture.file);
     other.exec(
@@ -128,7 +128,7 @@ describe("signing in", () => {
     expect(await fixture.access.authenticate(cookies)).toEqual(caller);
   });
 
-  it("gives cookies for https alone where Snapkeep is reached by https", async () => {
+  it("sets HTTPS-only cookies if Snapkeep is reached over HTTPS", async () => {
     const access = fixture.build({ baseUrl: "https://snapkeep.example.com" });
     const { setCookies } = await access.signIn({ username: "ada", password }, new Headers(), address);
     expect(setCookies).toHaveLength(1);
@@ -173,7 +173,7 @@ describe("signing in", () => {
     expect(await verdict(fixture.signIn("Ada"))).toBe("ok");
   });
 
-  it("is refused there after five failures, the right password included, until five minutes passed", async () => {
+  it("is refused from an address for five minutes after five failures, even with the right password", async () => {
     for (let i = 0; i < 5; i += 1) await verdict(fixture.signIn("ada", "wrong"));
     expect(await verdict(fixture.signIn("ada"))).toBe(
       "rate_limited: Too many failed sign-ins. Try again in 5 min.",
@@ -183,7 +183,7 @@ describe("signing in", () => {
     expect(await verdict(fixture.signIn("ada"))).toBe("ok");
   });
 
-  it("guesses from many addresses close the account elsewhere, but not where its owner signs in", async () => {
+  it("guesses from many addresses lock the account, except at the addresses where its owner signs in", async () => {
     await fixture.signIn("ada", password, "192.0.2.7");
     for (let i = 0; i < 20; i += 1) await verdict(fixture.signIn("ada", "wrong", `10.0.1.${i}`));
     expect(await verdict(fixture.signIn("ada", password, "10.0.2.1"))).toMatch(/^rate_limited/);
@@ -206,7 +206,7 @@ describe("signing in", () => {
     expect(verdicts.filter((one) => one.startsWith("rate_limited"))).toHaveLength(10);
   });
 
-  it("keeps no password in the records, only a salted hash", async () => {
+  it("stores no password in the database, only a salted hash", async () => {
     await fixture.addUser("bob");
     const hashes = (await fixture.db.prisma.account.findMany()).map((account) => account.password ?? "");
     expect(new Set(hashes).size).toBe(2);
@@ -239,7 +239,7 @@ describe("a session", () => {
     expect(await fixture.db.prisma.session.count()).toBe(0);
   });
 
-  it("is worth nothing once its user is disabled, even if its row were left", async () => {
+  it("is invalid once its user is disabled, even if its row still exists", async () => {
     await fixture.db.prisma.user.update({ where: { id: userId }, data: { disabledAt: new Date() } });
     expect(await fixture.access.authenticate(cookies)).toBeNull();
   });
@@ -261,7 +261,7 @@ describe("a session", () => {
     }
   });
 
-  it("knows how and from where it began, by the server's word alone", async () => {
+  it("records its sign-in method and address, as only the server determines them", async () => {
     const claimed = new Headers({ "x-forwarded-for": "203.0.113.9", "x-snapkeep-address": "203.0.113.9" });
     await fixture.signIn("ada", password, "198.51.100.4", claimed);
     const rows = await fixture.db.prisma.session.findMany({ orderBy: { createdAt: "asc" } });

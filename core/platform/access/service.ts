@@ -195,16 +195,16 @@ function createSetup(deps: {
 
     /** @throws AppError `unauthenticated` if the token is wrong or was already used. */
     async createFirstAdmin(input: SetupInput, headers: Headers, address: string): Promise<SignedIn> {
-      const forgive = throttle.begin("setup", address);
+      const markSucceeded = throttle.begin("setup", address);
       const { username, password } = input;
       // In one transaction, because a crash must not leave a used token without an administrator.
       await db.transaction(async (tx) => {
-        const open = (await store.countUsers()) === 0;
-        if (!open || !(await store.takeSetting(setupKey, hashToken(input.setupToken), tx))) {
+        const isSetupOpen = (await store.countUsers()) === 0;
+        if (!isSetupOpen || !(await store.takeSetting(setupKey, hashToken(input.setupToken), tx))) {
           throw new AppError({
             code: "unauthenticated",
             field: "setupToken",
-            userMessage: open
+            userMessage: isSetupOpen
               ? "Wrong setup token. Find it in Snapkeep's output from the last start."
               : "Snapkeep is already set up. Sign in.",
           });
@@ -218,7 +218,7 @@ function createSetup(deps: {
         };
         await users.create(user, tx);
       });
-      forgive();
+      markSucceeded();
       const answer = await deps.signIn({ username, password }, headers, address);
       if (answer.next !== "done") throw new Error("A new account owes nothing at its first sign-in.");
       return { caller: answer.caller, setCookies: answer.setCookies };

@@ -47,7 +47,7 @@ export function createLocalSignIn(deps: {
 }) {
   const { db, auth, store, clock, throttle, passwords, secondFactor, passkeys } = deps;
 
-  const newAttempt = (method: string, address: string): Attempt => ({
+  const createAttempt = (method: string, address: string): Attempt => ({
     method,
     address,
     proof: { provedAt: new Date(clock.nowMs()), twoFactor: method !== "password" },
@@ -103,10 +103,10 @@ export function createLocalSignIn(deps: {
     return { next: "done", caller, setCookies };
   }
 
-  async function pending(headers: Headers): Promise<{ userId: string; name: string } | null> {
-    const only = toAuthLibraryHeaders(headers, "unknown", "two_factor");
-    const waiting = await auth.api.pendingSecondFactor({ headers: only });
-    const user = waiting === null ? null : await store.findUser(waiting.userId);
+  async function findPendingSignIn(headers: Headers): Promise<{ userId: string; name: string } | null> {
+    const libraryHeaders = toAuthLibraryHeaders(headers, "unknown", "two_factor");
+    const pendingSignIn = await auth.api.pendingSecondFactor({ headers: libraryHeaders });
+    const user = pendingSignIn === null ? null : await store.findUser(pendingSignIn.userId);
     return user === null ? null : { userId: user.id, name: user.username ?? user.name };
   }
 
@@ -117,7 +117,7 @@ export function createLocalSignIn(deps: {
 
   return {
     /** The user whose code this browser must still enter, or null. */
-    pending,
+    pending: findPendingSignIn,
 
     /**
      * @throws AppError `unauthenticated` with the same text for all reasons, `rate_limited` after too many failures.
@@ -125,9 +125,13 @@ export function createLocalSignIn(deps: {
     async withPassword(input: PasswordAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
       const { username, password, newPassword } = input;
       const user = await store.findUserByName(username);
-      const forgive = throttle.begin(username, address, await isKnownAddress(user?.id ?? null, address));
+      const markSucceeded = throttle.begin(
+        username,
+        address,
+        await isKnownAddress(user?.id ?? null, address),
+      );
       const wasOneTime = user !== null && (await passwords.isOneTime(user.id));
-      const attempt = newAttempt("password", address);
+      const attempt = createAttempt("password", address);
       const verifyPassword = () =>
         auth.api.signInUsername({
           body: { username, password },
@@ -140,55 +144,59 @@ export function createLocalSignIn(deps: {
         },
       );
       if (user === null || response === null) throw createWrongPasswordError();
-      forgive();
+      markSucceeded();
       await passwords.upgrade(user.id, password);
       const setCookies = answer.getSetCookie();
       if (!("twoFactorRedirect" in response))
         return finalizeSession(setCookies, address, newPassword, wasOneTime);
-      const first = newPassword === undefined && (await passwords.mustChange(user.id));
-      return first
+      const mustChoosePassword = newPassword === undefined && (await passwords.mustChange(user.id));
+      return mustChoosePassword
         ? { next: "password", caller: null, setCookies: [] }
         : { next: "code", caller: null, setCookies };
     },
 
     /** @throws AppError `unauthenticated` for a wrong or used code, and when the password was too long ago. */
     async withCode(input: CodeAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
-      const waiting = await pending(headers);
-      if (waiting === null) throw createExpiredSignInError();
-      const { userId } = waiting;
-      const forgive = throttle.begin(`code ${userId}`, address, await isKnownAddress(userId, address));
+      const pendingSignIn = await findPendingSignIn(headers);
+      if (pendingSignIn === null) throw createExpiredSignInError();
+      const { userId } = pendingSignIn;
+      const markSucceeded = throttle.begin(`code ${userId}`, address, await isKnownAddress(userId, address));
       const row = await secondFactor.enabled(userId);
       if (row === null) throw createExpiredSignInError();
-      const only = toAuthLibraryHeaders(headers, address, "two_factor");
-      const attempt = newAttempt("password and code", address);
+      const libraryHeaders = toAuthLibraryHeaders(headers, address, "two_factor");
+      const attempt = createAttempt("password and code", address);
       const { code = "", recoveryCode } = input;
       if (recoveryCode !== undefined) await secondFactor.assertRecoveryCodesReadable(row);
       // If two sign-ins use the same code, only one gets its time step. For a used code, the library is only called to
       // count the failure.
       const step = recoveryCode === undefined ? await secondFactor.findCodeTimeStep(row, code) : null;
-      const fresh = step !== null ? code : "";
+      const codeToVerify = step !== null ? code : "";
       if (step !== null && !(await db.transaction((tx) => secondFactor.takeStep(userId, step, tx))))
         throw createWrongCodeError(input);
       const verifyCode = () =>
         recoveryCode === undefined
-          ? auth.api.verifyTOTP({ body: { code: fresh }, headers: only, returnHeaders: true })
+          ? auth.api.verifyTOTP({
+              body: { code: codeToVerify },
+              headers: libraryHeaders,
+              returnHeaders: true,
+            })
           : auth.api.verifyBackupCode({
               body: { code: hashRecoveryCode(recoveryCode) },
-              headers: only,
+              headers: libraryHeaders,
               returnHeaders: true,
             });
       const { headers: answer } = await withAttempt(attempt, verifyCode).catch((error: unknown) => {
         throw attempt.refusal ?? (isRefusal(error) ? toRejectedCodeError(error, input) : error);
       });
-      forgive();
+      markSucceeded();
       return finalizeSession(answer.getSetCookie(), address, input.newPassword);
     },
 
     /** @throws AppError `unauthenticated` if the passkey is unknown or its response is invalid. */
     async withPasskey(response: unknown, headers: Headers, address: string): Promise<SignInAnswer> {
-      const forgive = throttle.begin("passkey", address, true);
+      const markSucceeded = throttle.begin("passkey", address, true);
       const { userId } = await passkeys.finishSignIn(response);
-      const attempt = newAttempt("passkey", address);
+      const attempt = createAttempt("passkey", address);
       const { response: started, headers: answer } = await withAttempt(attempt, () =>
         auth.api.startSession({
           body: { userId },
@@ -197,7 +205,7 @@ export function createLocalSignIn(deps: {
         }),
       );
       if (started === null) throw attempt.refusal ?? createWrongPasswordError();
-      forgive();
+      markSucceeded();
       return finalizeSession(answer.getSetCookie(), address);
     },
   };
@@ -216,8 +224,8 @@ function toRejectedCodeError(error: unknown, input: CodeAttempt): AppError {
     const userMessage = "Too many wrong codes. Try again in 15 min.";
     return new AppError({ code: "rate_limited", userMessage, retryable: true });
   }
-  const over = code === "TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE" || code === "INVALID_TWO_FACTOR_COOKIE";
-  return over ? createExpiredSignInError() : createWrongCodeError(input);
+  const hasExpired = code === "TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE" || code === "INVALID_TWO_FACTOR_COOKIE";
+  return hasExpired ? createExpiredSignInError() : createWrongCodeError(input);
 }
 
 const createWrongPasswordError = () =>

@@ -39,9 +39,9 @@ type SessionChange = { updatedAt?: Date; expiresAt?: Date; confirmedAt?: Date; t
 
 /** Settings stored per user. */
 export const userKeys = {
-  /** when a password was given out that must be changed at the first sign-in */
+  /** When the user got a one-time password, which must be changed at the first sign-in. */
   oneTime: (userId: string) => `password.change:${userId}`,
-  /** the time step of the last code that was used */
+  /** The time step of the last code that was used. */
   totpStep: (userId: string) => `totp.step:${userId}`,
   /** Whether the identity provider reported two-factor authentication for the user's last sign-in. */
   reportedTwoFactor: (userId: string) => `sign-in.twoFactor:${userId}`,
@@ -49,7 +49,10 @@ export const userKeys = {
   addresses: (userId: string) => `sign-in.addresses:${userId}`,
 };
 
-const ways = { accounts: { select: { providerId: true } }, _count: { select: { passkeys: true } } } as const;
+const signInMethodFields = {
+  accounts: { select: { providerId: true } },
+  _count: { select: { passkeys: true } },
+} as const;
 /** The provider of local accounts. Users of the identity provider have none. */
 const credential = "credential";
 
@@ -68,13 +71,17 @@ export function createAccessStore(db: Database) {
 function createUserQueries(db: Database) {
   return {
     countUsers: () => db.prisma.user.count(),
-    findUser: (id: string, tx: Tx = db.prisma) => tx.user.findUnique({ where: { id }, include: ways }),
+    findUser: (id: string, tx: Tx = db.prisma) =>
+      tx.user.findUnique({ where: { id }, include: signInMethodFields }),
     findUserByName: (username: string, tx: Tx = db.prisma) =>
-      tx.user.findUnique({ where: { username }, include: ways }),
+      tx.user.findUnique({ where: { username }, include: signInMethodFields }),
     findUserByAccount: (providerId: string, accountId: string, tx: Tx = db.prisma) =>
-      tx.user.findFirst({ where: { accounts: { some: { providerId, accountId } } }, include: ways }),
+      tx.user.findFirst({
+        where: { accounts: { some: { providerId, accountId } } },
+        include: signInMethodFields,
+      }),
     listUsers: (tx: Tx = db.prisma) =>
-      tx.user.findMany({ include: ways, orderBy: { name: "asc" } }).then(sortByName),
+      tx.user.findMany({ include: signInMethodFields, orderBy: { name: "asc" } }).then(sortByName),
     setGrants: (id: string, grantsJson: string, grantsFrom: string, tx: Tx = db.prisma) =>
       tx.user.update({ where: { id }, data: { grantsJson, grantsFrom } }),
     changeUser: (id: string, data: UserChange, tx: Tx = db.prisma) => tx.user.update({ where: { id }, data }),

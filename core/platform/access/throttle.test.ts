@@ -56,7 +56,7 @@ describe("failed sign-ins", () => {
     expect(verdict("someone-else", "10.0.0.2")).toBe("allowed");
   });
 
-  it("stop all of an IPv6 customer's addresses, and not the next customer's", () => {
+  it("lock all of an IPv6 customer's addresses, and not the next customer's", () => {
     const { verdict, fail } = setUp();
     for (let i = 0; i < 20; i += 1) fail(`user${i}`, `2001:db8:0:7::${i.toString(16)}`, 1);
     expect(verdict("ada", "2001:0db8::7:ffff:1:2:3")).toMatch(/^rate_limited/);

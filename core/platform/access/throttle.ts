@@ -38,7 +38,7 @@ export function createThrottle(clock: Clock) {
   }
 
   /** The keys are sorted by their last failure, so expired and surplus entries are removed from the front. */
-  function note(key: string, atMs: number): void {
+  function recordFailure(key: string, atMs: number): void {
     const times = [...getRecentFailures(key), atMs];
     failures.delete(key);
     for (const [oldest, failureTimes] of failures) {
@@ -48,7 +48,7 @@ export function createThrottle(clock: Clock) {
     failures.set(key, times);
   }
 
-  function takeBack(key: string, atMs: number): void {
+  function removeFailure(key: string, atMs: number): void {
     const times = getRecentFailures(key);
     const attemptIndex = times.lastIndexOf(atMs);
     failures.set(key, attemptIndex < 0 ? times : times.toSpliced(attemptIndex, 1));
@@ -64,19 +64,19 @@ export function createThrottle(clock: Clock) {
     begin(account: string, address: string, isFamiliarAddress = false): () => void {
       const from = toClientNetwork(address);
       const name = account.toLowerCase();
-      const pair = `pair:${from} ${name}`;
-      const every = `account:${name}`;
-      const source = `address:${from}`;
-      assertAllowed(pair, failuresPerPair);
-      assertAllowed(source, failuresPerAddress);
-      if (!isFamiliarAddress) assertAllowed(every, failuresPerAccount);
+      const pairKey = `pair:${from} ${name}`;
+      const accountKey = `account:${name}`;
+      const addressKey = `address:${from}`;
+      assertAllowed(pairKey, failuresPerPair);
+      assertAllowed(addressKey, failuresPerAddress);
+      if (!isFamiliarAddress) assertAllowed(accountKey, failuresPerAccount);
       const atMs = clock.nowMs();
-      for (const key of [pair, every, source]) note(key, atMs);
+      for (const key of [pairKey, accountKey, addressKey]) recordFailure(key, atMs);
       return () => {
-        failures.delete(pair);
+        failures.delete(pairKey);
         // Only one failure is removed: the same client may be guessing other passwords, and other clients this one.
-        takeBack(every, atMs);
-        takeBack(source, atMs);
+        removeFailure(accountKey, atMs);
+        removeFailure(addressKey, atMs);
       };
     },
   };

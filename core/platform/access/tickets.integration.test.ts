@@ -60,13 +60,13 @@ describe("a ticket", () => {
     expect(await redeem(text)).toBe("ticket_invalid");
   });
 
-  it("opens it for one of ten that come at once", async () => {
+  it("works for only one of ten simultaneous requests", async () => {
     const { text } = await issue();
     const answers = await Promise.all(Array.from({ length: 10 }, () => redeem(text)));
     expect(answers.filter((answer) => answer === "s-1")).toHaveLength(1);
   });
 
-  it("is looked at by a HEAD without being used up", async () => {
+  it("isn't used up by a HEAD request", async () => {
     const { text } = await issue();
     expect(await redeem(text, "u-1", "download", "look")).toBe("s-1");
     expect(await redeem(text, "u-1", "download", "look")).toBe("s-1");

@@ -78,9 +78,12 @@ export function createTicketService(deps: {
       const [id = "", givenSignature = ""] = text.split(".");
       const row = await store.findTicket(id);
       if (row === null || row.kind !== kind) throw new TicketRefused("Unknown link.", null);
-      const wanted = Buffer.from(signTicket(row.id, kind, row.objectId, row.userId));
-      const got = Buffer.from(givenSignature);
-      if (wanted.length !== got.length || !timingSafeEqual(wanted, got))
+      const expectedSignature = Buffer.from(signTicket(row.id, kind, row.objectId, row.userId));
+      const actualSignature = Buffer.from(givenSignature);
+      if (
+        expectedSignature.length !== actualSignature.length ||
+        !timingSafeEqual(expectedSignature, actualSignature)
+      )
         throw new TicketRefused("This link was changed.", null);
       const { objectId } = row;
       if (row.userId !== userId) throw new TicketRefused("This link belongs to another user.", objectId);

@@ -14,9 +14,10 @@ import type { AccessService } from "./service.ts";
 
 const scopes = [everywhere];
 /** Where roles were assigned, for the users page. */
-const from = ({ request }: ActContext) => (request.door === "cli" ? "command line" : "console");
+const describeGrantSource = ({ request }: ActContext) =>
+  request.door === "cli" ? "command line" : "console";
 /** The common settings of all changes to users, who belong to no cluster. */
-const change = {
+const changeDefaults = {
   permission: "access.manage",
   signIn: "recent",
   audit: "change",
@@ -35,7 +36,7 @@ export function createUserOperations(deps: { access: AccessService }) {
    * A user who manages access to one cluster must not learn which users exist, so known and unknown IDs get the same
    * answer.
    */
-  const ofOne = { target, seenWith: "access.manage" } as const;
+  const singleUserTarget = { target, seenWith: "access.manage" } as const;
 
   return {
     ...createPolicyOperations(deps),
@@ -53,24 +54,27 @@ export function createUserOperations(deps: { access: AccessService }) {
     "people.create": defineOperation({
       input: createUserInput,
       output: oneTimePassword,
-      ...change,
+      ...changeDefaults,
       auditAction: "person.add",
       target: (_, input) => ({ kind: "person", id: null, label: input.name, scopes }),
       run: async (context, input) => {
-        const made = await users.create({ ...input, from: from(context), password: null }, context.tx);
-        context.subject.target = { ...context.subject.target, id: made.id };
-        context.changed(null, made.record);
-        return { id: made.id, name: input.name, password: made.password ?? "" };
+        const createdUser = await users.create(
+          { ...input, from: describeGrantSource(context), password: null },
+          context.tx,
+        );
+        context.subject.target = { ...context.subject.target, id: createdUser.id };
+        context.changed(null, createdUser.record);
+        return { id: createdUser.id, name: input.name, password: createdUser.password ?? "" };
       },
     }),
     "people.setGrants": defineOperation({
       input: setGrantsInput,
       output: userRef,
-      ...change,
+      ...changeDefaults,
       auditAction: "person.grants",
-      ...ofOne,
+      ...singleUserTarget,
       run: async (context, { id, grants }) => {
-        const { before, after } = await users.setGrants(id, grants, from(context), context.tx);
+        const { before, after } = await users.setGrants(id, grants, describeGrantSource(context), context.tx);
         context.changed(before, after);
         return { id };
       },
@@ -78,9 +82,9 @@ export function createUserOperations(deps: { access: AccessService }) {
     "people.setBreakGlass": defineOperation({
       input: setBreakGlassInput,
       output: userRef,
-      ...change,
+      ...changeDefaults,
       auditAction: "person.break_glass",
-      ...ofOne,
+      ...singleUserTarget,
       run: async (context, { id, breakGlass }) => {
         const { before, after } = await users.setBreakGlass(id, breakGlass, context.tx);
         context.changed(before, after);
@@ -93,17 +97,17 @@ export function createUserOperations(deps: { access: AccessService }) {
     "people.resetPassword": defineOperation({
       input: userRef,
       output: oneTimePassword,
-      ...change,
+      ...changeDefaults,
       auditAction: "person.reset_password",
-      ...ofOne,
+      ...singleUserTarget,
       run: async (context, { id }) => ({ id, ...(await users.resetPassword(id, context.tx)) }),
     }),
     "people.resetSecondFactor": defineOperation({
       input: userRef,
       output: userRef,
-      ...change,
+      ...changeDefaults,
       auditAction: "person.reset_second_factor",
-      ...ofOne,
+      ...singleUserTarget,
       run: async (context, { id }) => {
         await users.resetSecondFactor(id, context.tx);
         return { id };
@@ -112,9 +116,9 @@ export function createUserOperations(deps: { access: AccessService }) {
     "people.endSessions": defineOperation({
       input: userRef,
       output: endedSessions,
-      ...change,
+      ...changeDefaults,
       auditAction: "session.end",
-      ...ofOne,
+      ...singleUserTarget,
       run: async (context, { id }) => ({ id, ended: await users.endSessions(id, context.tx) }),
     }),
   };
@@ -123,9 +127,9 @@ export function createUserOperations(deps: { access: AccessService }) {
     return defineOperation({
       input: userRef,
       output: userRef,
-      ...change,
+      ...changeDefaults,
       auditAction,
-      ...ofOne,
+      ...singleUserTarget,
       run: async (context, { id }) => {
         const { before, after } = await users[act](id, context.tx);
         context.changed(before, after);

@@ -48,7 +48,7 @@ async function addForeign(name: string): Promise<string> {
 }
 
 describe("the last administrator", () => {
-  it("can be neither disabled, removed nor lowered, and the list says why beforehand", async () => {
+  it("can't be disabled, removed or given a weaker role, and the list says why beforehand", async () => {
     const { users } = fixture.access;
     await fixture.addUser("bob", "restorer");
     await fixture.addUser("carol", "administrator", {
@@ -147,7 +147,7 @@ describe("a user", () => {
     expect(await verdict(fixture.signIn("bob", "wrong-horse-battery"))).toMatch(/^unauthenticated/);
   });
 
-  it("who is removed leaves nothing that opens anything", async () => {
+  it("who is removed leaves no way to sign in or get access", async () => {
     const bob = await fixture.addUser("bob");
     await fixture.signIn("bob");
     await fixture.db.prisma.apiToken.create({
@@ -184,7 +184,7 @@ describe("a user", () => {
     for (const refusal of refusals) expect(refusal).toMatch(/^conflict: .*Okta/);
   });
 
-  it("whose password is reset is signed out, and the old password is worth nothing", async () => {
+  it("whose password is reset is signed out, and the old password no longer works", async () => {
     const { cookies } = sessionOf(await fixture.signIn("ada"));
     const given = await fixture.resetPassword("ada");
     expect(await fixture.access.authenticate(cookies)).toBeNull();

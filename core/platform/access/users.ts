@@ -45,15 +45,15 @@ export function createUsers(deps: {
   ) {
     const currentUsers = await store.listUsers(tx);
     const before = await get(id, tx);
-    const changed = currentUsers.flatMap((user) =>
-      user.id !== id ? [user] : after === null ? [] : [{ ...user, ...after }],
-    );
-    const words = describeAdministratorLockout(currentUsers, changed, {
-      mode,
-      provider,
+    const usersAfterChange =
+      after === null
+        ? currentUsers.filter((user) => user.id !== id)
+        : currentUsers.map((user) => (user.id === id ? { ...user, ...after } : user));
+    const refusalText = describeAdministratorLockout(currentUsers, usersAfterChange, {
+      mode, provider,
       unproven: await listOneTimePasswordUserIds(tx),
     });
-    if (words !== null) throw new AppError({ code: "conflict", userMessage: words });
+    if (refusalText !== null) throw new AppError({ code: "conflict", userMessage: refusalText });
     await work();
     return { before: toRecord(before), after: after === null ? null : toRecord({ ...before, ...after }) };
   }
@@ -64,10 +64,10 @@ export function createUsers(deps: {
     return new Set((await store.settingsThatBegin(prefix, tx)).map(({ key }) => key.slice(prefix.length)));
   }
 
-  async function requireLocalUser(id: string, tx: Tx, words: string): Promise<UserRow> {
+  async function requireLocalUser(id: string, tx: Tx, refusalText: string): Promise<UserRow> {
     const user = await get(id, tx);
     if (isLocal(user)) return user;
-    throw new AppError({ code: "conflict", userMessage: words });
+    throw new AppError({ code: "conflict", userMessage: refusalText });
   }
   const describeProvider = () => provider ?? "the identity provider";
 
@@ -78,17 +78,17 @@ export function createUsers(deps: {
     async list(callerId: string | null): Promise<UserView[]> {
       const users = await store.listUsers();
       const counts = await store.countsByUser(getCurrentDate());
-      const waiting = await listOneTimePasswordUserIds();
+      const oneTimeUserIds = await listOneTimePasswordUserIds();
       return users.map((user) => ({
         ...toUserView(user, provider),
-        mustChangePassword: waiting.has(user.id),
+        mustChangePassword: oneTimeUserIds.has(user.id),
         sessions: counts.sessions.get(user.id) ?? 0,
         tokens: counts.tokens.get(user.id) ?? 0,
         you: user.id === callerId,
         keptBecause: describeAdministratorLockout(
           users,
           users.filter((other) => other !== user),
-          { mode, provider, unproven: waiting },
+          { mode, provider, unproven: oneTimeUserIds },
         ),
       }));
     },
@@ -205,12 +205,12 @@ export function toRecord(user: UserRow): UserRecord {
 }
 
 export function toSignInMethods(user: UserRow, provider: string | null): UserView["ways"] {
-  const foreign = user.accounts.some((account) => account.providerId === providerId);
+  const isFromProvider = user.accounts.some((account) => account.providerId === providerId);
   return {
     password: isLocal(user),
     code: user.twoFactorEnabled,
     passkeys: user._count.passkeys,
-    provider: foreign ? (provider ?? "identity provider") : null,
+    provider: isFromProvider ? (provider ?? "identity provider") : null,
   };
 }
 

@@ -37,7 +37,7 @@ const schedules = async () => (await snapkeep.execute("schedules.list", {})).sch
 const waiting = async (caller: UserCaller) => (await snapkeep.execute("approvals.list", {}, caller)).waiting;
 
 describe("if a cluster requires approvals", () => {
-  it("a schedule is set by one, and switched off by two", async () => {
+  it("one user can set a schedule, but disabling it needs a second one", async () => {
     const save = (change: object) =>
       snapkeep.execute("schedules.save", { clusterId, cron: "0 * * * *", ...change }, ada);
     expect(await save({})).toMatchObject({ waiting: false });

@@ -1,12 +1,12 @@
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
 
 /** Destinations and channels belong to no cluster, whichever ones they serve. */
-const ofAllClusters: Partial<Record<string, string>> = {
+const globalOperationTexts: Partial<Record<string, string>> = {
   copies: "change a destination",
   alerts: "change a notification channel",
 };
 const describeGlobalOperation = (operation: string): string | undefined =>
-  ofAllClusters[operation.split(".")[0] ?? ""];
+  globalOperationTexts[operation.split(".")[0] ?? ""];
 
 /** Where a user needs the permission for a request. */
 export const getApprovalScopes = ({

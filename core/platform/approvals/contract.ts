@@ -28,5 +28,5 @@ export const approvalRef = z.object({ id: z.string().min(1).max(60) });
 export const declineInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });
-/** The answer of such an operation while it waits: the ID is that of the request. */
+/** The response of an operation that waits for approval. The ID is that of the request. */
 export const toWaitingResponse = (id: string) => ({ id, waiting: true });

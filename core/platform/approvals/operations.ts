@@ -3,10 +3,10 @@ import { approvalList, approvalRef, declineInput } from "./contract.ts";
 import type { ApprovalService } from "./service.ts";
 
 export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
-  const common = {
+  const decisionDefaults = {
     input: approvalRef,
     output: approvalRef,
-    // The least that a request needs. The permission for the change itself is checked when it is made or declined.
+    // The minimum permission for a decision. The permission for the change itself is checked when it is made or declined.
     permission: "alert.silence",
     audit: "act",
     seenWith: "snapshot.read",
@@ -27,7 +27,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     }),
     "approvals.agree": defineOperation({
       api: ["POST /approvals/{id}/agree", "Approve a change"],
-      ...common,
+      ...decisionDefaults,
       signIn: "recent",
       auditAction: "approval.agree",
       run: async (context, { id }) => {
@@ -37,7 +37,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     }),
     "approvals.decline": defineOperation({
       api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
-      ...common,
+      ...decisionDefaults,
       input: declineInput,
       auditAction: "approval.decline",
       reason: (input) => input.reason || null,

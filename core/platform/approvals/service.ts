@@ -169,18 +169,18 @@ export function createApprovalService(deps: {
     },
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
-      const waiting = (await store.list(getExpiryCutoff())).filter((pendingRequest) =>
+      const waitingRequests = (await store.list(getExpiryCutoff())).filter((pendingRequest) =>
         isPartlyInReach(reach, pendingRequest),
       );
       const names = await clusters.names();
-      const labelOf = createDatacenterLabeler([...names.keys()].map((clusterId) => ({ clusterId })));
+      const formatDatacenter = createDatacenterLabeler([...names.keys()].map((clusterId) => ({ clusterId })));
       const addDatacenterLabel = (text: string, clusterId: string, datacenter: string | null): string => {
         if (datacenter === null) return text;
         const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
-        return withLabel(text, dc, labelOf(dc));
+        return withLabel(text, dc, formatDatacenter(dc));
       };
       const rows: ApprovalList["waiting"] = [];
-      for (const record of waiting) {
+      for (const record of waitingRequests) {
         const { id, operation, clusterId, datacenter, text, byUserId, byName, at } = record;
         const planId = findPlanId(record);
         const planFields = planId === null ? {} : await describePlanRequest(record, planId, caller);

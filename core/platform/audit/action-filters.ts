@@ -4,8 +4,8 @@ import { getActionWording } from "./sentence.ts";
 import { targetWords } from "./target-words.ts";
 import { blankEntry } from "./terms.ts";
 
-/** The first parts of actions that aren't the word that users read. */
-const groupWords = new Map([
+/** Labels for the groups of actions whose prefix isn't the word that users read. */
+const groupLabels = new Map([
   ["audit", "audit log"],
   ["key", "instance key"],
   ["person", "user"],
@@ -47,7 +47,10 @@ const formatActionLabel = (action: string): string =>
 export function buildActionFilters(actions: readonly string[]): AuditFacets["actionFilters"] {
   const groups = groupBy(actions, (action) => action.replace(/\..*/s, ""));
   return [...groups].flatMap(([group, members]) => [
-    { value: `${group}.`, label: `All ${groupWords.get(group) ?? group} actions` },
-    ...[...groupBy(members, formatActionLabel)].map(([label, same]) => ({ value: same.join(), label })),
+    { value: `${group}.`, label: `All ${groupLabels.get(group) ?? group} actions` },
+    ...[...groupBy(members, formatActionLabel)].map(([label, sameActions]) => ({
+      value: sameActions.join(),
+      label,
+    })),
   ]);
 }

@@ -3,26 +3,26 @@ import { withoutKeyNames } from "./names.ts";
 import { restoreSuffix } from "./target-words.ts";
 import type { Verb } from "./verbs.ts";
 
-/** What the actor does, in the infinitive. `target-words.ts` explains what can be in braces. */
+/** What the actor does, in the infinitive. `target-text.ts` explains what can be in braces. */
 export type Wording = `${Verb} ${string}`;
-type Words = Wording | ((entry: Told) => Wording);
+type WordingSource = Wording | ((entry: Told) => Wording);
 
 /** A refused entry has no changes. Then only a missing ID shows that the object is new. */
 const isNew = ({ changes, targetId }: Told): boolean =>
   changes === null ? targetId === null : changes.before === null;
 
-const addOrChange =
+const createAddOrChangeWording =
   (object: string) =>
   (entry: Told): Wording =>
     `${isNew(entry) ? "add" : "change"} ${object}`;
 
 /** For settings of a datacenter, whose entries have no ID. */
-const setOrChange =
+const createSetOrChangeWording =
   (object: string) =>
   ({ changes }: Told): Wording =>
     `${changes?.before == null ? "set" : "change"} ${object}`;
 
-/** The request has failed, but Snapkeep has succeeded in ending it. */
+/** Whether the entry ends an expired request. Its outcome is a failure, but the sentence says that Snapkeep ended it. */
 export const isExpiry = ({ actorKind, actorName }: Told): boolean =>
   actorKind === "system" && actorName === "expiry";
 
@@ -34,7 +34,7 @@ function describePinChange({ detail, outcome }: Told): Wording {
   return detail === "unpinned" ? "unpin {snapshot}" : "pin {snapshot}";
 }
 
-function chooseDatabase({ changes }: Told): Wording {
+function describeDatabaseChoice({ changes }: Told): Wording {
   const choice = changes?.after?.databaseChoice;
   if (choice === undefined) return "decide whether {destination} gets Snapkeep's database";
   return `decide that {destination} ${choice === "chosen" ? "gets" : "doesn't get"} Snapkeep's database`;
@@ -44,7 +44,7 @@ function chooseDatabase({ changes }: Told): Wording {
  * The words for each action, also for those that only earlier versions wrote. Lists and other plain reads have an entry
  * only if they are refused.
  */
-export const actionWords: Readonly<Record<string, Words>> = {
+export const actionWords: Readonly<Record<string, WordingSource>> = {
   "account.add_passkey": "add a passkey",
   "account.begin_code": "begin setting up an authenticator app",
   "account.begin_passkey": "begin adding a passkey",
@@ -75,7 +75,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "channel.deliveries": "list the sent notifications",
   "channel.list": "list the notification channels",
   "channel.remove": "remove {channel}",
-  "channel.set": addOrChange("{channel}"),
+  "channel.set": createAddOrChangeWording("{channel}"),
   "channel.test": "test {channel}",
   "cluster.add": "add {cluster}",
   "cluster.agent": "query an agent of {cluster}",
@@ -95,7 +95,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "datacenter.read": "view the state of {datacenter}",
   "datacenter.went_back": "find that {datacenter} went back in time",
   "destination.accept": "accept the snapshots found in {destination}",
-  "destination.choose_database": chooseDatabase,
+  "destination.choose_database": describeDatabaseChoice,
   "destination.confirm": "confirm the location of {destination}",
   "destination.copy_older": "queue the existing snapshots for {destination}",
   "destination.encrypt": "set the encryption keys of {destination}",
@@ -104,13 +104,13 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "destination.preview": "preview the rules of a destination",
   "destination.remove": "remove {destination}",
   "destination.retry": "retry the pending copies to {destination}",
-  "destination.set": addOrChange("{destination}"),
+  "destination.set": createAddOrChangeWording("{destination}"),
   "destination.test": "test {destination}",
   "drill.ability": "check whether restore drills can run",
   "drill.cancel": "cancel the restore drill of {snapshot}",
   "drill.get": "view the restore drill of {snapshot}",
   "drill.list": "list the restore drills",
-  "drill.schedule": setOrChange("the drill schedule for {datacenter}"),
+  "drill.schedule": createSetOrChangeWording("the drill schedule for {datacenter}"),
   "drill.schedules": "list the drill schedules",
   "drill.unschedule": "remove the drill schedule for {datacenter}",
   "evidence.report": "create {report}",
@@ -169,14 +169,14 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "retention.release": "release the hold on retention",
   "retention.release_kept": "release the snapshots that were kept beyond the rules",
   "retention.remove": "remove the retention rules for {datacenter}",
-  "retention.set": setOrChange("the retention rules for {datacenter}"),
+  "retention.set": createSetOrChangeWording("the retention rules for {datacenter}"),
   "retention.why": "view why {snapshot} is kept",
   "schedule.list": "list the schedules",
   "schedule.preview": "preview a schedule",
   "schedule.recent": "view the recent scheduled runs",
   "schedule.remove": "remove the schedule for {datacenter}",
   "schedule.runs": "list the scheduled runs",
-  "schedule.set": setOrChange("the schedule for {datacenter}"),
+  "schedule.set": createSetOrChangeWording("the schedule for {datacenter}"),
   "secret.reveal": ({ detail, target }) =>
     detail?.startsWith("folder ")
       ? "reveal a folder's secrets in {snapshot}"

@@ -25,10 +25,10 @@ export async function readSnapshotActivity(
   const { events, more } = await audit.activity(id);
   const restoredBy = await rollbacks.restoredByRollbacks(getRestoreCorrelationIds(events));
   const listedCorrelationIds = new Set(events.map(({ correlationId }) => correlationId));
-  const missing = (await rollbacks.rollbacksTo(id)).filter(
+  const unlistedRollbackIds = (await rollbacks.rollbacksTo(id)).filter(
     (rollbackId) => !listedCorrelationIds.has(rollbackId),
   );
-  const filedElsewhere = (await audit.correlated(missing)).filter(
+  const filedElsewhere = (await audit.correlated(unlistedRollbackIds)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
   const combinedEvents = [...events.filter(isFirstFiling), ...filedElsewhere].map((event) => ({

@@ -132,7 +132,7 @@ it("entries that another process archives during a verification don't count as d
   expect(state).toBe("intact");
 });
 
-it("a check that is abandoned between two batches reads no more, and calls nothing intact", async () => {
+it("a check that is abandoned between two batches stops reading, and doesn't report the log as intact", async () => {
   await fixture.audit.write(actOf(), "ok");
   const stopping = new AbortController();
   let batchCount = 0;

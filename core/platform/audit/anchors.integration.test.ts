@@ -82,7 +82,7 @@ describe("the data folder contains a file with anchors by default", () => {
   });
 });
 
-describe("with it is found", () => {
+describe("the anchor file reveals", () => {
   beforeEach(async () => {
     await write(5);
     await audit.anchors.anchorNow();
@@ -111,7 +111,7 @@ describe("with it is found", () => {
     expect(fixture.logged.at(-1)).toMatchObject({ where: "file" });
   });
 
-  it("a tail cut off with a head that was once genuine, and grown again", async () => {
+  it("a tail that was cut off with a once genuine head, even after new entries", async () => {
     const [head] = await fixture.raw((ask) => ask(`SELECT * FROM "AuditHead"`));
     await write(4);
     await audit.anchors.anchorNow();

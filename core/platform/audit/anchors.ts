@@ -30,7 +30,7 @@ export type AnchorSettings = {
 
 const failure = "audit log hash chain could not be anchored";
 const ownAnchorsName = "anchors.jsonl";
-const isOfFile = "audit.anchors:";
+const anchorSettingPrefix = "audit.anchors:";
 
 /** The anchors in the files, and the problem if one of them lacks earlier lines. */
 export type KnownAnchors = { anchors: Anchor[]; fault: string | null };
@@ -52,8 +52,10 @@ export function createAnchors(deps: {
   const { store, seals, clock, log, settings } = deps;
   const ownFile = settings.own === false ? null : path.join(deps.folder, ownAnchorsName);
   const files = [ownFile, settings.file].filter((file) => file !== null);
-  const noteKey = (file: string) =>
-    deps.folderFiles.resolveSettingKey(`${isOfFile}${file === ownFile ? "own" : path.resolve(file)}`);
+  const resolveSettingKey = (file: string) =>
+    deps.folderFiles.resolveSettingKey(
+      `${anchorSettingPrefix}${file === ownFile ? "own" : path.resolve(file)}`,
+    );
   const posted = { entry: 0 };
   const turns = createTurns();
 
@@ -61,12 +63,12 @@ export function createAnchors(deps: {
   function describeAnchorFileFault(
     file: string,
     anchors: readonly Anchor[],
-    noted: string | null,
+    storedLine: string | null,
   ): string | null {
-    if (noted === null) return null;
-    const line = parseLine(noted);
-    const isThere = anchors.some(({ entry, hash }) => entry === line?.entry && hash === line.hash);
-    if (isThere) return null;
+    if (storedLine === null) return null;
+    const line = parseLine(storedLine);
+    const hasStoredLine = anchors.some(({ entry, hash }) => entry === line?.entry && hash === line.hash);
+    if (hasStoredLine) return null;
     const name = path.basename(file);
     return anchors.length === 0
       ? `Anchor file ${name} is missing or empty. It contained entry ${line?.entry ?? "?"}.`
@@ -77,27 +79,27 @@ export function createAnchors(deps: {
     const knownAnchors: KnownAnchors = { anchors: [], fault: null };
     for (const file of files) {
       // Read before the file: if a round writes both in between, the file already has the stored line.
-      const noted = await store.setting(await noteKey(file));
+      const storedLine = await store.setting(await resolveSettingKey(file));
       const anchors = await readAnchors(file);
-      knownAnchors.fault ??= describeAnchorFileFault(file, anchors, noted);
+      knownAnchors.fault ??= describeAnchorFileFault(file, anchors, storedLine);
       knownAnchors.anchors.push(...(file === ownFile ? selectAnchorsToCheck(anchors) : anchors));
     }
     return knownAnchors;
   }
 
   async function readHeadAnchor(): Promise<Anchor | null> {
-    const { head: now } = await store.bounds();
-    if (now === null) return null;
+    const { head } = await store.bounds();
+    if (head === null) return null;
     // Later checks must not compare with a forged head.
-    if (now.seal !== seals.head(now.entry, now.hash)) throw new Error("the head of the chain is forged");
-    return { at: new Date(clock.nowMs()).toISOString(), entry: now.entry, hash: now.hash };
+    if (head.seal !== seals.head(head.entry, head.hash)) throw new Error("the head of the chain is forged");
+    return { at: new Date(clock.nowMs()).toISOString(), entry: head.entry, hash: head.hash };
   }
 
   /** @throws Error if the log doesn't contain the last entry of the file. */
-  async function assertHolds(last: Anchor, now: Anchor | null): Promise<void> {
+  async function assertLogContains(last: Anchor, head: Anchor | null): Promise<void> {
     const { entry } = last;
-    if ((now?.entry ?? 0) < entry)
-      throw new Error(`the log ends at entry ${now?.entry ?? 0}, but entry ${entry} was anchored`);
+    if ((head?.entry ?? 0) < entry)
+      throw new Error(`the log ends at entry ${head?.entry ?? 0}, but entry ${entry} was anchored`);
     const hash = await store.readEntryHash(entry);
     // The rows of an archived segment are in its file; verifying looks there.
     const isArchived = (segment: SegmentRow) =>
@@ -106,31 +108,31 @@ export function createAnchors(deps: {
     if (hash !== last.hash) throw new Error(`entry ${entry} was anchored with another hash`);
   }
 
-  /** The last line of each file; null if it doesn't exist yet. @throws Error if lines were removed. */
-  async function readLastAnchor(file: string, now: Anchor | null): Promise<Anchor | null> {
-    const noted = await store.setting(await noteKey(file));
+  /** The last anchor in a file, or null if the file doesn't exist yet. @throws Error if lines were removed. */
+  async function readLastAnchor(file: string, head: Anchor | null): Promise<Anchor | null> {
+    const storedLine = await store.setting(await resolveSettingKey(file));
     const anchors = await readAnchors(file);
-    const fault = describeAnchorFileFault(file, anchors, noted);
+    const fault = describeAnchorFileFault(file, anchors, storedLine);
     if (fault !== null) throw new Error(fault);
     const last = anchors.at(-1) ?? null;
-    if (last !== null) await assertHolds(last, now);
+    if (last !== null) await assertLogContains(last, head);
     return last;
   }
 
-  async function toFile(file: string, last: Anchor | null, now: Anchor): Promise<void> {
-    const line = JSON.stringify(now);
-    if (last?.entry !== now.entry) await appendLine(file, line);
+  async function anchorInFile(file: string, last: Anchor | null, head: Anchor): Promise<void> {
+    const line = JSON.stringify(head);
+    if (last?.entry !== head.entry) await appendLine(file, line);
     // Stored last: a crash in between leaves an extra line, but never a stored line that is missing in the file.
-    const key = await noteKey(file);
-    if ((await store.setting(key)) === null) await store.putSetting(key, JSON.stringify(last ?? now));
+    const key = await resolveSettingKey(file);
+    if ((await store.setting(key)) === null) await store.putSetting(key, JSON.stringify(last ?? head));
   }
 
-  async function toUrl(url: string, now: Anchor): Promise<void> {
-    if (posted.entry === now.entry) return;
-    if (posted.entry > now.entry)
-      throw new Error(`the log ends at entry ${now.entry}, but entry ${posted.entry} was posted`);
-    await settings.post(url, now);
-    posted.entry = now.entry;
+  async function postAnchor(url: string, head: Anchor): Promise<void> {
+    if (posted.entry === head.entry) return;
+    if (posted.entry > head.entry)
+      throw new Error(`the log ends at entry ${head.entry}, but entry ${posted.entry} was posted`);
+    await settings.post(url, head);
+    posted.entry = head.entry;
   }
 
   /** @returns whether the head is now saved in all places. */
@@ -150,19 +152,20 @@ export function createAnchors(deps: {
     };
     const headResult = await tryOrLogFailure("head", readHeadAnchor);
     if (headResult === null) return false;
-    const now = headResult.value;
-    const lasts = new Map<string, Anchor | null>();
+    const head = headResult.value;
+    const lastAnchors = new Map<string, Anchor | null>();
     for (const file of files) {
-      const last = await tryOrLogFailure("file", () => readLastAnchor(file, now));
+      const last = await tryOrLogFailure("file", () => readLastAnchor(file, head));
       if (last === null) return false;
-      lasts.set(file, last.value);
+      lastAnchors.set(file, last.value);
     }
-    if (now === null) return true;
-    let everywhere = true;
-    for (const [file, last] of lasts)
-      everywhere = (await tryOrLogFailure("file", () => toFile(file, last, now))) !== null && everywhere;
-    const atUrl = url === null || (await tryOrLogFailure("url", () => toUrl(url, now))) !== null;
-    return everywhere && atUrl;
+    if (head === null) return true;
+    let isInAllFiles = true;
+    for (const [file, last] of lastAnchors)
+      isInAllFiles =
+        (await tryOrLogFailure("file", () => anchorInFile(file, last, head))) !== null && isInAllFiles;
+    const isPosted = url === null || (await tryOrLogFailure("url", () => postAnchor(url, head))) !== null;
+    return isInAllFiles && isPosted;
   }
 
   /** One round after the other, so that no line is written twice. */
@@ -212,9 +215,9 @@ async function appendLine(file: string, line: string): Promise<void> {
     const { size } = await handle.stat();
     const end = Buffer.alloc(1);
     // Adds a line break if a crash truncated the last line.
-    const torn =
+    const isTorn =
       size > 0 && (await handle.read(end, 0, 1, size - 1)).bytesRead === 1 && end.toString() !== "\n";
-    await handle.appendFile(`${torn ? "\n" : ""}${line}\n`);
+    await handle.appendFile(`${isTorn ? "\n" : ""}${line}\n`);
     await handle.sync();
   } finally {
     await handle.close();
@@ -224,10 +227,10 @@ async function appendLine(file: string, line: string): Promise<void> {
 /** The anchors in a file, in order. Unreadable lines are ignored, because a crash can truncate them. */
 export async function readAnchors(file: string): Promise<Anchor[]> {
   const text = (await readFile(file, "utf8").catch(nullIfMissing)) ?? "";
-  return text.split("\n").flatMap((line) => {
-    const read = parseLine(line);
-    return read === null ? [] : [read];
-  });
+  return text
+    .split("\n")
+    .map(parseLine)
+    .filter((parsedAnchor) => parsedAnchor !== null);
 }
 
 function parseLine(line: string): Anchor | null {

@@ -17,7 +17,10 @@ const isRestoreId = (id: string | null): id is string => /^[rv]-/.test(id ?? "")
 export function createApprovalReader(db: Database) {
   const store = createApprovalEntries(db);
 
-  async function find(restoreIds: string[], entries: readonly EntryIds[]): Promise<ApprovedAction[]> {
+  async function findApprovedActions(
+    restoreIds: string[],
+    entries: readonly EntryIds[],
+  ): Promise<ApprovedAction[]> {
     const steps = await store.ofRestores(restoreIds);
     const requestIds = [...new Set([...entries, ...steps].map(({ requestId }) => requestId))];
     if (requestIds.length === 0) return [];
@@ -38,7 +41,10 @@ export function createApprovalReader(db: Database) {
       const byCorrelation = new Map<string, ApprovedAction>();
       for (let from = 0; from < entries.length; from += entriesAtOnce) {
         const batch = entries.slice(from, from + entriesAtOnce);
-        for (const action of await find(batch.map(({ targetId }) => targetId).filter(isRestoreId), batch))
+        for (const action of await findApprovedActions(
+          batch.map(({ targetId }) => targetId).filter(isRestoreId),
+          batch,
+        ))
           for (const id of action.correlationIds) byCorrelation.set(id, action);
       }
       return ({ correlationId }) => byCorrelation.get(correlationId) ?? null;
@@ -46,7 +52,7 @@ export function createApprovalReader(db: Database) {
 
     /** For one page of partial restores, whose rows only name the user who applied them. */
     async ofPartialRestores(ids: string[]): Promise<(id: string) => ApprovedAction | null> {
-      const actions = await find(ids, []);
+      const actions = await findApprovedActions(ids, []);
       return (id) => actions.find(({ targetId }) => targetId === id) ?? null;
     },
   };

@@ -9,8 +9,8 @@ import { createSeals, type EarlierKey, type Seals, type StoredRow } from "./cano
 import { isIntact } from "./chain-check.ts";
 import { mapWithBreaks } from "./with-breaks.ts";
 
-const packed = promisify(gzip);
-const unpacked = promisify(gunzip);
+const gzipAsync = promisify(gzip);
+const gunzipAsync = promisify(gunzip);
 /** A segment has some MB. Larger files aren't ours. */
 const textBytesMax = 512 * 1024 * 1024;
 const format = "snapkeep-audit-segment-1";
@@ -46,7 +46,7 @@ export async function writeArchive(
 ): Promise<{ fileBytes: number; fileSha256: string }> {
   const first: ArchiveHeader = { format, ...facts, seal: seals.segment({ ...facts, fileSha256: null }) };
   const text = (await mapWithBreaks([first, ...rows], (line) => `${JSON.stringify(line)}\n`)).join("");
-  const bytes = await packed(text);
+  const bytes = await gzipAsync(text);
   const partial = `${file}.partial`;
   const handle = await open(partial, "w", 0o600);
   try {
@@ -79,7 +79,7 @@ export async function readArchive(
   file: string,
 ): Promise<{ header: ArchiveHeader; rows: StoredRow[]; fileSha256: string }> {
   const bytes = await readFile(file);
-  const text = (await unpacked(bytes, { maxOutputLength: textBytesMax })).toString("utf8");
+  const text = (await gunzipAsync(bytes, { maxOutputLength: textBytesMax })).toString("utf8");
   const [first = "", ...lines] = text.trimEnd().split("\n");
   return {
     header: header.parse(JSON.parse(first)),

@@ -33,7 +33,7 @@ describe("the hash and the seals", () => {
     expect(createSeals("key").row(1, hash)).toBe(seal);
   });
 
-  it("differ by purpose: no seal passes for one of another kind", () => {
+  it("differ by purpose, so no seal is valid as one of another kind", () => {
     const seals = createSeals("key");
     expect(seals.row(1, "a")).not.toBe(seals.head(1, "a"));
     expect(seals.row(11, "a")).not.toBe(seals.row(1, "1a"));

@@ -54,13 +54,13 @@ export const toFields = (row: Columns): CanonicalFields => [
 /** This text is hashed in UTF-8. */
 export const toCanonicalText = (fields: CanonicalFields): string => JSON.stringify(fields);
 
-const positionOf = Object.fromEntries(hashedColumns.map((column, at) => [column, at + 1])) as Record<
+const columnPositions = Object.fromEntries(hashedColumns.map((column, at) => [column, at + 1])) as Record<
   Column,
   number
 >;
 /** A column of a row as stored. */
 export const getAuditColumn = (fields: CanonicalFields, column: Column): string | number | null =>
-  fields[positionOf[column]] ?? null;
+  fields[columnPositions[column]] ?? null;
 export const getEntryNumber = ([fields]: StoredRow): number => Number(getAuditColumn(fields, "entry"));
 
 /**

@@ -11,7 +11,7 @@ import {
 } from "./canonical.ts";
 import { type BrokenEntry, firstPreviousHash } from "./contract.ts";
 
-/** Gives rows of a range in order, batch by batch. */
+/** Yields the rows of a range in order, batch by batch. */
 export type RowsOf = (first: number, through: number) => AsyncIterable<readonly StoredRow[]>;
 
 /** Whether a row is in its original position and unchanged. */
@@ -38,11 +38,11 @@ export function followLines(text: string, from: Link, seals: Seals): Link & { wh
   for (const line of text === "" ? [] : text.split("\n")) {
     const hash = line.slice(0, hexChars);
     const canonical = line.slice(2 * hexChars);
-    const good =
+    const isGood =
       canonical.startsWith(`["${canonicalVersion}",${entry + 1},`) &&
       hash === computeChainHash(before, canonical) &&
       line.slice(hexChars, 2 * hexChars) === seals.row(entry + 1, hash);
-    if (!good) return { entry, hash: before, whole: false };
+    if (!isGood) return { entry, hash: before, whole: false };
     entry += 1;
     before = hash;
   }
@@ -56,7 +56,7 @@ export function followLines(text: string, from: Link, seals: Seals): Link & { wh
 export async function diagnoseBrokenEntry(
   row: StoredRow,
   expected: { entry: number; previousHash: string; lastEntry: number },
-  rowsOf: RowsOf,
+  readRows: RowsOf,
   seals: Seals,
 ): Promise<BrokenEntry> {
   const { entry, previousHash } = expected;
@@ -85,8 +85,8 @@ export async function diagnoseBrokenEntry(
         "The head of the chain was missing or forged when this entry was written. Earlier entries may have been deleted.",
     };
   return isSigned
-    ? diagnoseChangedContent(row, expected, rowsOf)
-    : explainPosition(row, expected, rowsOf, seals);
+    ? diagnoseChangedContent(row, expected, readRows)
+    : explainPosition(row, expected, readRows, seals);
 }
 
 const createMissingFinding = (first: number, last: number): BrokenEntry => ({
@@ -99,12 +99,12 @@ const createMissingFinding = (first: number, last: number): BrokenEntry => ({
 async function diagnoseChangedContent(
   [fields]: StoredRow,
   { entry, lastEntry, previousHash }: { entry: number; lastEntry: number; previousHash: string },
-  rowsOf: RowsOf,
+  readRows: RowsOf,
 ): Promise<BrokenEntry> {
   const renumberFields = (other: number): CanonicalFields =>
     fields.map((value, index) => (index === 1 ? other : value));
   let before: string | null = previousHash;
-  for await (const batch of rowsOf(entry, lastEntry)) {
+  for await (const batch of readRows(entry, lastEntry)) {
     for (const [otherFields, hash] of batch) {
       const other = Number(otherFields[1]);
       if (before !== null && hash === computeChainHash(before, toCanonicalText(renumberFields(other))))
@@ -118,30 +118,32 @@ async function diagnoseChangedContent(
 async function explainPosition(
   [, hash, seal]: StoredRow,
   { entry, lastEntry }: { entry: number; lastEntry: number },
-  rowsOf: RowsOf,
+  readRows: RowsOf,
   seals: Seals,
 ): Promise<BrokenEntry> {
-  /** `stray`: the current position of the row that belongs here. `home`: the original position of the row found here. */
-  let stray: number | null = null;
-  let home: number | null = null;
+  /** `currentPosition`: where the row that belongs here is now. `originalPosition`: where the row found here belongs. */
+  let currentPosition: number | null = null;
+  let originalPosition: number | null = null;
   const mayBelong = (other: number) => hash !== null && seal === seals.row(other, hash);
-  for await (const batch of rowsOf(entry, lastEntry)) {
+  for await (const batch of readRows(entry, lastEntry)) {
     for (const other of batch) {
       const [, otherHash, otherSeal] = other;
-      if (otherHash !== null && otherSeal === seals.row(entry, otherHash)) stray ??= getEntryNumber(other);
-      if (mayBelong(getEntryNumber(other))) home ??= getEntryNumber(other);
+      if (otherHash !== null && otherSeal === seals.row(entry, otherHash))
+        currentPosition ??= getEntryNumber(other);
+      if (mayBelong(getEntryNumber(other))) originalPosition ??= getEntryNumber(other);
     }
-    if (stray !== null && home !== null) return createReorderedFinding(entry, stray);
+    if (currentPosition !== null && originalPosition !== null)
+      return createReorderedFinding(entry, currentPosition);
   }
   // If a row was removed and the others moved up, the last one belongs after the end.
-  if (home === null && mayBelong(lastEntry + 1)) home = lastEntry + 1;
-  if (stray !== null)
+  if (originalPosition === null && mayBelong(lastEntry + 1)) originalPosition = lastEntry + 1;
+  if (currentPosition !== null)
     return {
       entry,
       kind: "inserted",
-      words: `This entry was inserted. The original entry is now number ${stray}.`,
+      words: `This entry was inserted. The original entry is now number ${currentPosition}.`,
     };
-  if (home !== null)
+  if (originalPosition !== null)
     return {
       entry,
       kind: "missing",

@@ -27,15 +27,17 @@ export async function loadEntryClusterLookup(
   clusters: readonly AuditCluster[],
 ) {
   const { jsonText, jsonList, jsonArray, integers } = store.dialect;
-  const unnamed = entries.flatMap(({ entry, clusterId }) => (clusterId === null ? [entry] : []));
+  const entriesWithoutCluster = entries
+    .filter(({ clusterId }) => clusterId === null)
+    .map(({ entry }) => entry);
   const entryClusterPairs =
-    unnamed.length === 0
+    entriesWithoutCluster.length === 0
       ? []
       : await store.queryJson<[number, string | null][]>(
           sql(
             `SELECT ${jsonText(jsonList(jsonArray(`"entry"`, buildOwnOrIntentSql("clusterId"))))} AS "json"
         FROM "AuditEntry" AS "row" WHERE "entry" IN (${integers("?")})`,
-            [JSON.stringify(unnamed)],
+            [JSON.stringify(entriesWithoutCluster)],
           ),
         );
   const ids = new Map(entryClusterPairs);

@@ -25,7 +25,7 @@ export const auditEntry = z.object({
   action: z.string(),
   target: z.string(),
   targetId: z.string().nullable(),
-  /** The snapshot that this touched, when the target is something else. */
+  /** The snapshot that the action affected, if the target is something else. */
   snapshotId: z.string().nullable(),
   clusterId: z.string().nullable(),
   datacenter: z.string().nullable(),
@@ -33,7 +33,7 @@ export const auditEntry = z.object({
   outcome: z.enum(auditOutcomes),
   /** Details of the outcome: "209.9 MB", "No cluster leader". */
   detail: z.string().nullable(),
-  /** The changed fields with those beside them, before and after. */
+  /** The changed fields and their related ones, before and after. */
   changes: z.object({ before: fields, after: fields }).nullable(),
   requestId: z.string(),
   correlationId: z.string(),
@@ -77,7 +77,7 @@ export type Mentions = z.infer<typeof mentions>;
 export const approval = z.object({ requestedBy: z.string(), approvedBy: z.string() });
 export type Approval = z.infer<typeof approval>;
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
-const inWords = {
+const sentenceFields = {
   sentence: z.array(sentencePart),
   edits: z.array(edit),
   mentions,
@@ -131,7 +131,7 @@ export type AuditListInput = z.input<typeof auditListInput>;
 
 /** In a list, the first entry of an action refers to the last, so that one line can show both. */
 export const auditRow = auditEntry.extend({
-  ...inWords,
+  ...sentenceFields,
   cluster,
   /** The entry with the outcome of this action; null if there is none yet, and for all other entries. */
   endedBy: z.number().nullable(),
@@ -154,7 +154,7 @@ export type AuditPage = z.infer<typeof auditPage>;
 
 export const auditEntryInput = z.object({ entry: entryNumber });
 export const auditEntryDetail = auditEntry.extend({
-  ...inWords,
+  ...sentenceFields,
   cluster,
   /** The hash before the first entry for entry 1; null if the entry has no hash yet. */
   previousHash: z.string().nullable(),
@@ -163,9 +163,9 @@ export const auditEntryDetail = auditEntry.extend({
   /** The adjacent entry numbers in the whole log; null at its ends and after an archived entry. */
   neighbours: z.object({ previous: z.number().nullable(), next: z.number().nullable() }),
   /** The entries with the same correlation ID, including this one, oldest first; at most 100. */
-  correlated: z.array(auditEntry.extend(inWords)),
+  correlated: z.array(auditEntry.extend(sentenceFields)),
   /** For an approved action: the entries of its request, approval and run that have another correlation ID. */
-  linked: z.array(auditEntry.extend(inWords)),
+  linked: z.array(auditEntry.extend(sentenceFields)),
   /** The affected snapshot, if an old version logged another one by mistake. */
   reallyOf: z.string().nullable(),
 });
@@ -220,7 +220,7 @@ export const lastChainReport = z.object({
   report: chainReport.nullable(),
   /** Entries that were written since that check. */
   unchecked: z.number(),
-  /** Asking begins a check where something is unchecked. */
+  /** Whether a check is running. This request starts one if there are unchecked entries. */
   isChecking: z.boolean(),
 });
 export type LastChainReport = z.infer<typeof lastChainReport>;

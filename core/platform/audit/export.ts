@@ -45,9 +45,13 @@ async function formatEntries(
 ): Promise<string> {
   if (format === "jsonl") return entries.map((entry) => `${JSON.stringify(entry)}\n`).join("");
   if (format === "csv") return formatCsv(entries.map(toCells));
-  const clusterOf = await reads.loadClusterLookup(entries);
+  const getCluster = await reads.loadClusterLookup(entries);
   return formatCsv(
-    entries.map((entry) => [...toSheetCells(entry), "UTC", asText(clusterOf(entry)?.name ?? "")]),
+    entries.map((entry) => [
+      ...toSheetCells(entry),
+      "UTC",
+      escapeForSpreadsheet(getCluster(entry)?.name ?? ""),
+    ]),
   );
 }
 
@@ -65,10 +69,10 @@ const toSheetCells = (entry: AuditEntry) =>
   toCells({
     ...entry,
     at: entry.at.slice(0, "2026-12-18T22:31:01".length).replace("T", " "),
-    actorName: asText(entry.actorName),
-    target: asText(entry.target),
-    reason: entry.reason === null ? null : asText(entry.reason),
-    detail: entry.detail === null ? null : asText(entry.detail),
+    actorName: escapeForSpreadsheet(entry.actorName),
+    target: escapeForSpreadsheet(entry.target),
+    reason: entry.reason === null ? null : escapeForSpreadsheet(entry.reason),
+    detail: entry.detail === null ? null : escapeForSpreadsheet(entry.detail),
   });
 
 /** `00123`, `1/2`, `7e3`, `MAR1`, `5 Mar 2026`: a spreadsheet would turn them into another number or a date. */
@@ -76,13 +80,13 @@ const numberOrDate =
   /^(?=.*\d)[\d\s.,:/-]*(?:e[\d+-]+|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\d\s.,:/-]*)?$/i;
 
 /** Adds an apostrophe to a user's text that isn't text to a spreadsheet. */
-const asText = (text: string): string => (numberOrDate.test(text) ? `'${text}` : text);
+const escapeForSpreadsheet = (text: string): string => (numberOrDate.test(text) ? `'${text}` : text);
 
 /** `snapkeep-audit-2026-10-01-to-2026-12-31.csv`, with the days of the filter. */
 export function exportName(format: ExportFormat, { from, to }: Pick<Filter, "from" | "to">): string {
   // The end of a time range isn't included.
   const last = to === undefined ? undefined : new Date(Date.parse(to) - 1).toISOString();
-  const days = [from, last].flatMap((time) => (time === undefined ? [] : [time.slice(0, 10)]));
+  const days = [from, last].filter((time) => time !== undefined).map((time) => time.slice(0, 10));
   const span = from === undefined && last !== undefined ? `until-${days[0]}` : days.join("-to-");
   return `snapkeep-audit${span === "" ? "" : `-${span}`}.${format === "jsonl" ? "jsonl" : "csv"}`;
 }

@@ -35,7 +35,7 @@ export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly
     sentThrough: async (): Promise<number> =>
       Math.min(...(await Promise.all(feeds.map((feed) => feed.sentThrough())))),
     has: (name: string): boolean => receivers.some((receiver) => receiver.name === name),
-    failing: (): Failing[] => feeds.flatMap((feed) => feed.failing() ?? []),
+    failing: (): Failing[] => feeds.map((feed) => feed.getFailure()).filter((failure) => failure !== null),
     start(): void {
       for (const feed of feeds) feed.start();
     },
@@ -82,7 +82,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
   });
   return {
     sentThrough,
-    failing: (): Failing | null => failing,
+    getFailure: (): Failing | null => failing,
     start: rounds.start,
     send: sendNext,
     /** The last round includes the entries of the jobs that have just ended. */

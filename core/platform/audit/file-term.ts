@@ -21,8 +21,8 @@ export async function toFileTerm(store: AuditStore, name: DownloadName): Promise
   );
   const range = { low: 1, high: (await store.bounds()).last ?? 0 };
   const entries = await onDatabase.matches(queryJson, phrase, range, "older", deletionsMax);
-  const deletedIds = (await store.rows(buildRowsByEntrySql(dialect, entries))).flatMap(
-    (row) => toEntry(row).targetId ?? [],
-  );
+  const deletedIds = (await store.rows(buildRowsByEntrySql(dialect, entries)))
+    .map((row) => toEntry(row).targetId)
+    .filter((id) => id !== null);
   return { ...term, ids: [...(await store.snapshotsNamed(name)), ...deletedIds] };
 }

@@ -12,7 +12,7 @@ type FindWriter = (snapshotId: string) => Promise<Scope | null>;
 export function createFiling(store: Pick<AuditStore, "filesAmong">) {
   let findWriter: FindWriter = async () => null;
   // When the outcome of a deletion is written, only its intent still knows the file.
-  const filedTargets = new WeakMap<Target, Target>();
+  const resolvedTargets = new WeakMap<Target, Target>();
   return {
     /** The services that know servers are created after the log. */
     setWriterLookup(lookup: FindWriter): void {
@@ -26,9 +26,12 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
       for (const file of await store.filesAmong(ids, tx)) {
         const writer = await findWriter(file.id);
         if (writer !== null)
-          filedTargets.set(target, moveTargetToWriter(filedTargets.get(target) ?? target, file, writer));
+          resolvedTargets.set(
+            target,
+            moveTargetToWriter(resolvedTargets.get(target) ?? target, file, writer),
+          );
       }
-      return filedTargets.get(target) ?? target;
+      return resolvedTargets.get(target) ?? target;
     },
   };
 }

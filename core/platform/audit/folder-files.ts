@@ -35,18 +35,18 @@ export function createFolderFiles({
   folder: string;
   host?: string | undefined;
 }) {
-  const isOnly = store.dialect.database === "sqlite";
-  let identified: Promise<string> | null = null;
+  const isOnlyFolder = store.dialect.database === "sqlite";
+  let folderIdPromise: Promise<string> | null = null;
 
-  async function readKnown(): Promise<FolderRegister | null> {
+  async function readRegister(): Promise<FolderRegister | null> {
     const text = await store.setting(foldersKey);
     return text === null ? null : storedFolders.read(text);
   }
-  const save = (now: FolderRegister) => store.putSetting(foldersKey, JSON.stringify(now));
+  const save = (register: FolderRegister) => store.putSetting(foldersKey, JSON.stringify(register));
 
-  async function identify(): Promise<string> {
+  async function identifyFolder(): Promise<string> {
     const file = path.join(folder, idName);
-    const before = await readKnown();
+    const before = await readRegister();
     const idInFile = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? "";
     const id = idInFile || before?.hosts[host] || randomUUID();
     if (idInFile === "") {
@@ -64,30 +64,30 @@ export function createFolderFiles({
     return id;
   }
   const loadFolderId = () => {
-    identified ??= identify().catch((error: unknown) => {
-      identified = null;
+    folderIdPromise ??= identifyFolder().catch((error: unknown) => {
+      folderIdPromise = null;
       throw error;
     });
-    return identified;
+    return folderIdPromise;
   };
 
   return {
     /** The key of a setting about a file of this folder. */
     resolveSettingKey: async (key: string): Promise<string> =>
-      isOnly ? key : `${key}:${await loadFolderId()}`,
+      isOnlyFolder ? key : `${key}:${await loadFolderId()}`,
     /** Whether the archive file with this first entry must be in the folder. */
     async hadArchive(firstEntry: number): Promise<boolean> {
-      if (isOnly) return true;
+      if (isOnlyFolder) return true;
       const id = await loadFolderId();
-      return (await readKnown())?.archives[id]?.includes(firstEntry) ?? false;
+      return (await readRegister())?.archives[id]?.includes(firstEntry) ?? false;
     },
     async noteArchives(firstEntries: readonly number[]): Promise<void> {
-      if (isOnly || firstEntries.length === 0) return;
+      if (isOnlyFolder || firstEntries.length === 0) return;
       const id = await loadFolderId();
-      const { hosts, archives } = (await readKnown()) ?? { hosts: { [host]: id }, archives: {} };
-      const had = archives[id] ?? [];
-      const mergedEntries = [...new Set([...had, ...firstEntries])];
-      if (mergedEntries.length > had.length)
+      const { hosts, archives } = (await readRegister()) ?? { hosts: { [host]: id }, archives: {} };
+      const knownEntries = archives[id] ?? [];
+      const mergedEntries = [...new Set([...knownEntries, ...firstEntries])];
+      if (mergedEntries.length > knownEntries.length)
         await save({ hosts, archives: { ...archives, [id]: mergedEntries } });
     },
   };

@@ -39,12 +39,12 @@ export const buildCorrelatedEntriesSql = (dialect: SqlDialect, correlationId: st
 /** The outcomes of actions that have an intent entry: correlation ID, action, entry. */
 export const buildOutcomeEntriesSql = (
   dialect: SqlDialect,
-  begun: readonly { correlationId: string }[],
+  intents: readonly { correlationId: string }[],
 ): Sql =>
   sql(
     `SELECT ${dialect.jsonText(dialect.jsonList(dialect.jsonArray(`"correlationId"`, `"action"`, `"entry"`)))} AS "json"
       FROM "AuditEntry" WHERE "correlationId" IN (${dialect.texts("?")}) AND ${dialect.unindexed(`"outcome"`)} <> 'intent'`,
-    [JSON.stringify(begun.map(({ correlationId }) => correlationId))],
+    [JSON.stringify(intents.map(({ correlationId }) => correlationId))],
   );
 
 const buildHasOutcomeSql = (row: string) => `EXISTS (SELECT 1 FROM "AuditEntry" AS "end"
@@ -53,12 +53,12 @@ const buildHasOutcomeSql = (row: string) => `EXISTS (SELECT 1 FROM "AuditEntry" 
 /** The events of a snapshot, newest first; an intent entry only if it has no outcome yet. */
 export function buildActivitySql(dialect: SqlDialect, snapshotId: string, limit: number): Sql {
   const order = `ORDER BY "at" DESC, "entry" DESC LIMIT ${limit}`;
-  const by = (column: "targetId" | "snapshotId") =>
+  const buildHitsSql = (column: "targetId" | "snapshotId") =>
     `SELECT "at", "entry" FROM (SELECT "at", "entry" FROM "AuditEntry" WHERE "${column}" = ?
       AND NOT (${dialect.unindexed(`"outcome"`)} = 'intent' AND ${buildHasOutcomeSql(`"AuditEntry"`)}) ${order}) AS "by"`;
   return sql(
     `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM
-      (SELECT "entry" AS "hit" FROM (${by("targetId")} UNION ${by("snapshotId")}) AS "both" ${order}) AS "hits"
+      (SELECT "entry" AS "hit" FROM (${buildHitsSql("targetId")} UNION ${buildHitsSql("snapshotId")}) AS "both" ${order}) AS "hits"
       LEFT JOIN "AuditEntry" ON "entry" = "hit" ORDER BY "at" DESC, "entry" DESC`,
     [snapshotId, snapshotId],
   );

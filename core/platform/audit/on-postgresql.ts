@@ -11,10 +11,10 @@ const buildHexSql = (text: string): string => `encode(convert_to(coalesce(${text
 const keysSql = `('=zza' || ${buildHexSql(`"row"."action"`)} || ' =zzc' || ${buildHexSql(buildOwnOrIntentSql("clusterId"))}
   || CASE WHEN ("row"."actorKind" = 'token') THEN ' =zzt' || ${buildHexSql(`"row"."actorId"`)} ELSE '' END)::tsvector`;
 
-const added = [...hashedColumns, "hash", "seal"];
+const insertedColumns = [...hashedColumns, "hash", "seal"];
 // If the head has moved, this selects and so writes nothing. An error would end the transaction.
-const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${added.map((name) => `"${name}"`).join(", ")})
-    SELECT ${added.map(() => "?").join(", ")} FROM "AuditHead" WHERE "id" = 1 AND "entry" = ? AND "hash" = ?
+const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${insertedColumns.map((name) => `"${name}"`).join(", ")})
+    SELECT ${insertedColumns.map(() => "?").join(", ")} FROM "AuditHead" WHERE "id" = 1 AND "entry" = ? AND "hash" = ?
     ON CONFLICT DO NOTHING RETURNING "entry", "actorKind", "actorId", "action", "clusterId", "correlationId"),
   "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector || ${keysSql} FROM "added" AS "row")
   UPDATE "AuditHead" SET "entry" = "added"."entry", "hash" = ?, "seal" = ? FROM "added" WHERE "id" = 1`;
@@ -50,31 +50,34 @@ export const onPostgresql: OnDatabase = {
   },
 
   buildSearchPhrase(terms, { outcome, actor = "" }, isOpen) {
-    const wanted = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
+    const termQueries = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? ":*" : "";
       const texts = text === "" ? [] : [splitTypedText(text).join(" <-> ") + end];
       const objects = ids.map((id) => splitTypedText(id).join(" <-> "));
       return `(${[...texts, ...objects, ...[...keys, ...outcomes].map((key) => `=${key}`)].join(" | ")})`;
     });
-    return [...wanted, ...toUnsearchableTokens(outcome), ...splitTypedText(actor)].join(" & ");
+    return [...termQueries, ...toUnsearchableTokens(outcome), ...splitTypedText(actor)].join(" & ");
   },
 
   /**
    * PostgreSQL finds all matches before it sorts them, which takes long for a frequent text. So this first searches a
    * small part of the range, and then as much as should have the missing matches.
    */
-  async matches(ask, phrase, { low, high }, direction, limit) {
+  async matches(queryEntries, phrase, { low, high }, direction, limit) {
     const matchingEntries: number[] = [];
-    let looked = 0;
-    while (looked <= high - low && matchingEntries.length < limit) {
+    let searchedCount = 0;
+    while (searchedCount <= high - low && matchingEntries.length < limit) {
       const missing = limit - matchingEntries.length;
-      const next = looked === 0 ? firstEntries : Math.ceil((1.2 * looked * missing) / matchingEntries.length);
+      const next =
+        searchedCount === 0
+          ? firstEntries
+          : Math.ceil((1.2 * searchedCount * missing) / matchingEntries.length);
       const part =
         direction === "older"
-          ? { low: Math.max(low, high - looked - next + 1), high: high - looked }
-          : { low: low + looked, high: Math.min(high, low + looked + next - 1) };
-      matchingEntries.push(...(await ask(matchesSql(phrase, part, direction, missing))));
-      looked += next;
+          ? { low: Math.max(low, high - searchedCount - next + 1), high: high - searchedCount }
+          : { low: low + searchedCount, high: Math.min(high, low + searchedCount + next - 1) };
+      matchingEntries.push(...(await queryEntries(buildMatchesSql(phrase, part, direction, missing))));
+      searchedCount += next;
     }
     return matchingEntries;
   },
@@ -95,7 +98,7 @@ export const onPostgresql: OnDatabase = {
 /** The number of entries that show how frequent a text is. */
 const firstEntries = 20_000;
 
-const matchesSql = (phrase: string, { low, high }: Range, direction: Direction, limit: number) =>
+const buildMatchesSql = (phrase: string, { low, high }: Range, direction: Direction, limit: number) =>
   sql(
     `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" WHERE "words" @@ ?::tsquery
       AND "entry" BETWEEN ?::bigint AND ?::bigint ORDER BY "entry" ${direction === "older" ? "DESC" : "ASC"} LIMIT ${limit}) AS "found"`,

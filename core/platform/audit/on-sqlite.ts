@@ -4,11 +4,14 @@ import { parseSearchTerms, sql } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
 import { buildWhereClauses } from "./page-sql.ts";
 
-const appended = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
+const appendedColumns = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
 /** A view whose trigger adds the row and moves the head. It is defined in the migration. */
-const appendSql = `INSERT INTO "AuditAppend" (${appended.map((name) => `"${name}"`).join(", ")})
-  VALUES (${appended.map(() => "?").join(", ")})`;
-const positionIsTaken = ["the head of the audit log has moved", "UNIQUE constraint failed: AuditEntry.entry"];
+const appendSql = `INSERT INTO "AuditAppend" (${appendedColumns.map((name) => `"${name}"`).join(", ")})
+  VALUES (${appendedColumns.map(() => "?").join(", ")})`;
+const positionTakenErrors = [
+  "the head of the audit log has moved",
+  "UNIQUE constraint failed: AuditEntry.entry",
+];
 
 /** Uses FTS5 for the search table, which triggers update. */
 export const onSqlite: OnDatabase = {
@@ -17,7 +20,7 @@ export const onSqlite: OnDatabase = {
       await tx.$executeRawUnsafe(appendSql, ...fields.slice(1), hash, seal, previousHash, headSeal);
       return true;
     } catch (error) {
-      if (error instanceof Error && positionIsTaken.some((words) => error.message.includes(words)))
+      if (error instanceof Error && positionTakenErrors.some((words) => error.message.includes(words)))
         return false;
       throw error;
     }
@@ -26,7 +29,7 @@ export const onSqlite: OnDatabase = {
   fillSearch: () => Promise.resolve(0),
 
   buildSearchPhrase(terms, { outcome = "", actor = "" }, isOpen) {
-    const wanted = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
+    const termQueries = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? "*" : "";
       const texts = toColumnPhrases(searchedColumns, text).map((phrase) => phrase + end);
       const keyPhrases = keys.flatMap((key) => toColumnPhrases(["keys"], key));
@@ -35,14 +38,14 @@ export const onSqlite: OnDatabase = {
       return `(${[...texts, ...objects, ...keyPhrases, ...results].join(" OR ")})`;
     });
     return [
-      ...wanted,
+      ...termQueries,
       ...toColumnPhrases(["outcome"], outcome),
       ...toColumnPhrases(["actorName"], actor),
     ].join(" AND ");
   },
 
-  matches: (ask, phrase, range, direction, limit) =>
-    ask(
+  matches: (queryEntries, phrase, range, direction, limit) =>
+    queryEntries(
       sql(
         `SELECT json_group_array("rowid") AS "json" FROM (SELECT "rowid" FROM "AuditSearch" WHERE "AuditSearch" MATCH ?
           AND "rowid" BETWEEN ? AND ? ORDER BY "rowid" ${direction === "older" ? "DESC" : "ASC"} LIMIT ${limit})`,
@@ -66,7 +69,7 @@ export const onSqlite: OnDatabase = {
   },
 };
 
-/** The user's text as a phrase in which nothing is left of FTS5's language; none if it has no words. */
+/** Converts the user's text to a phrase without any FTS5 syntax. Empty if the text has no words. */
 function toColumnPhrases(columns: readonly string[], text: string): string[] {
   const { words } = parseSearchTerms(text.normalize("NFC"));
   return words.length === 0 ? [] : [`{${columns.join(" ")}} : "${words.join(" ")}"`];

@@ -54,26 +54,26 @@ export type AuditOperationDeps = {
 // Readers of the log see all of it, because its entries can't be separated by cluster.
 const wholeLog = { kind: "audit", id: null, label: "audit log", scopes: [everywhere] };
 const getWholeLogTarget = () => wholeLog;
-const reading = { permission: "audit.read" as const, audit: "none" as const, target: getWholeLogTarget };
+const readDefaults = { permission: "audit.read" as const, audit: "none" as const, target: getWholeLogTarget };
 
 /** Removed clusters count for the labels, because the log still has their entries. */
 async function createEntryDescriber(audit: AuditService, entries: readonly AuditEntry[]) {
-  const mentionsOf = await audit.mentions(entries);
-  const approvalOf = await audit.approvals.ofEntries(entries);
+  const getMentions = await audit.mentions(entries);
+  const findApproval = await audit.approvals.ofEntries(entries);
   const clusters = await audit.clusters();
-  const labelOf = createDatacenterLabeler(
+  const formatDatacenter = createDatacenterLabeler(
     clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })),
   );
   const tokens = await audit.tokens();
   return <Entry extends Shown & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
-    const approval = approvalOf(entry);
+    const approval = findApproval(entry);
     return {
       ...entry,
       approval,
-      sentence: buildAuditSentence({ ...entry, cluster, labelOf, approval }),
+      sentence: buildAuditSentence({ ...entry, cluster, labelOf: formatDatacenter, approval }),
       edits: listFieldEdits(entry),
-      mentions: mentionsOf(entry),
+      mentions: getMentions(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
       deletedSnapshot:
         entry.action === "snapshot.delete"
@@ -94,7 +94,7 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       input: auditListInput,
       output: auditPage,
       auditAction: "audit.list",
-      ...reading,
+      ...readDefaults,
       run: async (_, input) => {
         const page = await audit.list(input);
         return { ...page, rows: page.rows.map(await createEntryDescriber(audit, page.rows)) };
@@ -105,23 +105,23 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       input: auditEntryInput,
       output: auditEntryDetail,
       auditAction: "audit.get",
-      ...reading,
+      ...readDefaults,
       run: async (_, input) => {
         const entryDetail = await audit.get(input.entry);
-        const approvalOf = await audit.approvals.ofEntries(entryDetail.correlated);
-        const linkedIds = approvalOf(entryDetail)?.correlationIds.filter(
+        const findApproval = await audit.approvals.ofEntries(entryDetail.correlated);
+        const linkedIds = findApproval(entryDetail)?.correlationIds.filter(
           (id) => id !== entryDetail.correlationId,
         );
         const linked = await audit.correlated(linkedIds ?? []);
-        const withWords = await createEntryDescriber(audit, [
+        const describeEntry = await createEntryDescriber(audit, [
           entryDetail,
           ...entryDetail.correlated,
           ...linked,
         ]);
         return {
-          ...withWords(entryDetail),
-          correlated: entryDetail.correlated.map(withWords),
-          linked: linked.map(withWords),
+          ...describeEntry(entryDetail),
+          correlated: entryDetail.correlated.map(describeEntry),
+          linked: linked.map(describeEntry),
           reallyOf: await findActuallyRestoredSnapshot(rollbacks, entryDetail),
         };
       },
@@ -130,14 +130,18 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       api: ["GET /audit/facets", "List the users, actions and clusters in the log"],
       output: auditFacets,
       auditAction: "audit.facets",
-      ...reading,
+      ...readDefaults,
       run: async () => {
         const { actors, actions } = await audit.facets();
         return {
           actors,
           actions,
           actionFilters: buildActionFilters(actions),
-          tokenCreators: [...new Set((await audit.tokens()).flatMap(({ creator }) => creator ?? []))],
+          tokenCreators: [
+            ...new Set(
+              (await audit.tokens()).map(({ creator }) => creator).filter((creator) => creator !== null),
+            ),
+          ],
           clusters: await audit.clusters(),
           beginsAt: await audit.readFirstEntryTime(),
         };
@@ -147,14 +151,14 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       api: ["GET /audit/chain", "Get the last hash chain verification"],
       output: lastChainReport,
       auditAction: "audit.chain",
-      ...reading,
+      ...readDefaults,
       run: ({ request }) => audit.chainNow({ mayCheck: request.isAhead !== true }),
     }),
     "audit.segments": defineOperation({
       api: ["GET /audit/segments", "List archive files of the log"],
       output: auditSegments,
       auditAction: "audit.segments",
-      ...reading,
+      ...readDefaults,
       run: async () => ({ segments: await audit.segments() }),
     }),
     "audit.custody": defineOperation({
@@ -169,14 +173,14 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
         loadSnapshotTarget(id).catch((error: unknown) => loadDeletedSnapshotTarget(audit, id, error)),
       run: async ({ reach }, { id }) => {
         const { events, more } = await readSnapshotActivity(audit, rollbacks, id);
-        const approvalOf = await audit.approvals.ofEntries(
+        const findApproval = await audit.approvals.ofEntries(
           events.filter(({ action }) => action === "restore.run" || action === "recovery.apply"),
         );
         const visibleEvents = events.map((event) => ({
           ...(reach === null ? event : hideOtherSide(event, id)),
           // Deleted keys are the target's, which this reader may not see.
           detail: event.detail && withoutKeyNames(event.detail),
-          approval: approvalOf(event) ?? undefined,
+          approval: findApproval(event) ?? undefined,
         }));
         return { events: visibleEvents, more };
       },
@@ -260,8 +264,8 @@ function hideOtherSide<Event extends { action: string }>(event: Event, id: strin
 
 /** `csv, action=snapshot.take, outcome=denied`: the exported part of the log. */
 function describeExportFilter({ format, ...filter }: AuditExportContext): string {
-  const conditions = Object.entries(filter).flatMap(([name, value]) =>
-    value === undefined || value === "" ? [] : [`${name}=${value}`],
-  );
+  const conditions = Object.entries(filter)
+    .filter(([, value]) => value !== undefined && value !== "")
+    .map(([name, value]) => `${name}=${value}`);
   return [format, ...conditions].join(", ").slice(0, 500);
 }

@@ -44,7 +44,7 @@ export function buildMatchCountsSql(
   );
 }
 
-/** @param sizes as `buildMatchCountsSql` answers; the rarest condition leads. */
+/** @param sizes the result of `buildMatchCountsSql`. The rarest condition becomes the driver. */
 export function toPlan(conditions: readonly Condition[], sizes: readonly number[], filter: Filter): Plan {
   const sorted = conditions
     .map((condition, index) => ({ condition, size: sizes[index] ?? 0 }))
@@ -60,19 +60,19 @@ export function toPlan(conditions: readonly Condition[], sizes: readonly number[
 /** One query per value of the driver. Each is sorted, but the combination has to be sorted again. */
 export function buildWhereClauses(dialect: SqlDialect, plan: Plan, extra: readonly Sql[]): Sql[] {
   const { driver } = plan;
-  const beside = [
+  const otherConditions = [
     ...plan.time,
     ...extra,
     ...plan.residual.map((condition) => buildUnindexedCondition(dialect, condition)),
   ];
-  if (driver === null) return [joinConditionsWithAnd(beside)];
+  if (driver === null) return [joinConditionsWithAnd(otherConditions)];
   return driver.values.map((value) =>
-    joinConditionsWithAnd([sql(`"${driver.column}" = ?`, [value]), ...beside]),
+    joinConditionsWithAnd([sql(`"${driver.column}" = ?`, [value]), ...otherConditions]),
   );
 }
 
 /** The number of rows checked per statement. It takes about 10 ms, during which the process does nothing else. */
-const stretchRows = 4_000;
+const batchRows = 4_000;
 
 /** The cursor at the end of the driver's next group of rows; no row if there are fewer. */
 export function buildBatchEndCursorSql(
@@ -86,17 +86,17 @@ export function buildBatchEndCursorSql(
     dialect,
     { ...plan, residual: [] },
     buildBeyondCursorSql(cursor, direction),
-  ).map((where) => walkSql(`"at", "entry"`, where, order, stretchRows));
+  ).map((where) => buildFirstRowsSql(`"at", "entry"`, where, order, batchRows));
   if (parts.length === 0) return sql(`SELECT 'null' AS "json"`);
   return sql(
     `SELECT ${dialect.jsonText(dialect.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
-      FROM (${parts.map((part) => part.text).join(" UNION ALL ")}) AS "walks" ${order} LIMIT 1 OFFSET ${stretchRows - 1}`,
+      FROM (${parts.map((part) => part.text).join(" UNION ALL ")}) AS "walks" ${order} LIMIT 1 OFFSET ${batchRows - 1}`,
     parts.flatMap((part) => part.params),
   );
 }
 
 /** The first rows of one query. The outer SELECT is needed to combine order and limit with UNION. */
-const walkSql = (columns: string, where: Sql, order: string, limit: number): Sql =>
+const buildFirstRowsSql = (columns: string, where: Sql, order: string, limit: number): Sql =>
   sql(
     `SELECT ${columns} FROM (SELECT ${columns} FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${limit}) AS "walk"`,
     where.params,
@@ -113,7 +113,7 @@ export function buildEntryPageSql(
   const order = orders[direction];
   const extra = [...buildBeyondCursorSql(from, direction), ...buildUpToCursorSql(through, direction)];
   const hits = buildWhereClauses(dialect, plan, extra).map((where) =>
-    walkSql(`"at", "entry"`, where, order, limit),
+    buildFirstRowsSql(`"at", "entry"`, where, order, limit),
   );
   if (hits.length === 0) return sql(`SELECT '' AS "json" WHERE false`);
   const union = hits.map((hit) => hit.text).join(" UNION ALL ");
@@ -136,12 +136,13 @@ export function countSql(dialect: SqlDialect, plan: Plan, newerThan: Cursor | nu
   );
   // Which rows are looked at only matters where some don't count. PostgreSQL might sort for it.
   const order = plan.residual.length === 0 ? "" : newestFirst;
-  const lean = { ...plan, residual: [] };
-  const sources = buildWhereClauses(dialect, lean, buildBeyondCursorSql(newerThan, "newer")).map((where) =>
-    sql(
-      `SELECT "good" FROM (SELECT ${checked.text} AS "good" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${countMax + 1}) AS "walk"`,
-      [...checked.params, ...where.params],
-    ),
+  const driverOnlyPlan = { ...plan, residual: [] };
+  const sources = buildWhereClauses(dialect, driverOnlyPlan, buildBeyondCursorSql(newerThan, "newer")).map(
+    (where) =>
+      sql(
+        `SELECT "good" FROM (SELECT ${checked.text} AS "good" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${countMax + 1}) AS "walk"`,
+        [...checked.params, ...where.params],
+      ),
   );
   if (sources.length === 0) return sql(`SELECT '[0,0]' AS "json"`);
   return sql(
@@ -155,15 +156,15 @@ export function countSql(dialect: SqlDialect, plan: Plan, newerThan: Cursor | nu
 export type Range = { low: number; high: number };
 
 /** The number of entries also checked at each end of the time range, in case the clock was set back there. */
-const unsureEntries = 1_000;
+const marginEntries = 1_000;
 
 /** The range of entries in the filter's time, as an array; null if there are none. */
 export function buildEntryRangeSql({ jsonText, jsonArray }: SqlDialect, { from, to }: Filter): Sql {
-  const buildBoundSql = (want: "min" | "max", where: Sql | undefined, order: string) =>
+  const buildBoundSql = (aggregate: "min" | "max", where: Sql | undefined, order: string) =>
     where === undefined
-      ? sql(`(SELECT ${want}("entry") FROM "AuditEntry")`)
+      ? sql(`(SELECT ${aggregate}("entry") FROM "AuditEntry")`)
       : sql(
-          `(SELECT ${want}("entry") FROM (SELECT "entry" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${unsureEntries}) AS "end")`,
+          `(SELECT ${aggregate}("entry") FROM (SELECT "entry" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${marginEntries}) AS "end")`,
           where.params,
         );
   const low = buildBoundSql("min", buildTimeConditions({ from })[0], orders.newer);

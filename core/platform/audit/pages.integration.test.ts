@@ -313,7 +313,7 @@ describe("an export", () => {
 });
 
 describe("many matches", () => {
-  /** Every second row is of ada, and the others failed. Each kind fills two stretches of 4,000 and begins a third. */
+  /** Every second row is by ada, and the others failed. Each kind fills two batches of 4,000 and begins a third. */
   const each = 8_100;
   /** The only failed rows of ada, at both ends of the log. */
   const both = [2 * each - 1, 2 * each - 3, 5, 3, 1];
@@ -346,7 +346,7 @@ describe("many matches", () => {
     expect(looked).toEqual([2, 0, 3]);
   });
 
-  it("pages contain every row once, in both directions, over the ends of stretches", async () => {
+  it("pages contain every row once, in both directions, across the ends of batches", async () => {
     expect(await walkAll(crowd, { ...filter, limit: 2 })).toEqual(both);
   });
 });

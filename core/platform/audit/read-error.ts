@@ -1,7 +1,7 @@
 /** `The archive file x couldn't be read (EIO).` The error's own message can have paths and SQL, so it is only logged. */
-export function readErrorText(what: string, error: unknown): string {
+export function readErrorText(subject: string, error: unknown): string {
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
-  return `${what} couldn't be read${/^E[A-Z]+$/.test(code) ? ` (${code})` : ""}.`;
+  return `${subject} couldn't be read${/^E[A-Z]+$/.test(code) ? ` (${code})` : ""}.`;
 }
 
 /** Whether a row's own values made a query fail, unlike an error of the disk or the connection. */

@@ -1,6 +1,6 @@
 import type { AuditOutcome } from "./names.ts";
 
-const outcomeWords: [words: string, outcomes: AuditOutcome[]][] = [
+const outcomeSynonyms: [words: string, outcomes: AuditOutcome[]][] = [
   // To an auditor, a wrong password is a failed sign-in. Its outcome is `denied`.
   ["fail fails failed failure failures unsuccessful", ["failed", "denied"]],
   ["denied refused rejected forbidden", ["denied"]],
@@ -11,7 +11,7 @@ const outcomeWords: [words: string, outcomes: AuditOutcome[]][] = [
 
 /** The outcomes that a word of a search stands for. */
 export const outcomesByWord = new Map(
-  outcomeWords.flatMap(([words, outcomes]) => words.split(" ").map((word) => [word, outcomes] as const)),
+  outcomeSynonyms.flatMap(([words, outcomes]) => words.split(" ").map((word) => [word, outcomes] as const)),
 );
 
 const signIn = "login logon signin log logged attempt";

@@ -28,7 +28,7 @@ type CachedSearch = {
 };
 
 /** The number of rows for which the other conditions are checked before counting stops. */
-const lookMax = 1_000;
+const checkedRowsMax = 1_000;
 /** The number of entries fetched for checking. A page rarely needs more. */
 const matchMax = 3_000;
 
@@ -77,13 +77,19 @@ async function resolveTypedTerms(store: AuditStore, { q = "" }: Filter, names: N
 }
 
 /** The filter's cluster, its actions and then its text. null: no entry can match. */
-function combineSearchTerms({ q = "", clusterId = "" }: Filter, plan: Plan, typed: Term[]): Term[] | null {
-  const chosen = [plan.driver, ...plan.residual].find((condition) => condition?.column === "action")?.values;
-  if ((q !== "" && typed.length === 0) || chosen?.length === 0) return null;
+function combineSearchTerms(
+  { q = "", clusterId = "" }: Filter,
+  plan: Plan,
+  typedTerms: Term[],
+): Term[] | null {
+  const chosenActions = [plan.driver, ...plan.residual].find(
+    (condition) => condition?.column === "action",
+  )?.values;
+  if ((q !== "" && typedTerms.length === 0) || chosenActions?.length === 0) return null;
   return [
     ...(clusterId === "" ? [] : [{ text: "", keys: [toClusterSearchKey(clusterId)] }]),
-    ...(chosen === undefined ? [] : [{ text: "", keys: chosen.map(toActionSearchKey) }]),
-    ...typed,
+    ...(chosenActions === undefined ? [] : [{ text: "", keys: chosenActions.map(toActionSearchKey) }]),
+    ...typedTerms,
   ];
 }
 
@@ -95,26 +101,26 @@ async function loadSearchMatches(
 ): Promise<CachedSearch> {
   const isAll = plan.driver === null && plan.residual.length + plan.time.length === 0;
   // If a rare condition could be used instead, find out whether the text has more matches than that.
-  const most = isAll || rare ? countMax : matchMax;
+  const matchesMax = isAll || rare ? countMax : matchMax;
   const findNewestMatches = (phrase: string) =>
-    onDatabase.matches(queryJson, phrase, range, "older", most + 1);
+    onDatabase.matches(queryJson, phrase, range, "older", matchesMax + 1);
   let phrase = onDatabase.buildSearchPhrase(terms, filter, false);
   let matching = await findNewestMatches(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
-  if (parseSearchTerms(filter.q ?? "").isOpen && matching.length <= most) {
+  if (parseSearchTerms(filter.q ?? "").isOpen && matching.length <= matchesMax) {
     phrase = onDatabase.buildSearchPhrase(terms, filter, true);
     matching = await findNewestMatches(phrase);
   }
-  const isWhole = matching.length <= most;
+  const isWhole = matching.length <= matchesMax;
   if (isAll) return { phrase, matching, left: matching, looked: matching.length, whole: isWhole };
   if (rare && matching.length > countMax) {
     const left = await queryJson<number[]>(onDatabase.rareMatchesSql(phrase, plan));
     return { phrase, matching: left, left, looked: left.length, whole: true };
   }
   const left = await queryJson<number[]>(
-    buildFilterEntriesSql(dialect, plan, matching.slice(0, lookMax), "older"),
+    buildFilterEntriesSql(dialect, plan, matching.slice(0, checkedRowsMax), "older"),
   );
-  return { phrase, matching, left, looked: Math.min(matching.length, lookMax), whole: isWhole };
+  return { phrase, matching, left, looked: Math.min(matching.length, checkedRowsMax), whole: isWhole };
 }
 
 /** One entry more than the page needs, if there is one, in the direction's order. */
@@ -133,11 +139,15 @@ async function readMatchPage(
         .filter((entry) => entry > bound)
         .reverse()
         .slice(0, page.limit + 1);
-    return walk(store, query, cachedSearch.phrase, bound, page);
+    return readFurtherMatches(store, query, cachedSearch.phrase, bound, page);
   }
   const matchingEntries = left.filter((entry) => entry < bound);
-  for (let from = looked; matchingEntries.length <= page.limit && from < matching.length; from += lookMax) {
-    const next = matching.slice(from, from + lookMax).filter((entry) => entry < bound);
+  for (
+    let from = looked;
+    matchingEntries.length <= page.limit && from < matching.length;
+    from += checkedRowsMax
+  ) {
+    const next = matching.slice(from, from + checkedRowsMax).filter((entry) => entry < bound);
     if (next.length > 0)
       matchingEntries.push(
         ...(await store.queryJson<number[]>(buildFilterEntriesSql(store.dialect, query.plan, next, "older"))),
@@ -149,12 +159,12 @@ async function readMatchPage(
     return matchingEntries.slice(0, page.limit + 1);
   return [
     ...matchingEntries,
-    ...(await walk(store, query, cachedSearch.phrase, Math.min(end, bound), page)),
+    ...(await readFurtherMatches(store, query, cachedSearch.phrase, Math.min(end, bound), page)),
   ].slice(0, page.limit + 1);
 }
 
 /** Reads the matches of the text from an entry on until the page is full. */
-async function walk(
+async function readFurtherMatches(
   { queryJson, dialect, onDatabase }: Store,
   { plan, range }: Search,
   phrase: string,

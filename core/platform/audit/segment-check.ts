@@ -47,11 +47,11 @@ export async function checkSegment(
   // The seal doesn't cover the name, and a changed record must not make this read other files.
   if (file !== formatSegmentFileName(entry, lastEntry))
     return createArchiveFinding(`The record of entry ${entry} refers to the wrong file.`);
-  const where = path.join(folder, file);
-  const [read] = await Promise.allSettled([readFile(where).catch(nullIfMissing)]);
+  const filePath = path.join(folder, file);
+  const [read] = await Promise.allSettled([readFile(filePath).catch(nullIfMissing)]);
   const bytes = read.status === "fulfilled" ? read.value : null;
   // An interrupted archiving leaves rows that are also in the file. Other rows were inserted.
-  const rowsLeft =
+  const leftoverRows =
     bounds.first !== null && bounds.first <= lastEntry
       ? await store.chainRows(Number.MIN_SAFE_INTEGER, lastEntry, lastEntry - entry + 2)
       : [];
@@ -59,21 +59,21 @@ export async function checkSegment(
     if (!(await folderFiles.hadArchive(entry))) archives.elsewhere += 1;
     else if (read.status === "rejected") noteUnread(`The archive file ${file}`, read.reason);
     else return createArchiveFinding(`The archive file ${file} is missing.`);
-    return toInsertedFinding(findFirstUnlinkedRow(rowsLeft, segment, seals));
+    return toInsertedFinding(findFirstUnlinkedRow(leftoverRows, segment, seals));
   }
   archives.here.push(entry);
   if (hashSegmentBytes(bytes) !== segment.fileSha256)
     return createArchiveFinding(`The archive file ${file} was changed.`);
-  const inside = [...anchored.keys()].filter(
+  const anchoredEntries = [...anchored.keys()].filter(
     (anchoredEntry) => anchoredEntry >= entry && anchoredEntry <= lastEntry,
   );
-  if (inside.length === 0 && rowsLeft.length === 0) return null;
-  const { rows } = await readArchive(where);
-  const wrong = inside
+  if (anchoredEntries.length === 0 && leftoverRows.length === 0) return null;
+  const { rows } = await readArchive(filePath);
+  const mismatchedEntry = anchoredEntries
     .sort((a, b) => a - b)
     .find((anchoredEntry) => rows[anchoredEntry - entry]?.[1] !== anchored.get(anchoredEntry));
-  if (wrong !== undefined) return createAnchorMismatchFinding(wrong);
-  return toInsertedFinding(rowsLeft.find((row) => !isSame(row, rows[getEntryNumber(row) - entry])));
+  if (mismatchedEntry !== undefined) return createAnchorMismatchFinding(mismatchedEntry);
+  return toInsertedFinding(leftoverRows.find((row) => !isSame(row, rows[getEntryNumber(row) - entry])));
 }
 
 const toInsertedFinding = (row: StoredRow | undefined): BrokenEntry | null =>

@@ -171,7 +171,7 @@ describe("is found by the check of the whole log:", () => {
     expect(await verdict()).toBe("archive 11");
   });
 
-  it("a file that differs, even in nothing that it says", async () => {
+  it("a file whose bytes differ, even with the same contents", async () => {
     rewrite(11, (text) => `${text}\n`);
     expect(await verdict()).toBe("archive 11");
   });
@@ -198,7 +198,7 @@ describe("is found by the check of the whole log:", () => {
     expect(await verdict()).toBe("archive 11");
   });
 
-  it("a record that was taken away", async () => {
+  it("a record that was removed", async () => {
     await fixture.tamper((ask) => ask(`DELETE FROM "AuditSegment" WHERE "firstEntry" = 11`));
     expect(await verdict()).toBe("archive 11");
     await fixture.tamper((ask) => ask(`DELETE FROM "AuditSegment"`));
@@ -214,7 +214,7 @@ describe("is found by the check of the whole log:", () => {
     expect(await verdict()).toBe("archive 31");
   });
 
-  it("a row that was put in among archived ones", async () => {
+  it("a row that was inserted among archived ones", async () => {
     await fixture.raw(async (ask) => {
       await ask(`CREATE TEMP TABLE "one" AS SELECT * FROM "AuditEntry" WHERE "entry" = 33`);
       await ask(`UPDATE "one" SET "entry" = 15`);
@@ -223,7 +223,7 @@ describe("is found by the check of the whole log:", () => {
     expect(await verdict()).toBe("inserted 15");
   });
 
-  it("an anchor of an archived entry that says otherwise", async () => {
+  it("an anchor that doesn't match its archived entry", async () => {
     const file = path.join(fixture.folder, "anchors.jsonl");
     const { audit } = await fixture.another({
       anchors: { file, url: null, everyMs: 60_000, post: () => Promise.resolve() },

@@ -90,7 +90,7 @@ export function createSegments(deps: Deps) {
     const facts = { firstEntry, lastEntry, previousHash, lastHash };
     const file = formatSegmentFileName(firstEntry, lastEntry);
     const written = await writeArchive(path.join(folder, file), rows, facts, seals);
-    await readBack(path.join(folder, file), rows, written.fileSha256, seals);
+    await verifyWrittenFile(path.join(folder, file), rows, written.fileSha256, seals);
     const seal = seals.segment({ ...facts, fileSha256: written.fileSha256 });
     const archivedAt = toStoredTime(new Date(clock.nowMs()));
     const segment = { ...facts, firstAt, lastAt, seal, file, ...written, archivedAt };
@@ -127,7 +127,7 @@ export function createSegments(deps: Deps) {
 
 const getRowTime = ([fields]: StoredRow) => String(getAuditColumn(fields, "at"));
 
-async function readBack(
+async function verifyWrittenFile(
   file: string,
   rows: readonly StoredRow[],
   fileSha256: string,
@@ -136,12 +136,12 @@ async function readBack(
   const read = await readArchive(file);
   const isSame = ([fields]: StoredRow, index: number) =>
     toCanonicalText(fields) === toCanonicalText(rows[index]?.[0] ?? []);
-  const same =
+  const isIdentical =
     read.fileSha256 === fileSha256 &&
     read.rows.length === rows.length &&
     (await checkArchive(read.header, read.rows, seals)).ok &&
     (await mapWithBreaks(read.rows, isSame)).every(Boolean);
-  if (!same)
+  if (!isIdentical)
     throw new AppError({
       code: "storage_failed",
       userMessage: `Could not verify the new archive file ${path.basename(file)}. No entries were removed from the log.`,

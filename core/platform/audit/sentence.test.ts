@@ -23,7 +23,7 @@ function actionsInSources(): string[] {
     .flatMap((line) => line.match(/(?<=")[a-z_]+\.[a-zA-Z_.]+(?=")/g) ?? []);
 }
 
-it("every action has its words in core/platform/audit/action-words.ts", () => {
+it("every action has its text in core/platform/audit/sentences/action-text.ts", () => {
   const actions = [...Object.values(operationTable).map(([, action]) => action), ...actionsInSources()];
   expect(actions).toEqual(expect.arrayContaining(["key.rotate", "session.sign_out", "recovery.undo.names"]));
   expect([...new Set(actions)].filter((action) => said(action, "x").includes(action))).toEqual([]);

@@ -22,7 +22,7 @@ const operationName =
 const vagueTargets = ["a link", "clusters", "snapshots"];
 
 /** The action of a change that waits for approval. */
-const waiting = /^(.+\..+)\.request$/;
+const requestActionPattern = /^(.+\..+)\.request$/;
 
 /** Who did what, as a sentence without a full stop. It claims that something was done only if the outcome is `ok`. */
 export function buildAuditSentence(entry: Shown): SentencePart[] {
@@ -63,7 +63,7 @@ export const formatAuditSentence = (entry: Shown): string =>
     .join("");
 
 export function getActionWording(entry: Told): Wording {
-  const [, requestedAction] = waiting.exec(entry.action) ?? [];
+  const [, requestedAction] = requestActionPattern.exec(entry.action) ?? [];
   const action = requestedAction ?? entry.action;
   const template = Object.hasOwn(actionWords, action) ? actionWords[action] : undefined;
   if (template === undefined) return "run the action {action} on {name}";

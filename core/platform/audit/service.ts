@@ -59,7 +59,7 @@ export type AuditDeps = {
 const chainMigration = "20261122192616_access_and_audit";
 /** Below this entry every intent has its outcome; so a log of a million rows isn't searched at each start. */
 const openFromKey = "audit.openFrom";
-const nowhere: AnchorSettings = {
+const noAnchors: AnchorSettings = {
   file: null,
   url: null,
   everyMs: 0,
@@ -75,7 +75,7 @@ export function createAuditService(deps: AuditDeps) {
   const { list, get, facets, activity, ...reads } = createReads(store);
   const filing = createFiling(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
-  const settings = deps.anchors ?? nowhere;
+  const settings = deps.anchors ?? noAnchors;
   const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
   const feeds = createFeeds({ store, clock, log, receivers: deps.receivers ?? [] });
   const stopping = new AbortController();
@@ -92,7 +92,7 @@ export function createAuditService(deps: AuditDeps) {
   });
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
-  let restsUntilMs = 0;
+  let nextCheckMs = 0;
   /** Archiving and checking wait for each other, because the check needs all rows. */
   const { inTurn, idle } = createTurns();
 
@@ -142,7 +142,10 @@ export function createAuditService(deps: AuditDeps) {
       return entry;
     },
 
-    /** Before anything is written: in the start that upgrades, chains the older rows; looks at the end of the chain. */
+    /**
+     * Call it before anything is written. Adds the older rows to the chain in the start that upgrades, and checks the
+     * chain's end.
+     */
     async prepare(): Promise<void> {
       const isUpgrade = db.migration.applied.includes(chainMigration);
       const { chained, fault } = await prepareChain(store, seals, isUpgrade);
@@ -171,7 +174,7 @@ export function createAuditService(deps: AuditDeps) {
       const intents = (await store.rows(openIntentsSql(store.dialect, from))).map(toEntry);
       const openFrom = intents[0]?.entry ?? (head?.entry ?? 0) + 1;
       if (openFrom > from) await store.putSetting(openFromKey, String(openFrom));
-      return intents.map(toOpenAct);
+      return intents.map(toOpenActionSubject);
     },
 
     /** A call during a running check gets its result. */
@@ -187,7 +190,7 @@ export function createAuditService(deps: AuditDeps) {
           readAnchors: anchors.read,
           signal,
         });
-        restsUntilMs = clock.monotonicMs() + restPerCheck * lastReport.durationMs;
+        nextCheckMs = clock.monotonicMs() + restPerCheck * lastReport.durationMs;
         return lastReport;
       }).finally(() => {
         verifying = null;
@@ -204,7 +207,7 @@ export function createAuditService(deps: AuditDeps) {
         0,
         (last ?? 0) - (lastReport?.lastEntry ?? lastReport?.archivedThrough ?? 0),
       );
-      if (mayCheck && unchecked > 0 && verifying === null && clock.monotonicMs() >= restsUntilMs)
+      if (mayCheck && unchecked > 0 && verifying === null && clock.monotonicMs() >= nextCheckMs)
         void service.verify().catch((error: unknown) => {
           if (!isAbandoned(error)) log.error({ err: error }, "hash chain could not be verified");
         });
@@ -226,7 +229,7 @@ export function createAuditService(deps: AuditDeps) {
 /** An open page requests this every half minute, and checking years of entries can take that long. */
 const restPerCheck = 20;
 
-function toOpenAct(row: AuditEntry): AuditSubject {
+function toOpenActionSubject(row: AuditEntry): AuditSubject {
   const { action, clusterId, datacenter, reason, correlationId } = row;
   const target = {
     id: row.targetId,

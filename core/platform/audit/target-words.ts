@@ -31,18 +31,18 @@ function formatStoredDatacenter(stored: string, { cluster, labelOf }: Shown): st
 }
 
 /** `dc1, s-7f3k`, an ID, or the two sides of a comparison. */
-function readSnapshot(label: string, entry: Shown): Parts {
+function toSnapshotParts(label: string, entry: Shown): Parts {
   const [, datacenter = "archive", id] = /^(?:(.*), )?(s-\S+)$/s.exec(label) ?? [];
-  if (id === undefined || datacenter.includes(" and ")) return readComparison(label, entry);
-  const of =
+  if (id === undefined || datacenter.includes(" and ")) return toComparisonParts(label, entry);
+  const sourceParts =
     datacenter === "archive"
       ? []
       : [toPlainPart(" of "), toNamePart(formatStoredDatacenter(datacenter, entry))];
-  return [toPlainPart("snapshot "), toCodePart(id), ...of];
+  return [toPlainPart("snapshot "), toCodePart(id), ...sourceParts];
 }
 
 /** `s-7f3k and dc1 in prod (live)`. The live side can be in another cluster than the entry. */
-function readComparison(label: string, entry: Shown): Parts {
+function toComparisonParts(label: string, entry: Shown): Parts {
   const toDatacenterLabel = (stored: string) => formatStoredDatacenter(stored, { ...entry, cluster: null });
   return [toNamePart(label.replace(/(?<=^| and )\S+ in .+?(?= \(live\))/g, toDatacenterLabel))];
 }
@@ -51,7 +51,7 @@ function readComparison(label: string, entry: Shown): Parts {
 export const restoreSuffix = / from s-\S+(?: \(rollback of \S+\))?$/;
 
 /** `dc1 in prod from s-7f3k (rollback of r-2m9x)`. */
-function readRestore(label: string, entry: Shown, preposition: string): Parts {
+function toRestoreParts(label: string, entry: Shown, preposition: string): Parts {
   const [, datacenter, id = ""] = /^(.*) from (\S+)(?: \(rollback of \S+\))?$/s.exec(label) ?? [];
   if (datacenter === undefined) return [toCodePart(label)];
   return [
@@ -87,7 +87,7 @@ function parseSelection(label: string, entry: Shown) {
   };
 }
 
-function readSelection(label: string, entry: Shown): Parts {
+function toSelectionParts(label: string, entry: Shown): Parts {
   const parsedSelection = parseSelection(label, entry);
   if (parsedSelection === null) return [toCodePart(label)];
   return [
@@ -97,31 +97,31 @@ function readSelection(label: string, entry: Shown): Parts {
 }
 
 /** With the numbers of the outcome, which earlier versions wrote as "2 of 2 recovered". */
-function readRestored(label: string, entry: Shown): Parts {
+function toRestoredParts(label: string, entry: Shown): Parts {
   const { outcome, detail } = entry;
   const parsedSelection = parseSelection(label, entry);
-  if (parsedSelection === null || outcome !== "ok") return readSelection(label, entry);
+  if (parsedSelection === null || outcome !== "ok") return toSelectionParts(label, entry);
   const { selected, isKeys, where } = parsedSelection;
   const [, done, total] = /^([\d,]+) of ([\d,]+) re/.exec(detail ?? "") ?? [];
   const isNothing = /^(?:Everything|There was nothing)/.test(detail ?? "");
-  if (done === undefined && !isNothing) return readSelection(label, entry);
+  if (done === undefined && !isNothing) return toSelectionParts(label, entry);
   const isOneName = selected.length === 1 && selected[0]?.kind === "code" && !isKeys;
   if (isOneName && done === "1" && total === "1") return [...selected, ...where];
   const noun = `${isKeys ? "key" : "record"}${total === "1" ? "" : "s"}`;
   const count = `${done === total ? done : `${done} of ${total}`} ${noun}`;
   const isAll = selected.length === 1 && selected[0]?.text === "all keys";
-  const of = selected.length === 0 || isAll ? [] : [toPlainPart(" from "), ...selected];
-  return [toPlainPart(isNothing ? "nothing" : count), ...of, ...where];
+  const sourceParts = selected.length === 0 || isAll ? [] : [toPlainPart(" from "), ...selected];
+  return [toPlainPart(isNothing ? "nothing" : count), ...sourceParts, ...where];
 }
 
-function readDestination(label: string, { changes }: Told): Parts {
+function toDestinationParts(label: string, { changes }: Told): Parts {
   const location = (changes?.after ?? changes?.before)?.location;
   const where =
     typeof location === "string" ? [toPlainPart(" ("), toCodePart(location), toPlainPart(")")] : [];
   return [toPlainPart("the destination "), toNamePart(label), ...where];
 }
 
-/** What can be in the braces of `action-words.ts`. `unknown` is for entries that name no target. */
+/** What can be in the braces of `action-text.ts`. `unknown` is for entries that name no target. */
 export const targetWords: Readonly<Record<string, Target>> = {
   address: createPlainTarget("a cluster", toCodePart),
   alerts: {
@@ -134,7 +134,7 @@ export const targetWords: Readonly<Record<string, Target>> = {
   },
   channel: createNamedTarget("notification channel"),
   cluster: createNamedTarget("cluster"),
-  comparison: { unknown: "two snapshots", read: readComparison },
+  comparison: { unknown: "two snapshots", read: toComparisonParts },
   // After a restart, the target of a snapshot is `dc1, s-7f3k`.
   datacenter: {
     unknown: "a datacenter",
@@ -142,10 +142,11 @@ export const targetWords: Readonly<Record<string, Target>> = {
       toNamePart(formatStoredDatacenter(label.replace(/, s-\S+$/, "").replace(restoreSuffix, ""), entry)),
     ],
   },
-  destination: { unknown: "a destination", read: readDestination },
+  destination: { unknown: "a destination", read: toDestinationParts },
   file: {
     unknown: "an archive",
-    read: (label, entry) => (/(?:^|, )s-\w+$/.test(label) ? readSnapshot(label, entry) : [toCodePart(label)]),
+    read: (label, entry) =>
+      /(?:^|, )s-\w+$/.test(label) ? toSnapshotParts(label, entry) : [toCodePart(label)],
   },
   name: createPlainTarget("an unknown name"),
   report: {
@@ -163,12 +164,12 @@ export const targetWords: Readonly<Record<string, Target>> = {
       ),
     ],
   },
-  restore: { unknown: "a datacenter", read: (label, entry) => readRestore(label, entry, "from") },
-  restored: { unknown: "keys or records", read: readRestored },
-  rollback: { unknown: "a restore", read: (label, entry) => readRestore(label, entry, "to") },
+  restore: { unknown: "a datacenter", read: (label, entry) => toRestoreParts(label, entry, "from") },
+  restored: { unknown: "keys or records", read: toRestoredParts },
+  rollback: { unknown: "a restore", read: (label, entry) => toRestoreParts(label, entry, "to") },
   route: createPlainTarget("one datacenter to another"),
-  selection: { unknown: "keys or records", read: readSelection },
-  snapshot: { unknown: "a snapshot", read: readSnapshot },
+  selection: { unknown: "keys or records", read: toSelectionParts },
+  snapshot: { unknown: "a snapshot", read: toSnapshotParts },
   text: createPlainTarget("an unknown target", toPlainPart),
   token: createNamedTarget("API token", "an API token"),
   user: createNamedTarget("user"),

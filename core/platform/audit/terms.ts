@@ -12,7 +12,7 @@ export type Names = {
   tokens: readonly AuditToken[];
 };
 
-// The search table has an entry's action, cluster and API token as one word each, which no usual word begins like.
+// The search table has an entry's action, cluster and API token as one word each, with a prefix that no usual word has.
 export const toActionSearchKey = (action: string): string => `zza${Buffer.from(action).toString("hex")}`;
 export const toClusterSearchKey = (id: string): string => `zzc${Buffer.from(id).toString("hex")}`;
 const toTokenSearchKey = (id: string): string => `zzt${Buffer.from(id).toString("hex")}`;
@@ -32,7 +32,7 @@ export function toTerms(q: string, names: Names): Term[] {
     .split(/\s+/)
     .flatMap((part) => splitLabel(part, names.clusters))
     .filter((part) => splitNormalizedText(part).length > 0);
-  const keysOf = createSearchKeyFinder(names);
+  const findSearchKeys = createSearchKeyFinder(names);
   const terms: Term[] = [];
   for (let from = 0; from < parts.length; ) {
     let to = Math.min(parts.length, from + nameWordsMax) + 1;
@@ -40,7 +40,7 @@ export function toTerms(q: string, names: Names): Term[] {
     do {
       to -= 1;
       const text = parts.slice(from, to).join(" ");
-      term = { text, keys: keysOf(text, to === parts.length && parseSearchTerms(q).isOpen) };
+      term = { text, keys: findSearchKeys(text, to === parts.length && parseSearchTerms(q).isOpen) };
     } while (term.keys.length === 0 && to > from + 1);
     const last = terms.at(-1);
     term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
@@ -48,8 +48,10 @@ export function toTerms(q: string, names: Names): Term[] {
     else terms.push(term);
     from = to;
   }
-  const telling = terms.filter((term) => !isPhrase(term) || !splitNormalizedText(term.text).every(isSmall));
-  return telling.length > 0 ? telling : terms;
+  const meaningfulTerms = terms.filter(
+    (term) => !isPhrase(term) || !splitNormalizedText(term.text).every(isSmall),
+  );
+  return meaningfulTerms.length > 0 ? meaningfulTerms : terms;
 }
 
 const isPhrase = ({ keys, outcomes = [] }: Term): boolean => keys.length + outcomes.length === 0;
@@ -77,17 +79,17 @@ function createSearchKeyFinder({ actions, clusters, tokens }: Names) {
   ].map((object) => ({ ...object, name: ` ${splitNormalizedText(object.name).join(" ")} ` }));
   return (text: string, isOpen: boolean): string[] => {
     const words = splitNormalizedText(text);
-    const fits = (vocabularyWord: string, word: string, at: number) =>
+    const matchesWord = (vocabularyWord: string, word: string, at: number) =>
       word === vocabularyWord ||
       word === `${vocabularyWord}s` ||
       (isOpen && at === words.length - 1 && vocabularyWord.startsWith(word));
-    const isMeant = (action: string) =>
+    const matchesAction = (action: string) =>
       words.every((word, at) =>
-        getActionVocabulary(action).some((vocabularyWord) => fits(vocabularyWord, word, at)),
+        getActionVocabulary(action).some((vocabularyWord) => matchesWord(vocabularyWord, word, at)),
       );
     const phrase = ` ${splitNormalizedText(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
-      ...(words.every(isSmall) ? [] : actions.filter(isMeant).map(toActionSearchKey)),
+      ...(words.every(isSmall) ? [] : actions.filter(matchesAction).map(toActionSearchKey)),
       ...namedObjects.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
     ];
   };

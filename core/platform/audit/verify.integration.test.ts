@@ -96,7 +96,7 @@ it("an unchanged log is intact, with the number of checked entries", async () =>
   });
 });
 
-it("a text of any characters stays intact: NUL, half a pair, quotes, lines, other scripts", async () => {
+it("a text of any characters stays intact: NUL, lone surrogates, quotes, line breaks, other scripts", async () => {
   await fixture.audit.write(
     actOf({ reason: "a\u0000b\u001f\u2028\"'\\ \ud800 x \udc00 \u{1f511} ключ\r\n" }),
     "ok",
@@ -115,7 +115,7 @@ describe("the database itself refuses", () => {
   });
 });
 
-describe("is found, with the first entry that it hit:", () => {
+describe("tampering is found, with the first affected entry:", () => {
   beforeEach(() => write(12));
 
   it.each([
@@ -174,7 +174,7 @@ describe("is found, with the first entry that it hit:", () => {
     expect(await found()).toEqual(broken(5, "missing"));
   });
 
-  it("a row put in between, the rest moved down", async () => {
+  it("a row inserted, and the rest moved down", async () => {
     await fixture.tamper(async (ask) => {
       await renumber(ask, `"entry" >= 5`, 1);
       await copyOf(ask, 6, 5, `, "reason" = 'never happened', "hash" = '${"a".repeat(64)}'`);
@@ -182,12 +182,12 @@ describe("is found, with the first entry that it hit:", () => {
     expect(await found()).toEqual(broken(5, "inserted"));
   });
 
-  it("a row put in behind the head", async () => {
+  it("a row inserted after the head", async () => {
     await fixture.tamper((ask) => copyOf(ask, 12, 13));
     expect(await found()).toEqual(broken(13, "inserted"));
   });
 
-  it("a row put in before the first", async () => {
+  it("a row inserted before the first", async () => {
     await fixture.tamper((ask) => copyOf(ask, 12, 0));
     expect(await found()).toEqual(broken(0, "inserted"));
   });
@@ -243,7 +243,7 @@ describe("is found, with the first entry that it hit:", () => {
     expect(await found()).toEqual(broken(15, "head"));
   });
 
-  it("the head taken away, or made up", async () => {
+  it("the head removed or forged", async () => {
     await fixture.tamper((ask) => ask(`UPDATE "AuditHead" SET "seal" = '${"0".repeat(64)}'`));
     expect(await found()).toEqual(broken(12, "head"));
     await fixture.tamper((ask) => ask(`DELETE FROM "AuditHead"`));
@@ -251,7 +251,7 @@ describe("is found, with the first entry that it hit:", () => {
   });
 });
 
-describe("going on after it was tampered with, Snapkeep writes, and the fault stays to be found:", () => {
+describe("after tampering, Snapkeep keeps writing, and the break can still be found:", () => {
   beforeEach(() => write(12));
 
   it("a cut tail with a made-up head", async () => {
@@ -288,13 +288,13 @@ describe("going on after it was tampered with, Snapkeep writes, and the fault st
     expect(await found()).toMatchObject({ state: "broken", entry: 16 });
   });
 
-  it("a row put in just behind the head", async () => {
+  it("a row inserted right after the head", async () => {
     await fixture.tamper((ask) => copyOf(ask, 12, 13));
     await write(2, 20);
     expect(await found()).toMatchObject({ state: "broken", entry: 13 });
   });
 
-  it("a row without a hash put in is not taken into the chain at the next start", async () => {
+  it("an inserted row without a hash isn't added to the chain at the next start", async () => {
     await fixture.tamper((ask) => copyOf(ask, 12, 13, `, "hash" = NULL, "seal" = NULL`));
     await fixture.audit.prepare();
     expect(fixture.logged.at(-1)).toMatchObject({ fault: "the head is entry 12, the last entry is 13" });
@@ -302,7 +302,7 @@ describe("going on after it was tampered with, Snapkeep writes, and the fault st
   });
 });
 
-describe("anchors outside", () => {
+describe("anchors outside the database", () => {
   const anchored = () =>
     fixture.another({
       anchors: {

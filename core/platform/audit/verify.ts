@@ -47,9 +47,9 @@ export async function verifyChain(deps: Deps): Promise<ChainReport> {
     (await deps.readAnchors().catch((error) => noteUnread("The anchors", error))) ?? {};
   const bounds = await store.bounds();
   const archivedThrough = getLastArchivedEntry(bounds);
-  const nothing = bounds.head === null && bounds.last === null && bounds.segments.length === 0;
+  const isEmpty = bounds.head === null && bounds.last === null && bounds.segments.length === 0;
   const archives: Archives = { here: [], elsewhere: 0 };
-  const firstBreak = nothing
+  const firstBreak = isEmpty
     ? checkEmptyLogAnchors(anchors)
     : await findFirstBrokenEntry(deps, { bounds, anchors, archives, noteUnread }).catch((error) =>
         noteUnread("Some entries", error),
@@ -60,7 +60,7 @@ export async function verifyChain(deps: Deps): Promise<ChainReport> {
     return verifyChain(deps);
   await deps.folderFiles.noteArchives(archives.here).catch((error) => noteUnread("The audit folder", error));
   const [readError = null] = readErrors;
-  const unbroken = readError !== null ? "unchecked" : nothing ? "empty" : "intact";
+  const unbroken = readError !== null ? "unchecked" : isEmpty ? "empty" : "intact";
   const firstEntry = bounds.last === null ? null : archivedThrough + 1;
   return {
     state: broken === null ? unbroken : "broken",
@@ -93,7 +93,7 @@ async function addBackupRestoreExplanation(
 const isArchived = (segment: SegmentRow) => segment.archivedAt !== null;
 const getLastArchivedEntry = ({ segments }: Bounds) => segments.filter(isArchived).at(-1)?.lastEntry ?? 0;
 
-/** An empty log of which something was written down outside. */
+/** Finds anchors of entries although the log is empty. */
 function checkEmptyLogAnchors(anchors: readonly Anchor[]): BrokenEntry | null {
   const last = anchors.reduce((highest, { entry }) => Math.max(highest, entry), 0);
   if (last === 0) return null;
@@ -135,11 +135,18 @@ async function checkRows(
   anchored: Map<number, string>,
 ): Promise<BrokenEntry | null> {
   if (bounds.last === null) return null;
-  const strange = bounds.first !== null && walk.entry === 0 && bounds.first < 1 ? bounds.first : null;
-  if (strange !== null)
-    return { entry: strange, kind: "inserted", words: "This entry is older than the start of the log." };
-  const through = isGenuine(bounds, seals) ? Math.min(bounds.head?.entry ?? 0, bounds.last) : bounds.last;
-  const rowsOf = createRowBatchReader(store, signal);
+  const entryBeforeStart =
+    bounds.first !== null && walk.entry === 0 && bounds.first < 1 ? bounds.first : null;
+  if (entryBeforeStart !== null)
+    return {
+      entry: entryBeforeStart,
+      kind: "inserted",
+      words: "This entry is older than the start of the log.",
+    };
+  const through = hasGenuineHead(bounds, seals)
+    ? Math.min(bounds.head?.entry ?? 0, bounds.last)
+    : bounds.last;
+  const readRows = createRowBatchReader(store, signal);
   // Batches end at anchors, to compare there. After the first problem, the rows are examined.
   const stops = [...anchored.keys()].sort((entryNumber, other) => entryNumber - other);
   while (walk.entry < through) {
@@ -156,14 +163,14 @@ async function checkRows(
     if (!whole || !moved) break;
     await nextTurn();
   }
-  for await (const batch of rowsOf(walk.entry + 1, through)) {
+  for await (const batch of readRows(walk.entry + 1, through)) {
     for (const row of batch) {
       const expected = walk.entry + 1;
       if (!isIntact(row, expected, walk.hash, seals))
         return diagnoseBrokenEntry(
           row,
           { entry: expected, previousHash: walk.hash, lastEntry: bounds.last },
-          rowsOf,
+          readRows,
           seals,
         );
       walk.entry = expected;
@@ -202,7 +209,7 @@ async function readBatchOrSingleRow(store: AuditStore, first: number, through: n
   }
 }
 
-const isGenuine = ({ head }: Bounds, seals: Seals) =>
+const hasGenuineHead = ({ head }: Bounds, seals: Seals) =>
   head !== null && head.seal === seals.head(head.entry, head.hash);
 
 /** Compares the head, and later anchors, with the end of the chain. */
@@ -215,7 +222,7 @@ async function checkEnd(
   const { head } = bounds;
   const last = Math.max(bounds.last ?? 0, walk.entry);
   if (head === null) return { entry: last, kind: "head", words: "The head of the chain is missing." };
-  if (!isGenuine(bounds, seals))
+  if (!hasGenuineHead(bounds, seals))
     return { entry: last, kind: "head", words: "The head of the chain was not signed with this log's key." };
   if (walk.entry < head.entry) {
     const words = `The log ends at entry ${walk.entry}, but its head is entry ${head.entry}. The latest entries were deleted.`;
@@ -242,8 +249,8 @@ async function checkEnd(
       kind: "head",
       words: "The hash in the head of the chain doesn't match the last entry.",
     };
-  const beyond = [...anchored.keys()].filter((entry) => entry > last).sort((a, b) => a - b)[0];
-  if (beyond === undefined) return null;
-  const words = `An anchor exists for entry ${beyond}, but the log ends at ${last}. The latest entries were deleted, or the database is an older copy.`;
-  return { entry: beyond, kind: "anchor", words };
+  const anchorAfterEnd = [...anchored.keys()].filter((entry) => entry > last).sort((a, b) => a - b)[0];
+  if (anchorAfterEnd === undefined) return null;
+  const words = `An anchor exists for entry ${anchorAfterEnd}, but the log ends at ${last}. The latest entries were deleted, or the database is an older copy.`;
+  return { entry: anchorAfterEnd, kind: "anchor", words };
 }

@@ -14,7 +14,7 @@ const raftConfiguration = z.object({
 });
 
 /** The response is passed on as it is, but only if it has Consul's form. */
-const forms: Record<Exclude<AgentPath, "agent/self">, z.ZodType> = {
+const responseSchemas: Record<Exclude<AgentPath, "agent/self">, z.ZodType> = {
   "status/leader": z.string(),
   "status/peers": z.array(z.string()),
   "operator/raft/configuration": raftConfiguration,
@@ -25,14 +25,15 @@ const forms: Record<Exclude<AgentPath, "agent/self">, z.ZodType> = {
   "agent/members": z.array(z.object({ Name: z.string() })),
 };
 
-const noFreshness = { index: null, knownLeader: null, lastContactMs: null };
+const noStalenessHeaders = { index: null, knownLeader: null, lastContactMs: null };
 
 /** Asks Consul about the servers of a datacenter for a backup script. */
 export async function askAgent(
   client: ConsulClient,
   { datacenter, path, query }: AgentQuestion,
 ): Promise<AgentAnswer> {
-  if (path === "agent/self") return { json: await describeLeader(client, datacenter), ...noFreshness };
+  if (path === "agent/self")
+    return { json: await readLeaderAsAgent(client, datacenter), ...noStalenessHeaders };
   if (path === "agent/members") await assertAgentInDatacenter(client, datacenter);
   const url = `/v1/${path}?${new URLSearchParams([["dc", datacenter], ...query])}`;
   const { json, index, knownLeader, lastContactMs } = await client.getFresh(url, {
@@ -41,7 +42,7 @@ export async function askAgent(
     keepOfItem: path === "agent/members" ? (member) => member : undefined,
     isPoor: (responseJson) => responseJson === "",
   });
-  parseAs(forms[path], json, url);
+  parseAs(responseSchemas[path], json, url);
   return { json, index, knownLeader, lastContactMs };
 }
 
@@ -57,7 +58,7 @@ async function assertAgentInDatacenter(client: ConsulClient, datacenter: string)
  * the fields that Consul has told. The agent that Snapkeep asks would make scripts that run only on the leader do
  * nothing.
  */
-async function describeLeader(client: ConsulClient, datacenter: string) {
+async function readLeaderAsAgent(client: ConsulClient, datacenter: string) {
   const address = await readLeader(client, datacenter);
   if (address === null)
     return { Config: { Datacenter: datacenter }, Stats: { consul: { leader: "false", leader_addr: "" } } };

@@ -44,15 +44,15 @@ export function createClients(deps: {
       if (cachedClient !== undefined && cachedClient.updatedAtMs === clusterRow.updatedAt.getTime())
         return cachedClient.client;
       forget(id);
-      const plain = createConsulClient(
+      const plainClient = createConsulClient(
         environment.renewed(clusterRow)?.read ?? createConnectionReader(clusterRow),
         targets,
       );
-      plain.setAside(parseTexts(clusterRow.asideJson ?? "[]"));
+      plainClient.setAside(parseTexts(clusterRow.asideJson ?? "[]"));
       const leaseGuardedClient =
-        deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
+        deps.whenActive === undefined ? plainClient : withChangesHeld(plainClient, deps.whenActive);
       const client = deps.isRehearsal
-        ? withoutChanges(plain, () => createRehearsalError("consul"))
+        ? withoutChanges(plainClient, () => createRehearsalError("consul"))
         : leaseGuardedClient;
       clients.set(id, { updatedAtMs: clusterRow.updatedAt.getTime(), client });
       return client;

@@ -53,8 +53,8 @@ export const clusterInput = z.object({
     .max(60 * 24 * 366)
     .default(clusterDefaults.objectiveMinutes),
   /**
-   * Whether the objective of a datacenter with an enabled schedule is that schedule's longest gap plus an hour.
-   * undefined keeps the value, unless `objectiveMinutes` changes; initially false.
+   * Whether the RPO of a datacenter with an enabled schedule is that schedule's longest interval plus an hour. undefined
+   * keeps the value, unless `objectiveMinutes` changes; initially false.
    */
   objectiveFollows: z.boolean().optional(),
   /** Whether restores into this cluster require approval. undefined keeps the value; initially `none`. */
@@ -69,7 +69,7 @@ export const clusterInput = z.object({
     .array(z.string().min(1, "Enter a folder, e.g. config/").max(500, "At most 500 characters"))
     .max(watchedFoldersMax, `At most ${watchedFoldersMax} folders`)
     .optional(),
-  /** Whether the live check reads the names in its datacenters. undefined keeps the value; initially true. */
+  /** Whether the deletion check reads the names in its datacenters. undefined keeps the value; initially true. */
   liveCheck: z.boolean().optional(),
 });
 export type ClusterInput = z.input<typeof clusterInput>;
@@ -87,7 +87,7 @@ export type AddressSide = z.infer<typeof addressSide>;
 export const clusterView = z.object({
   id: z.string(),
   name: z.string(),
-  /** environment: from CONSUL_HTTP_* at start; only name and objective can be edited on the page. */
+  /** environment: from CONSUL_HTTP_* at start; only the name and the RPO can be edited on the page. */
   source: z.enum(["environment", "console"]),
   addresses: z.array(z.string()),
   hasToken: z.boolean(),
@@ -188,7 +188,7 @@ export const datacenterHealth = z.object({
   checkedAt: z.string().nullable(),
   /** When the current state began. An outage keeps its start if it changes between `no_leader` and `unreachable`. */
   since: z.string().nullable(),
-  /** The objective that applies to this datacenter now. */
+  /** The RPO that applies to this datacenter now. */
   objectiveMinutes: z.number(),
   /** The longest time between two runs of its schedule, if it has an enabled one. */
   scheduleGapMinutes: z.number().optional(),
@@ -198,7 +198,7 @@ export const datacenterHealth = z.object({
 });
 export type DatacenterHealth = z.infer<typeof datacenterHealth>;
 
-/** What a server still responds if there is no leader. */
+/** What a server still reports if there is no leader. */
 export const serverAnswer = z.object({
   /** The requested HTTP address. null for a raft peer with an unknown HTTP address. */
   httpAddress: z.string().nullable(),
@@ -256,7 +256,7 @@ export const agentQuestion = datacenterRef.extend({
     .default([]),
 });
 export type AgentQuestion = z.output<typeof agentQuestion>;
-/** Consul's JSON, and the headers about its freshness. */
+/** Consul's JSON, and the headers about its staleness. */
 export const agentAnswer = z.object({
   json: z.unknown(),
   index: z.number().nullable(),

@@ -13,15 +13,15 @@ const contexts = encryptedColumns.Cluster;
 /** Encrypts the credentials of clusters, and decrypts them for a connection. */
 export function createCredentials(box: SecretBox, proxies: Proxies) {
   function readConnection(clusterRow: ClusterRow): ConsulConnection {
-    const open = (encrypted: string | null, context: (id: string) => string) =>
+    const decryptIfSet = (encrypted: string | null, context: (id: string) => string) =>
       encrypted === null ? null : box.decrypt(encrypted, context(clusterRow.id));
     return {
       addresses: parseTexts(clusterRow.addressesJson),
-      token: open(clusterRow.sealedToken, contexts.sealedToken),
-      httpAuth: open(clusterRow.sealedHttpAuth, contexts.sealedHttpAuth),
+      token: decryptIfSet(clusterRow.sealedToken, contexts.sealedToken),
+      httpAuth: decryptIfSet(clusterRow.sealedHttpAuth, contexts.sealedHttpAuth),
       caPem: clusterRow.caPem,
       clientCertPem: clusterRow.clientCertPem,
-      clientKeyPem: open(clusterRow.sealedClientKey, contexts.sealedClientKey) ?? "",
+      clientKeyPem: decryptIfSet(clusterRow.sealedClientKey, contexts.sealedClientKey) ?? "",
       tlsServerName: clusterRow.tlsServerName,
       tlsVerify: clusterRow.tlsVerify,
       proxies,
@@ -40,12 +40,12 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
 
   /** For comparing. A secret whose key is lost is left encrypted. */
   function decryptSecrets({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
-    const open = (encrypted: string | null, context: (id: string) => string) =>
+    const decryptIfSet = (encrypted: string | null, context: (id: string) => string) =>
       encrypted === null ? null : (openIfFits(box, encrypted, context(id)) ?? encrypted);
     return {
-      token: open(sealedToken, contexts.sealedToken),
-      httpAuth: open(sealedHttpAuth, contexts.sealedHttpAuth),
-      clientKeyPem: open(sealedClientKey, contexts.sealedClientKey),
+      token: decryptIfSet(sealedToken, contexts.sealedToken),
+      httpAuth: decryptIfSet(sealedHttpAuth, contexts.sealedHttpAuth),
+      clientKeyPem: decryptIfSet(sealedClientKey, contexts.sealedClientKey),
     };
   }
 

@@ -34,7 +34,7 @@ async function start(options: Parameters<typeof startRuntime>[0]): Promise<TestR
   return started;
 }
 
-it("one server that is cut off makes no cluster look leaderless, and its snapshot comes from another", async () => {
+it("one server that is cut off doesn't make the cluster look leaderless, and the snapshot comes from another", async () => {
   await cutOff.use({ kind: "answer-at-once", status: 200, text: '""' }, { path: "/v1/status/leader" });
   await cutOff.use(
     { kind: "answer-at-once", status: 500, text: "No cluster leader" },

@@ -163,7 +163,7 @@ describe("the row of the environment's cluster", () => {
     await second.remove();
   });
 
-  it("can get another objective and name on the page, which survive a restart; its approval has its own variable", async () => {
+  it("can get another RPO and name on the page, which survive a restart; its approval has its own variable", async () => {
     const env = { CONSUL_HTTP_ADDR: httpsOf(strict), ...ca(), ...client(), ...token };
     const first = await startRuntime({ consulAddress: "", env });
     const same = { id: clusterId, addresses: [httpsOf(strict)] };

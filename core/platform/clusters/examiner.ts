@@ -30,9 +30,12 @@ export function createExaminer(deps: {
 }) {
   const { environment, readConnection, row, managed, clock, targets, proxies } = deps;
 
-  async function examine(connection: ConsulConnection, clusterOf: ClusterOf): Promise<ConnectionReport> {
+  async function runTest(
+    connection: ConsulConnection,
+    findClusterName: ClusterOf,
+  ): Promise<ConnectionReport> {
     const { addresses, tlsVerify, token, forceTls } = connection;
-    const tlsWords = tlsVerify ? "TLS verified" : "TLS not verified";
+    const tlsText = tlsVerify ? "TLS verified" : "TLS not verified";
     const clients: ConsulClient[] = [];
     function connect(chosenAddresses: string[]): ConsulClient {
       const client = createConsulClient({ ...connection, addresses: chosenAddresses }, targets);
@@ -44,9 +47,9 @@ export function createExaminer(deps: {
         connect,
         hasToken: token !== null,
         addresses,
-        describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsWords : "without TLS"),
+        describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsText : "without TLS"),
         nowMs: clock.nowMs,
-        clusterOf,
+        findClusterName,
       });
     } finally {
       await Promise.all(clients.map((client) => client.close()));
@@ -57,14 +60,17 @@ export function createExaminer(deps: {
     /** Tests a saved connection. */
     async examine(id: string): Promise<ConnectionReport> {
       const clusterRow = await row(id);
-      return examine(
+      return runTest(
         environment.renewed(clusterRow)?.read() ?? managed.withRenewed(id, readConnection(clusterRow)),
         () => null,
       );
     },
 
     /** Tests the connection in the form. Missing secrets come from the saved one. */
-    async test(input: z.output<typeof testConnectionInput>, clusterOf: ClusterOf): Promise<ConnectionReport> {
+    async test(
+      input: z.output<typeof testConnectionInput>,
+      findClusterName: ClusterOf,
+    ): Promise<ConnectionReport> {
       const before = input.id === undefined ? null : await row(input.id);
       const isFromEnvironment = before?.source === "environment";
       checkInput(input, targets, isFromEnvironment ? parseTexts(before.addressesJson) : []);
@@ -81,7 +87,7 @@ export function createExaminer(deps: {
         tlsVerify: input.tlsVerify,
         proxies,
       };
-      return examine(candidate, clusterOf);
+      return runTest(candidate, findClusterName);
     },
   };
 }

@@ -41,7 +41,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
   const { signal } = stopping;
   const comparisons = createAddressComparisons(deps, knownDatacenters, signal);
   const ownServers = createOwnServers(clusters, knownDatacenters, comparisons);
-  let hasRecalled = false;
+  let hasLoadedState = false;
   let lastRoundMs = 0;
   let lastAnnouncedJson = "";
   let filesProblem: string | null = null;
@@ -49,17 +49,17 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
   /** One round at a time, so that a result for old settings can't replace a newer one. */
   const turns = createTurns();
   /** The IDs of the clusters that have changed since their last check. */
-  const changed = new Set<string>();
+  const changedClusterIds = new Set<string>();
 
-  async function recall(): Promise<void> {
-    if (hasRecalled) return;
+  async function loadSavedState(): Promise<void> {
+    if (hasLoadedState) return;
     const stored = await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)]);
     // Another caller may have been faster, and a check may have followed.
-    if (!hasRecalled) knownDatacenters.recall(...stored);
-    hasRecalled = true;
+    if (!hasLoadedState) knownDatacenters.recall(...stored);
+    hasLoadedState = true;
   }
 
-  function tellNews(): void {
+  function announceChanges(): void {
     const datacenterStates = knownDatacenters
       .list()
       .map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, indexAskedMs: ____, ...rest }) => rest);
@@ -93,9 +93,9 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
       listings,
       onCompared: () => refreshAfterChange(cluster.id),
     });
-    const waiting = names.values();
+    const remainingNames = names.values();
     const checkInTurn = async () => {
-      for (const name of waiting) {
+      for (const name of remainingNames) {
         const reading = await readHealth(name);
         if (signal.aborted) return;
         if (reading !== null) knownDatacenters.note(cluster, name, { ...reading, isListed: true });
@@ -123,7 +123,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
   }
 
   /** Logs each reason once. */
-  function tellOfFiles(problem: string | null): void {
+  function logFilesProblem(problem: string | null): void {
     if (problem !== null && problem !== filesProblem)
       log.warn({ problem }, "renewed credential file could not be loaded");
     filesProblem = problem;
@@ -131,10 +131,10 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
 
   /** @param only the IDs of the clusters to check, if not all. */
   async function runRound(only?: readonly string[]): Promise<void> {
-    changed.clear();
-    await recall();
+    changedClusterIds.clear();
+    await loadSavedState();
     const [allClusters, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
-    tellOfFiles(allClusters.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
+    logFilesProblem(allClusters.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
     await checkAll(
       allClusters.filter(({ id }) => only?.includes(id) ?? true),
       needed,
@@ -145,13 +145,13 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
       if (knownDatacenters.get(key)?.isListed) await seen.setRemoved(key, false);
     knownDatacenters.keepOnly(allClusters);
     if (only === undefined) lastRoundMs = clock.nowMs();
-    tellNews();
+    announceChanges();
     await seen.write(knownDatacenters.toSeen());
   }
 
   async function checkChanged(): Promise<void> {
     // The command line changes clusters, too, and sends no requests.
-    if (changed.size > 0 && rounds.isStarted()) await runRound([...changed]);
+    if (changedClusterIds.size > 0 && rounds.isStarted()) await runRound([...changedClusterIds]);
   }
 
   function refresh(): Promise<void> {
@@ -168,13 +168,13 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
 
   /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */
   function refreshAfterChange(clusterId: string): void {
-    changed.add(clusterId);
+    changedClusterIds.add(clusterId);
     turns.inTurn(checkChanged).catch(warn);
   }
 
   async function refreshIfDue(): Promise<void> {
     const ageMs = Math.abs(clock.nowMs() - lastRoundMs);
-    // Half a step early is on time.
+    // A timer that fires up to half an interval early still counts as due.
     if (deps.isWatched() || ageMs >= roundEveryMs - watchedEveryMs / 2) await refresh();
   }
   const rounds = createRounds(refreshIfDue, {
@@ -191,7 +191,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
     ownServers,
     hasCompared: comparisons.hasCompared,
     getAddressSides: comparisons.getAddressSides,
-    recall,
+    recall: loadSavedState,
     refresh,
     refreshInBackground,
     refreshAfterChange,

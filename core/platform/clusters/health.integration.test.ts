@@ -61,7 +61,7 @@ describe("three servers", () => {
     expect(health.raftIndex).toBeGreaterThan(0);
   });
 
-  it("each answer for themselves", async () => {
+  it("each report their own state", async () => {
     const answers = await servers();
     expect(answers.map((answer) => [answer.httpAddress, answer.serverAddress, answer.answerText])).toEqual(
       consul.servers.map((server) => [server.httpAddress, server.serverAddress, "yes"]),
@@ -72,7 +72,7 @@ describe("three servers", () => {
     }
   });
 
-  it("lose their leader with two of them, which is said in Consul's words, and every server by its own", async () => {
+  it("lose their leader if two are down, which is shown with Consul's message and each server's own state", async () => {
     const [frozen, dead, survivor] = [...(await consul.followers()), await consul.leader()];
     if (frozen === undefined || dead === undefined || survivor === undefined)
       throw new Error("There are three.");
@@ -125,7 +125,7 @@ describe("three servers", () => {
   });
 });
 
-it("a removed cluster is no longer watched, and one from the environment that isn't there never was", async () => {
+it("a removed cluster is no longer monitored, and the environment's cluster isn't if it doesn't exist", async () => {
   await snapkeep.execute("clusters.remove", { id });
   // Immediately, even if an earlier request is still running.
   expect(await look()).toBeNull();

@@ -15,14 +15,14 @@ import type { Answerer } from "./servers/own-servers.ts";
 /** A more recent response isn't requested again. */
 const freshMs = 4_000;
 /** After a start, a page waits this long for the first responses. Then it gets the last known state. */
-const firstLookMs = 1_500;
+const firstResponseMs = 1_500;
 
 export type HealthMonitor = ReturnType<typeof createHealthMonitor>;
 
 export type HealthDeps = HealthRoundDeps & {
   /** The datacenters with a large loss. */
   largeLosses: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
-  /** Adds what the schedules mean for the objectives of these datacenters. */
+  /** Adds the RPOs that follow from the schedules of these datacenters. */
   withObjectives: (
     datacenters: DatacenterHealth[],
     clusters: readonly ClusterView[],
@@ -39,10 +39,10 @@ export function createHealthMonitor(deps: HealthDeps) {
   async function withLargeLosses(readings: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
     const largeLosses = await deps.largeLosses();
     return readings.map(
-      ({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, trail, ...one }) => ({
-        ...one,
+      ({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, trail, ...health }) => ({
+        ...health,
         ...(trail?.movedAddress ? { movedAddress: trail.movedAddress } : {}),
-        removal: largeLosses.find((other) => toScopeKey(other) === toScopeKey(one))?.removal ?? null,
+        removal: largeLosses.find((other) => toScopeKey(other) === toScopeKey(health))?.removal ?? null,
       }),
     );
   }
@@ -52,7 +52,8 @@ export function createHealthMonitor(deps: HealthDeps) {
     async datacenters(): Promise<DatacenterList> {
       const ageMs = Math.abs(clock.nowMs() - lastRoundMs());
       // A server that doesn't respond must not delay the page that reports it.
-      if (lastRoundMs() === 0) await Promise.race([refresh(), sleep(firstLookMs, undefined, { ref: false })]);
+      if (lastRoundMs() === 0)
+        await Promise.race([refresh(), sleep(firstResponseMs, undefined, { ref: false })]);
       else if (knownDatacenters.list().length === 0) await refresh();
       else if (ageMs > freshMs) rounds.refreshInBackground();
       const lastReadings = await withLargeLosses(knownDatacenters.list());
@@ -138,10 +139,10 @@ export function createHealthMonitor(deps: HealthDeps) {
       deps.onNews();
     },
 
-    /** Names under which datacenters were seen, without asking. */
+    /** The names of a cluster's known datacenters. Sends no request. */
     seen: (clusterId: string) => knownDatacenters.inCluster(clusterId).map((entry) => entry.datacenter),
 
-    /** All known datacenters with their last state, without asking. */
+    /** All known datacenters with their last state. Sends no request. */
     lastKnown: () =>
       knownDatacenters.list().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 

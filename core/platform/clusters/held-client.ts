@@ -14,13 +14,13 @@ export function withChangesHeld(client: ConsulClient, whenActive: () => Promise<
   }
   return {
     ...client,
-    async change(path, wanted) {
+    async change(path, request) {
       await whenActive();
-      return client.change(path, wanted);
+      return client.change(path, request);
     },
-    putSnapshot: (wanted, address) =>
+    putSnapshot: (request, address) =>
       client.putSnapshot(
-        { ...wanted, body: Readable.from(streamWhileActive(wanted.body), { objectMode: false }) },
+        { ...request, body: Readable.from(streamWhileActive(request.body), { objectMode: false }) },
         address,
       ),
   };

@@ -19,43 +19,45 @@ export function assertSecretsStayHome(
 ): void {
   const savedAddresses = new Set(parseTexts(before.addressesJson));
   if (input.addresses.every((address) => savedAddresses.has(address))) return;
-  const fail = (field: "token" | "httpAuth", what: string) =>
+  const createReenterError = (field: "token" | "httpAuth", what: string) =>
     new AppError({
       code: "invalid_input",
       field,
       userMessage: `You changed the address. Enter ${what} again: saved credentials are only sent to the address they were saved for.`,
     });
-  if (before.sealedToken !== null && input.token === undefined) throw fail("token", "the token");
+  if (before.sealedToken !== null && input.token === undefined)
+    throw createReenterError("token", "the token");
   if (before.sealedHttpAuth !== null && input.httpAuth === undefined)
-    throw fail("httpAuth", "the gateway's password");
+    throw createReenterError("httpAuth", "the gateway's password");
 }
 
 export function assertRemovable(clusterRow: ClusterRow): void {
-  if (clusterRow.source === "environment") throw setOutside("This cluster is", "CONSUL_HTTP_ADDR");
+  if (clusterRow.source === "environment")
+    throw createSetByVariableError("This cluster is", "CONSUL_HTTP_ADDR");
 }
 
 /** For the cluster of CONSUL_HTTP_ADDR, only settings outside of its connection can change. */
-export function assertConnectionKept(now: ClusterView, input: Input): void {
-  if ((input.restoreApproval ?? now.restoreApproval) !== now.restoreApproval)
-    throw setOutside("Approval of restores into this cluster is", "SNAPKEEP_RESTORE_APPROVAL");
+export function assertConnectionKept(current: ClusterView, input: Input): void {
+  if ((input.restoreApproval ?? current.restoreApproval) !== current.restoreApproval)
+    throw createSetByVariableError("Approval of restores into this cluster is", "SNAPKEEP_RESTORE_APPROVAL");
   const secrets = [
-    [input.token, now.hasToken],
-    [input.httpAuth, now.hasHttpAuth],
-    [input.clientKeyPem, now.hasClientKey],
+    [input.token, current.hasToken],
+    [input.httpAuth, current.hasHttpAuth],
+    [input.clientKeyPem, current.hasClientKey],
   ] as const;
   const isKept =
-    isDeepStrictEqual(input.addresses, now.addresses) &&
-    (input.caPem ?? now.caPem) === now.caPem &&
-    (input.clientCertPem ?? now.clientCertPem) === now.clientCertPem &&
-    input.tlsServerName === now.tlsServerName &&
-    input.tlsVerify === now.tlsVerify &&
+    isDeepStrictEqual(input.addresses, current.addresses) &&
+    (input.caPem ?? current.caPem) === current.caPem &&
+    (input.clientCertPem ?? current.clientCertPem) === current.clientCertPem &&
+    input.tlsServerName === current.tlsServerName &&
+    input.tlsVerify === current.tlsVerify &&
     secrets.every(
       ([enteredSecret, isStored]) => enteredSecret === undefined || (enteredSecret === "" && !isStored),
     );
-  if (!isKept) throw setOutside("The connection of this cluster is", "CONSUL_HTTP_ADDR");
+  if (!isKept) throw createSetByVariableError("The connection of this cluster is", "CONSUL_HTTP_ADDR");
 }
 
-const setOutside = (what: string, variable: string) =>
+const createSetByVariableError = (what: string, variable: string) =>
   new AppError({
     code: "conflict",
     userMessage: `${what} configured through ${variable}. Change the environment variable and restart Snapkeep.`,
@@ -75,10 +77,10 @@ export function checkInput(
   for (const field of ["caPem", "clientCertPem"] as const) {
     const pem = input[field];
     if (pem === undefined || pem === "") continue;
-    const wrong = readCertificate(pem) === null;
+    const isInvalid = readCertificate(pem) === null;
     // All users with access to the cluster can see the certificates. Keys are encrypted.
-    if (wrong || pem.includes("PRIVATE KEY-----")) {
-      const userMessage = wrong
+    if (isInvalid || pem.includes("PRIVATE KEY-----")) {
+      const userMessage = isInvalid
         ? "This is not a PEM certificate."
         : "This contains a private key. Enter only certificates here and use the separate field for the key.";
       throw new AppError({ code: "invalid_input", field, userMessage });

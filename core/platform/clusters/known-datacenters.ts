@@ -38,29 +38,33 @@ export function createKnownDatacenters(clock: Clock) {
   const list = (): KnownDatacenter[] => [...datacentersByKey.values()];
   const inCluster = (id: string): KnownDatacenter[] => list().filter(({ clusterId }) => clusterId === id);
 
-  function note(cluster: ClusterView, datacenter: string, { answeredBy, ...found }: HealthReading): void {
+  function note(cluster: ClusterView, datacenter: string, { answeredBy, ...reading }: HealthReading): void {
     const key = toScopeKey({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
     const before = datacentersByKey.get(key);
     // A check without a result neither begins nor ends an outage.
-    const lastState = found.state === "unknown" ? (before?.stateBefore ?? "unknown") : found.state;
+    const lastState = reading.state === "unknown" ? (before?.stateBefore ?? "unknown") : reading.state;
     const wasDown = findRestoreObstacle({ state: before?.stateBefore ?? "ok" }) !== null;
     const continues = wasDown
       ? findRestoreObstacle({ state: lastState }) !== null
       : before?.stateBefore === lastState;
     const sinceMs = before !== undefined && continues ? before.sinceMs : nowMs;
     // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
-    const newServersSince = areOtherServers(toServerIds(before?.raftServers), toServerIds(found.raftServers))
+    const newServersSince = areOtherServers(
+      toServerIds(before?.raftServers),
+      toServerIds(reading.raftServers),
+    )
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
-    const recoveredAt = found.state === "ok" && wasDown ? new Date(nowMs).toISOString() : before?.recoveredAt;
-    const unhealthySince = computeUnhealthySince(found, before?.unhealthySince, nowMs);
+    const recoveredAt =
+      reading.state === "ok" && wasDown ? new Date(nowMs).toISOString() : before?.recoveredAt;
+    const unhealthySince = computeUnhealthySince(reading, before?.unhealthySince, nowMs);
     const trail =
-      found.raftServers === undefined || answeredBy === undefined
+      reading.raftServers === undefined || answeredBy === undefined
         ? before?.trail
         : advanceServerTrail(
             before,
-            { servers: found.raftServers, address: answeredBy, addresses: cluster.addresses },
+            { servers: reading.raftServers, address: answeredBy, addresses: cluster.addresses },
             list(),
           );
     datacentersByKey.set(key, {
@@ -80,7 +84,7 @@ export function createKnownDatacenters(clock: Clock) {
       ...(newServersSince === undefined ? {} : { newServersSince }),
       ...(recoveredAt === undefined ? {} : { recoveredAt }),
       ...(unhealthySince === undefined ? {} : { unhealthySince }),
-      ...found,
+      ...reading,
       objectiveMinutes: cluster.objectiveMinutes,
       checkedAt: new Date(nowMs).toISOString(),
       since: new Date(sinceMs).toISOString(),
@@ -152,11 +156,11 @@ export function createKnownDatacenters(clock: Clock) {
       for (const id of unreached.keys()) if (!ids.has(id)) unreached.delete(id);
     },
 
-    /** What the next process recalls. */
+    /** The state to store for the next process. */
     toSeen: (): SeenDatacenter[] =>
       list()
-        .map(({ stateBefore, lastContactMs: _, indexAskedMs: __, ...one }) => ({
-          ...one,
+        .map(({ stateBefore, lastContactMs: _, indexAskedMs: __, ...dc }) => ({
+          ...dc,
           state: stateBefore,
         }))
         .sort((a, b) => compareNames(a.clusterId, b.clusterId) || compareNames(a.datacenter, b.datacenter)),

@@ -17,14 +17,14 @@ export type Needed = Awaited<ReturnType<typeof readNeeded>>;
  */
 export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatacenters) {
   const [datacenters, schedules, removed] = await Promise.all([taken(), scheduled(), seen.removed()]);
-  const planned = schedules.flatMap(({ clusterId, datacenter }) =>
+  const scheduledDatacenters = schedules.flatMap(({ clusterId, datacenter }) =>
     datacenter === null ? [] : [{ clusterId, datacenter }],
   );
   const wholeClusters = new Set(
     schedules.filter(({ datacenter }) => datacenter === null).map(({ clusterId }) => clusterId),
   );
   const byKey = new Map(
-    [...datacenters.filter((dc) => !removed.has(toScopeKey(dc))), ...planned].map((dc) => [
+    [...datacenters.filter((dc) => !removed.has(toScopeKey(dc))), ...scheduledDatacenters].map((dc) => [
       toScopeKey(dc),
       dc,
     ]),
@@ -33,7 +33,7 @@ export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatac
     removed,
     datacenters: [...byKey.values()],
     hasOwnSchedule: (dc: Datacenter): boolean =>
-      planned.some((plannedDatacenter) => toScopeKey(plannedDatacenter) === toScopeKey(dc)),
+      scheduledDatacenters.some((plannedDatacenter) => toScopeKey(plannedDatacenter) === toScopeKey(dc)),
     has: (dc: Datacenter): boolean =>
       byKey.has(toScopeKey(dc)) || (wholeClusters.has(dc.clusterId) && !removed.has(toScopeKey(dc))),
   };

@@ -23,7 +23,7 @@ beforeAll(async () => {
     startConsulServer({ dev: true }),
   ]);
   management = guarded.managementToken ?? "";
-  // A leader looks at its servers only a while after its election.
+  // A leader only checks its servers a while after its election.
   await waitFor("the leader to know its servers' health", async () => {
     const path = "/v1/operator/autopilot/health";
     const health = await callConsul<{ Servers: unknown[] | null }>(guarded.target(), "GET", path);
@@ -164,7 +164,7 @@ describe("the connection test says", () => {
     expect(notPlain).toBe("block Can't connect: This address uses HTTPS. Add https:// to it.");
   });
 
-  it("that a stranger answers", async () => {
+  it("that another program than Consul responds", async () => {
     await proxy.use({ kind: "answer-at-once", status: 200, text: "<html>It works!</html>" });
     expect((await testWords(form(proxy.address)))[0]).toMatch(
       /^block This address responds, but can't be used: Response from a gateway instead of Consul: 200 /,
@@ -205,7 +205,7 @@ async function code(work: Promise<unknown>): Promise<string> {
 describe("a cluster of the console", () => {
   const key = "-----BEGIN EC PRIVATE KEY-----\nc2VjcmV0LWtleQ==\n-----END EC PRIVATE KEY-----\n";
 
-  it("is added, edited and removed, each with its row in the log, and its secrets are in no answer, row or log", async () => {
+  it("is added, edited and removed, each with an audit entry, and its secrets are in no response, row or log", async () => {
     const input = {
       name: "prod",
       addresses: [guarded.server.httpAddress],
@@ -269,7 +269,7 @@ describe("a cluster of the console", () => {
     await snapkeep.execute("clusters.update", { ...elsewhere, token: management });
   });
 
-  it("can't have the name of another, an address that isn't one, or a certificate that isn't one", async () => {
+  it("can't have another cluster's name, an invalid address or an invalid certificate", async () => {
     const base = { addresses: ["127.0.0.1:1"] };
     await snapkeep.execute("clusters.create", { ...base, name: "first" });
     const { id } = await snapkeep.execute("clusters.create", { ...base, name: "second" });

@@ -221,9 +221,11 @@ export function createClusterOperations(deps: {
         scopes: [{ clusterId: input.id ?? null, datacenter: null }],
       }),
       judge: ({ ok, checks }) => {
-        const bad =
+        const failedCheck =
           checks.find(({ result }) => result === "block") ?? checks.find(({ result }) => result !== "pass");
-        return ok || bad === undefined ? { outcome: "ok" } : { outcome: "failed", detail: bad.title };
+        return ok || failedCheck === undefined
+          ? { outcome: "ok" }
+          : { outcome: "failed", detail: failedCheck.title };
       },
       run: async (_, input) => {
         // A saved cluster isn't reported as a duplicate again with each change.

@@ -1,13 +1,13 @@
 import { type ConsulClient, isReadOnlyRequest } from "#core/engine/consul/index.ts";
 
 /** A client that changes nothing in its cluster. */
-export function withoutChanges(client: ConsulClient, refusal: () => Error): ConsulClient {
+export function withoutChanges(client: ConsulClient, createRefusal: () => Error): ConsulClient {
   return {
     ...client,
-    async change(path, wanted) {
-      if (!isReadOnlyRequest(path, wanted)) throw refusal();
-      return client.change(path, wanted);
+    async change(path, request) {
+      if (!isReadOnlyRequest(path, request)) throw createRefusal();
+      return client.change(path, request);
     },
-    putSnapshot: () => Promise.reject(refusal()),
+    putSnapshot: () => Promise.reject(createRefusal()),
   };
 }

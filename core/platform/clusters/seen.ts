@@ -36,13 +36,13 @@ export type SeenDatacenter = z.infer<typeof seenDatacenter>;
 
 /** The last known state of datacenters. It is stored, because it is most useful during an outage. */
 export function createSeenDatacenters(db: Database) {
-  let written = "";
+  let lastWrittenJson = "";
   async function readRemovedKeys(tx: Tx = db.prisma): Promise<Set<string>> {
     const stored = await readSetting(tx, removedKey);
     return new Set(storedRemoved.readOr(stored, []));
   }
   return {
-    /** Datacenters that users have removed, by `keyOf`. */
+    /** Datacenters that users have removed, by `toScopeKey`. */
     removed: () => readRemovedKeys(),
     async setRemoved(key: string, isRemoved: boolean, tx: Tx = db.prisma): Promise<void> {
       const removedKeys = await readRemovedKeys(tx);
@@ -57,10 +57,10 @@ export function createSeenDatacenters(db: Database) {
     },
     /** Only writes if more than the index has changed. */
     async write(datacenters: readonly SeenDatacenter[]): Promise<void> {
-      const news = JSON.stringify(datacenters.map(({ raftIndex: _, ...one }) => one));
-      if (news === written) return;
+      const stateJson = JSON.stringify(datacenters.map(({ raftIndex: _, ...dc }) => dc));
+      if (stateJson === lastWrittenJson) return;
       await writeSetting(db.prisma, settingKey, JSON.stringify(seenList.parse(datacenters)));
-      written = news;
+      lastWrittenJson = stateJson;
     },
   };
 }

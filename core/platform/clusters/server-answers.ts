@@ -23,16 +23,16 @@ export async function askServers(
   nowMs: number,
 ): Promise<{ servers: AskedServer[]; askedAt: string }> {
   const inUse = client.addresses.filter((address) => client.addressesInOrder().includes(address));
-  const serverAnswers = await Promise.all(inUse.map((address) => askOne(client, address, datacenter)));
+  const serverAnswers = await Promise.all(inUse.map((address) => askServer(client, address, datacenter)));
   const peers = [...new Set(serverAnswers.flatMap(({ status }) => status?.peers ?? []))];
-  const seen = new Set(
+  const answeredAddresses = new Set(
     serverAnswers.map((answer) => answer.serverAddress).filter((address) => address !== null),
   );
   // Raft peers without a known HTTP address. They exist, but their state is unknown.
   const unasked = peers
     .filter(
       (peer) =>
-        !seen.has(peer) &&
+        !answeredAddresses.has(peer) &&
         serverAnswers.every(
           (answer) => answer.answers || extractHost(answer.httpAddress) !== extractHost(peer),
         ),
@@ -48,11 +48,11 @@ export async function askServers(
         lastContactMs: null,
       }),
     );
-  const leftOver = serverAnswers.some((answer) => !answer.answers) ? [] : unasked;
-  return { servers: [...serverAnswers, ...leftOver], askedAt: new Date(nowMs).toISOString() };
+  const unaskedPeers = serverAnswers.some((answer) => !answer.answers) ? [] : unasked;
+  return { servers: [...serverAnswers, ...unaskedPeers], askedAt: new Date(nowMs).toISOString() };
 }
 
-async function askOne(client: ConsulClient, address: string, datacenter: string): Promise<AskedServer> {
+async function askServer(client: ConsulClient, address: string, datacenter: string): Promise<AskedServer> {
   const base = {
     httpAddress: address,
     serverAddress: null,
@@ -65,7 +65,7 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
     const status = await readServerStatus(ask, datacenter);
     const { server, isRestarted, hasLeader, lastContactMs } = status;
     // Without its own raft statistics, the address can also be a client that forwards to such a server.
-    const restartedWords =
+    const restartedText =
       server === null
         ? "a restarted server answers here, and waits for a leader"
         : "restarted, waiting for a leader";
@@ -73,7 +73,7 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
       ...base,
       serverAddress: server?.address ?? null,
       answers: true,
-      answerText: isRestarted ? restartedWords : "yes",
+      answerText: isRestarted ? restartedText : "yes",
       index: server?.index ?? null,
       knownLeader: hasLeader,
       lastContactMs,

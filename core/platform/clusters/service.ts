@@ -48,12 +48,12 @@ export function createClusterService(deps: {
     isRehearsal,
     environment,
     readConnection,
-    row,
+    row: requireRow,
   });
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertFree } = createChangeGuards();
 
-  async function row(id: string): Promise<ClusterRow> {
+  async function requireRow(id: string): Promise<ClusterRow> {
     const clusterRow = await store.find(id);
     if (clusterRow === null) throw createNotFoundError("cluster");
     return clusterRow;
@@ -91,7 +91,7 @@ export function createClusterService(deps: {
   }
 
   /** The connection doesn't change, so its client and planned operations stay. */
-  async function updateBesideConnection(before: ClusterRow, input: Input, tx: Tx): Promise<ClusterView> {
+  async function updateWithoutConnection(before: ClusterRow, input: Input, tx: Tx): Promise<ClusterView> {
     assertConnectionKept(toCurrentView(before), input);
     await assertNameFree(input.name, before.id);
     const changes = {
@@ -109,7 +109,7 @@ export function createClusterService(deps: {
     },
 
     async get(id: string): Promise<ClusterView> {
-      return toCurrentView(await row(id));
+      return toCurrentView(await requireRow(id));
     },
 
     names: store.names,
@@ -135,7 +135,7 @@ export function createClusterService(deps: {
     addChangeGuard,
 
     /** Only to find out whether an edit has changed them. */
-    readSecrets: async (id: string) => decryptSecrets(await row(id)),
+    readSecrets: async (id: string) => decryptSecrets(await requireRow(id)),
 
     async create(input: Input, tx: Tx): Promise<ClusterView> {
       checkInput(input, targets);
@@ -155,13 +155,13 @@ export function createClusterService(deps: {
     },
 
     async update(id: string, submittedInput: Input, tx: Tx): Promise<ClusterView> {
-      const before = await row(id);
+      const before = await requireRow(id);
       // A program that only knows the number expects a new one to apply.
       const stillFollows =
         before.objectiveFollows && submittedInput.objectiveMinutes === before.objectiveMinutes;
       const input = { ...submittedInput, objectiveFollows: submittedInput.objectiveFollows ?? stillFollows };
       managed.assertFree(id);
-      if (before.source === "environment") return updateBesideConnection(before, input, tx);
+      if (before.source === "environment") return updateWithoutConnection(before, input, tx);
       checkInput(input, targets);
       await assertFree(id);
       assertSecretsStayHome(before, input);
@@ -185,14 +185,14 @@ export function createClusterService(deps: {
     },
 
     async remove(id: string, tx: Tx): Promise<void> {
-      assertRemovable(await row(id));
+      assertRemovable(await requireRow(id));
       managed.assertFree(id);
       await assertFree(id);
       await store.remove(id, tx);
       clients.forget(id);
     },
 
-    ...createExaminer({ managed, targets, proxies, clock, environment, readConnection, row }),
+    ...createExaminer({ managed, targets, proxies, clock, environment, readConnection, row: requireRow }),
 
     syncEnvironment: environment.sync,
 

@@ -117,7 +117,7 @@ describe("a stop", () => {
     expect(written).toEqual([]);
   });
 
-  it("ends every job with its reason, waits for it, and lets none begin", async () => {
+  it("ends every job with its reason, waits for it, and lets no new job start", async () => {
     const { jobs, written } = openFixture({ stoppedText: "Nothing was stored." });
     const run = (job: Job<Progress>) =>
       untilAborted(job).catch((error: { userMessage: string }) => job.end(end(error.userMessage)));

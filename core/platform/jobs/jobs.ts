@@ -31,7 +31,7 @@ export type Job<Progress> = {
    */
   write<T>(work: () => Promise<T>): Promise<T>;
   /** Saves the job's final row and audit entry, with the same retries as `write`. */
-  end(how: JobEnd): Promise<void>;
+  end(jobEnd: JobEnd): Promise<void>;
 };
 
 type JobWork<Progress> = {
@@ -73,13 +73,13 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
     const controller = new AbortController();
     const stopping = new AbortController();
     const logFields = { [`${noun}Id`]: id };
-    const retryOptions = (words: string) => ({
+    const createRetryOptions = (message: string) => ({
       stopping: stopping.signal,
-      onFailure: (error: unknown) => log.error({ err: error, ...logFields }, words),
+      onFailure: (error: unknown) => log.error({ err: error, ...logFields }, message),
     });
     const write = <T>(work: () => Promise<T>) =>
-      retryUntilDone(work, retryOptions(`state of a ${noun} could not be saved; retrying`));
-    const resumeOptions = retryOptions(`${noun} interrupted; resuming`);
+      retryUntilDone(work, createRetryOptions(`state of a ${noun} could not be saved; retrying`));
+    const resumeOptions = createRetryOptions(`${noun} interrupted; resuming`);
     let done: Promise<void> = Promise.resolve();
     const job = {
       id,
@@ -91,7 +91,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
       },
       abort: (reason: AppError) => controller.abort(reason),
       write,
-      end: (how: JobEnd) => write(() => saveEnd(how)),
+      end: (jobEnd: JobEnd) => write(() => saveEnd(jobEnd)),
       stop(): void {
         controller.abort(new AppError({ code: "stopping", userMessage: stoppedText, retryable: true }));
         stopping.abort();

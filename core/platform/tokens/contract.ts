@@ -10,7 +10,7 @@ export const createTokenInput = z.object({
     .trim()
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,59}$/, "Use 1 to 60 letters, digits, dots, dashes or underscores"),
   grants: grantsSchema.min(1, "Select a role"),
-  /** From now on; null never ends. */
+  /** The days until it expires. null: never. */
   lifeDays: z.coerce.number().int().min(1).max(lifeDaysMax).nullable().default(90),
 });
 
@@ -35,6 +35,6 @@ export const tokenView = z.object({
 export type TokenView = z.infer<typeof tokenView>;
 
 export const tokenList = z.object({ tokens: z.array(tokenView) });
-/** The text is in this answer and never again. */
+/** `text` is only in this response, because Snapkeep doesn't store it. */
 export const createdToken = z.object({ token: tokenView, text: z.string() });
 export const tokenRef = z.object({ id: z.string().min(1).max(60) });

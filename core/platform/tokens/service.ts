@@ -15,7 +15,7 @@ import type { TokenRow, TokenStore } from "./store.ts";
 
 const storedGrants = defineStoredJson("the roles of an API token", grantsSchema);
 
-/** 256 random bits: no dictionary helps, so a plain SHA-256 is enough to keep. */
+/** 256 random bits can't be guessed, so storing a plain SHA-256 is enough. */
 const tokenBytes = 32;
 /** The last use is only saved once per minute, because a write would take longer than the request itself. */
 const usedEveryMs = 60_000;
@@ -38,19 +38,19 @@ export function createTokenService(deps: {
 
   function determineTokenState(
     row: TokenRow,
-    within: readonly Grant[] | null | undefined,
+    creatorGrants: readonly Grant[] | null | undefined,
   ): TokenView["state"] {
     if (row.revokedAt !== null) return "revoked";
     if (row.expiresAt !== null && row.expiresAt.getTime() <= clock.nowMs()) return "expired";
-    return within === null ? "maker gone" : "active";
+    return creatorGrants === null ? "maker gone" : "active";
   }
 
   async function toView(row: TokenRow): Promise<TokenView> {
-    const { hash: _, grantsJson, unservedAt: at, unservedRequest: request, ...shown } = row;
+    const { hash: _, grantsJson, unservedAt: at, unservedRequest: request, ...publicFields } = row;
     const isRecent = at !== null && request !== null && clock.nowMs() - at.getTime() < unservedShownMs;
     const unserved = isRecent ? { at: at.toISOString(), request } : null;
     const state = determineTokenState(row, await readCreatorGrants(row));
-    return toJson(tokenView, { ...shown, grants: parseGrants(grantsJson), unserved, state });
+    return toJson(tokenView, { ...publicFields, grants: parseGrants(grantsJson), unserved, state });
   }
 
   return {
@@ -63,8 +63,8 @@ export function createTokenService(deps: {
       const row = await store.findByHash(hashToken(text));
       if (row === null) return null;
       // Read once: if the creator is removed between two reads, the second one would set no limit.
-      const within = await readCreatorGrants(row);
-      if (within === null || determineTokenState(row, within) !== "active") return null;
+      const creatorGrants = await readCreatorGrants(row);
+      if (creatorGrants === null || determineTokenState(row, creatorGrants) !== "active") return null;
       const nowMs = clock.nowMs();
       const isFresh = row.lastUsedAt !== null && Math.abs(nowMs - row.lastUsedAt.getTime()) < usedEveryMs;
       if (!isFresh || row.lastUsedBy !== address) await store.used(row.id, new Date(nowMs), address);
@@ -76,7 +76,7 @@ export function createTokenService(deps: {
         role: findStrongestRole(grants),
         makerId: row.makerId,
         grants,
-        ...(within === undefined ? {} : { within }),
+        ...(creatorGrants === undefined ? {} : { within: creatorGrants }),
       };
     },
 
@@ -90,7 +90,7 @@ export function createTokenService(deps: {
       const row = await store.findByHash(hashToken(text));
       if (row === null) return null;
       const state = determineTokenState(row, await readCreatorGrants(row));
-      return { id: row.id, name: `api:${row.name}`, why: refusalWords[state] };
+      return { id: row.id, name: `api:${row.name}`, why: refusalTexts[state] };
     },
 
     /** All tokens for callers who manage access, otherwise their own. */
@@ -144,14 +144,14 @@ export function createTokenService(deps: {
     /** @throws AppError `not_found` also for other users' tokens, unless the caller manages access. */
     async get(id: string, caller: Caller): Promise<TokenView> {
       const row = await store.find(id);
-      const mayAll =
+      const canSeeAll =
         caller.kind === "system" || evaluateAccess(caller, "access.manage", [everywhere]).allowed;
       const isOwn = caller.kind === "person" && row?.makerId === caller.userId;
-      if (row === null || !(mayAll || isOwn)) throw createNotFoundError("token");
+      if (row === null || !(canSeeAll || isOwn)) throw createNotFoundError("token");
       return toView(row);
     },
 
-    /** @returns when. */
+    /** @returns the time of the revocation. */
     async revoke(id: string, tx: Tx): Promise<string> {
       const now = new Date(clock.nowMs());
       await store.revoke(id, now, tx);
@@ -160,7 +160,7 @@ export function createTokenService(deps: {
   };
 }
 
-const refusalWords: Record<TokenView["state"], string> = {
+const refusalTexts: Record<TokenView["state"], string> = {
   revoked: "This API token was revoked.",
   expired: "This API token has expired.",
   "maker gone": "The user who created this API token was removed or disabled.",

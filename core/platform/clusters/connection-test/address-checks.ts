@@ -22,10 +22,10 @@ type Reached = { address: string; datacenters: string[] };
 /** Once an address has responded, how long those before it can still take. */
 const graceMs = 2_000;
 
-export const probeAddresses = (client: ConsulClient, inTime: InTime): Probe[] =>
+export const probeAddresses = (client: ConsulClient, awaitInTime: InTime): Probe[] =>
   [...new Set(client.addresses)].map((address) => ({
     address,
-    result: inTime(readDatacenters(client, { address })),
+    result: awaitInTime(readDatacenters(client, { address })),
   }));
 
 /**
@@ -51,12 +51,16 @@ export async function findFirstReachable(probes: readonly Probe[]): Promise<Reac
 export function checkOtherAddresses(
   client: ConsulClient,
   probes: readonly Probe[],
-  { reachedAddress, datacenter, inTime }: { reachedAddress: string; datacenter: string; inTime: InTime },
+  {
+    reachedAddress,
+    datacenter,
+    inTime: awaitInTime,
+  }: { reachedAddress: string; datacenter: string; inTime: InTime },
 ): Promise<ConnectionCheck>[] {
   const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
   if (otherProbes.length === 0) return [];
   async function fetchServersFromAddress(address: string): Promise<Servers> {
-    const servers = await inTime(readServersWithLeader(client, datacenter, address));
+    const servers = await awaitInTime(readServersWithLeader(client, datacenter, address));
     return isAppError(servers) ? [] : servers;
   }
   const reachedServers = fetchServersFromAddress(reachedAddress);
@@ -99,13 +103,15 @@ export function checkOtherAddresses(
 export async function checkWrites(
   client: ConsulClient,
   { address, result }: Probe,
-  inTime: InTime,
+  awaitInTime: InTime,
 ): Promise<ConnectionCheck[]> {
   const datacenters = await result;
   if (isAppError(datacenters)) return [];
-  const words = await inTime(findWriteRestriction(client, { datacenter: datacenters[0] ?? "" }, [address]));
-  if (words === null || isAppError(words)) return [];
-  return [createConnectionWarning("address", words.title, `${words.detail} ${words.todo}`)];
+  const restriction = await awaitInTime(
+    findWriteRestriction(client, { datacenter: datacenters[0] ?? "" }, [address]),
+  );
+  if (restriction === null || isAppError(restriction)) return [];
+  return [createConnectionWarning("address", restriction.title, `${restriction.detail} ${restriction.todo}`)];
 }
 
 /** A proxy that drops the query does so for every datacenter, so the nearest other one is enough. */

@@ -10,10 +10,10 @@ const clockSlackMs = 30_000;
 /** Finds the cluster that has one of these servers, and returns its name. */
 export type ClusterOf = (servers: Servers) => string | null;
 
-export function checkVersion(agent: { version: string } | AppError, tlsWords: string): ConnectionCheck {
-  if (!isAppError(agent)) return pass("reached", "Connected", `${tlsWords}, Consul ${agent.version}`);
+export function checkVersion(agent: { version: string } | AppError, tlsText: string): ConnectionCheck {
+  if (!isAppError(agent)) return pass("reached", "Connected", `${tlsText}, Consul ${agent.version}`);
   return agent.code === "consul_denied"
-    ? pass("reached", "Connected", `${tlsWords}, version unknown (the token lacks agent:read)`)
+    ? pass("reached", "Connected", `${tlsText}, version unknown (the token lacks agent:read)`)
     : createConnectionWarning("reached", "Connected, but could not check the version", agent.userMessage);
 }
 
@@ -26,13 +26,13 @@ export async function checkClock(client: ConsulClient, nowMs: () => number): Pro
   const aheadMs = nowMs() - consulMs;
   if (Math.abs(aheadMs) < clockSlackMs)
     return [pass("clock", "Clocks are in sync", "less than 30 seconds apart")];
-  const how = aheadMs > 0 ? "ahead of" : "behind";
-  const words = `The Snapkeep host's clock is ${Math.round(Math.abs(aheadMs) / 1_000)} s ${how} Consul's.`;
+  const direction = aheadMs > 0 ? "ahead of" : "behind";
+  const offsetText = `The Snapkeep host's clock is ${Math.round(Math.abs(aheadMs) / 1_000)} s ${direction} Consul's.`;
   return [
     createConnectionWarning(
       "clock",
       "Clocks are not in sync",
-      `${words} Snapshot times use the Snapkeep host's clock.`,
+      `${offsetText} Snapshot times use the Snapkeep host's clock.`,
     ),
   ];
 }
@@ -60,7 +60,7 @@ export async function checkLeader(client: ConsulClient, datacenter: string): Pro
 export async function checkServers(
   client: ConsulClient,
   datacenter: string,
-  clusterOf: ClusterOf,
+  findClusterName: ClusterOf,
 ): Promise<ConnectionCheck[]> {
   try {
     const health = await readAutopilot(client, datacenter);
@@ -68,10 +68,10 @@ export async function checkServers(
     if (health.Servers.length === 0) return [];
     const healthy = health.Servers.filter((server) => server.Healthy).length;
     const text = `${healthy} of ${health.Servers.length} servers healthy`;
-    const other = clusterOf(toServersFromAutopilot(health));
+    const connectedName = findClusterName(toServersFromAutopilot(health));
     return [
       health.Healthy ? pass("servers", "Servers", text) : createConnectionWarning("servers", "Servers", text),
-      ...(other === null ? [] : [createAlreadyConnectedBlocker(other)]),
+      ...(connectedName === null ? [] : [createAlreadyConnectedBlocker(connectedName)]),
     ];
   } catch (error) {
     const { code, userMessage } = toAppError(error);

@@ -62,7 +62,7 @@ it("warns about an address of another cluster, whatever its datacenter is called
   expect(await warningsOf([dc2, address])).toEqual(containing(`${address} doesn't know dc2`));
 });
 
-it("doesn't take unknown servers for the same ones", async () => {
+it("doesn't assume that unknown servers are the same ones", async () => {
   await proxy.use({ kind: "answer-at-once", status: 200, text: '""' }, { path: "/v1/status/leader" });
   expect(await warningsOf([dc1, proxy.address])).toEqual(containing("Could not compare the servers"));
 });

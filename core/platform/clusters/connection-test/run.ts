@@ -30,7 +30,7 @@ type TestOptions = {
   addresses: readonly string[];
   describeTls: (address: string) => string;
   nowMs: () => number;
-  clusterOf: ClusterOf;
+  findClusterName: ClusterOf;
 };
 type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
 
@@ -41,9 +41,9 @@ type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
 export async function testConnection(options: TestOptions): Promise<ConnectionReport> {
   const startedAt = performance.now();
   const { checks, ...facts } = await runChecks(options);
-  const words = findServiceAddressWarning(options.addresses);
-  if (words !== null)
-    checks.push(createConnectionWarning("address", words.title, `${words.detail} ${words.todo}`));
+  const warning = findServiceAddressWarning(options.addresses);
+  if (warning !== null)
+    checks.push(createConnectionWarning("address", warning.title, `${warning.detail} ${warning.todo}`));
   return {
     checks,
     durationMs: Math.round(performance.now() - startedAt),
@@ -59,11 +59,11 @@ async function runChecks({
   hasToken,
   describeTls,
   nowMs,
-  clusterOf,
+  findClusterName,
 }: TestOptions): Promise<Findings> {
-  const inTime = createDeadline(limitMs);
+  const awaitInTime = createDeadline(limitMs);
   const prober = connect([...addresses]);
-  const probes = probeAddresses(prober, inTime);
+  const probes = probeAddresses(prober, awaitInTime);
   const reached = await findFirstReachable(probes);
   if (Array.isArray(reached))
     return { checks: [createUnreachableBlocker(reached)], consulVersion: null, datacenters: [] };
@@ -74,34 +74,38 @@ async function runChecks({
     name: ConnectionCheck["name"],
     work: Promise<ConnectionCheck | ConnectionCheck[]>,
   ): Promise<ConnectionCheck[]> {
-    const result = await inTime(work);
+    const result = await awaitInTime(work);
     return isAppError(result)
       ? [createConnectionWarning(name, `Could not check the ${name}`, result.userMessage)]
       : [result].flat();
   }
   const tokenChecks = awaitChecksOrWarn("token", checkToken(client, hasToken));
-  const agent = await inTime(readAgentSelf(client));
-  const self = isAppError(agent) ? null : agent;
-  const home = self?.datacenter ?? datacenters[0] ?? "";
-  const otherDatacenters = datacenters.filter((datacenter) => datacenter !== self?.datacenter);
+  const agent = await awaitInTime(readAgentSelf(client));
+  const agentFacts = isAppError(agent) ? null : agent;
+  const ownDatacenter = agentFacts?.datacenter ?? datacenters[0] ?? "";
+  const otherDatacenters = datacenters.filter((datacenter) => datacenter !== agentFacts?.datacenter);
   const checks = await Promise.all([
     checkVersion(agent, describeTls(address)),
-    ...checkOtherAddresses(prober, probes, { reachedAddress: address, datacenter: home, inTime }),
-    ...probes.map((probe) => checkWrites(prober, probe, inTime)),
+    ...checkOtherAddresses(prober, probes, {
+      reachedAddress: address,
+      datacenter: ownDatacenter,
+      inTime: awaitInTime,
+    }),
+    ...probes.map((probe) => checkWrites(prober, probe, awaitInTime)),
     awaitChecksOrWarn("datacenters", checkRouting(client, reached)),
-    awaitChecksOrWarn("leader", checkLeader(client, home)),
-    awaitChecksOrWarn("servers", checkServers(client, home, clusterOf)),
+    awaitChecksOrWarn("leader", checkLeader(client, ownDatacenter)),
+    awaitChecksOrWarn("servers", checkServers(client, ownDatacenter, findClusterName)),
     pass("datacenters", "Datacenters found", datacenters.join(", ")),
     awaitChecksOrWarn("clock", checkClock(client, nowMs)),
     tokenChecks,
     // The token's check only passes without ACLs, and a blocked token has to be replaced anyway.
     tokenChecks.then(([check]) =>
       check?.result === "warning" && datacenters.length > 1
-        ? checkOtherDatacenters(client, otherDatacenters, inTime)
+        ? checkOtherDatacenters(client, otherDatacenters, awaitInTime)
         : [],
     ),
   ]);
-  return { checks: checks.flat(), consulVersion: self?.version ?? null, datacenters };
+  return { checks: checks.flat(), consulVersion: agentFacts?.version ?? null, datacenters };
 }
 
 function createUnreachableBlocker(failures: readonly AppError[]): ConnectionCheck {

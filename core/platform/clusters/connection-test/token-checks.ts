@@ -74,7 +74,7 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
 export async function checkOtherDatacenters(
   client: ConsulClient,
   datacenters: readonly string[],
-  inTime: InTime,
+  awaitInTime: InTime,
 ): Promise<ConnectionCheck[]> {
   const requests: Promise<unknown>[] = [];
   const results = await Promise.all(
@@ -82,7 +82,7 @@ export async function checkOtherDatacenters(
       const ask = () => readDenial(client, datacenter);
       const request = requests[position - requestsAtOnce]?.then(ask, ask) ?? ask();
       requests.push(request);
-      const denial = await inTime(request);
+      const denial = await awaitInTime(request);
       if (denial === null) return [];
       return isAppError(denial)
         ? [{ datacenter, title: "Could not check the token", detail: ensureFullStop(denial.userMessage) }]

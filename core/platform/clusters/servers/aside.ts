@@ -12,28 +12,28 @@ type AddressAnswer = { address: string; servers: Servers };
 export function chooseAside(
   answers: readonly AddressAnswer[],
   knownServers: Servers,
-  asideBefore: readonly string[],
+  distrustedBefore: readonly string[],
 ): string[] {
   const withLeader = answers.filter(({ servers }) => servers.length > 0);
-  const inUse = withLeader.filter(({ address }) => !asideBefore.includes(address));
+  const inUse = withLeader.filter(({ address }) => !distrustedBefore.includes(address));
   const hasKnownServers = ({ servers }: AddressAnswer) =>
     knownServers.length > 0 && !areApart(knownServers, servers);
   const trusted = withLeader.find(hasKnownServers) ?? inUse[0];
-  const isAside = ({ address, servers }: AddressAnswer): boolean =>
+  const isDistrusted = ({ address, servers }: AddressAnswer): boolean =>
     trusted === undefined || servers.length === 0
-      ? asideBefore.includes(address)
+      ? distrustedBefore.includes(address)
       : areApart(trusted.servers, servers);
-  return answers.filter(isAside).map(({ address }) => address);
+  return answers.filter(isDistrusted).map(({ address }) => address);
 }
 
 /**
- * What stays aside when a cluster is saved. Every form and the settings file send the addresses along, so a save
- * says nothing about them. Removing all the others does.
+ * The addresses that stay set aside when a cluster is saved. Every form and the settings file send all addresses, so
+ * saving alone doesn't make one trusted. Removing all the other addresses does.
  */
 export function keepDistrustedAddresses(
-  asideBefore: readonly string[],
+  distrustedBefore: readonly string[],
   addresses: readonly string[],
 ): string[] {
-  const aside = addresses.map(tidyAddress).filter((address) => asideBefore.includes(address));
-  return aside.length < addresses.length ? aside : [];
+  const distrusted = addresses.map(tidyAddress).filter((address) => distrustedBefore.includes(address));
+  return distrusted.length < addresses.length ? distrusted : [];
 }

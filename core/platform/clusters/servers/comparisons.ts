@@ -24,10 +24,10 @@ export function createAddressComparisons(
 ) {
   const { clusters, clock, log } = deps;
   /** The latest regular comparison of each cluster, and the version of the settings that it is for. */
-  const latest = new Map<string, { updatedAt: string; startedMs: number; hasEnded: boolean }>();
+  const latestComparisons = new Map<string, { updatedAt: string; startedMs: number; hasEnded: boolean }>();
 
   /** The comparisons that health rounds have started for unexpected servers, by `toScopeKey`. */
-  const doubts = new Map<string, { servers: Servers; hasEnded: boolean }>();
+  const unexpectedComparisons = new Map<string, { servers: Servers; hasEnded: boolean }>();
 
   /** The servers that last answered at each address, by the cluster's ID. */
   const lastServers = new Map<string, Map<string, Servers>>();
@@ -36,7 +36,7 @@ export function createAddressComparisons(
     log.warn({ err: error, clusterId: cluster.id }, "addresses could not be compared");
 
   function findCurrentComparison({ id, updatedAt }: ClusterView) {
-    const comparison = latest.get(id);
+    const comparison = latestComparisons.get(id);
     return comparison?.updatedAt === updatedAt ? comparison : undefined;
   }
 
@@ -56,7 +56,11 @@ export function createAddressComparisons(
     cluster.addresses.length > 1 && areApart(await loadKnownServers(cluster, datacenter), servers);
 
   /** An address that lists none of the cluster's datacenters is compared by the servers of its own. */
-  async function ask(client: ConsulClient, { clusterId, datacenter }: Datacenter, address: string) {
+  async function readAddressServers(
+    client: ConsulClient,
+    { clusterId, datacenter }: Datacenter,
+    address: string,
+  ) {
     const [servers, names] = await Promise.all([
       readServersWithLeader(client, datacenter, address),
       readDatacenters(client, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected),
@@ -75,7 +79,9 @@ export function createAddressComparisons(
       ? trail.formerServers
       : await loadKnownServers(cluster, datacenter);
     const client = await clusters.client(cluster.id);
-    const answers = await Promise.all(client.addresses.map((address) => ask(client, dc, address)));
+    const answers = await Promise.all(
+      client.addresses.map((address) => readAddressServers(client, dc, address)),
+    );
     answers.sort((a, b) => Number(a.isForeign) - Number(b.isForeign));
     if (stopping.aborted) return [];
     const serversBefore = lastServers.get(cluster.id);
@@ -89,9 +95,9 @@ export function createAddressComparisons(
       ),
     );
     const { asideAddresses: asideBefore = [] } = await clusters.get(cluster.id);
-    const aside = chooseAside(answers, knownServers, asideBefore);
-    if (aside.join() !== asideBefore.join()) await clusters.setAside(cluster, aside);
-    return aside;
+    const distrusted = chooseAside(answers, knownServers, asideBefore);
+    if (distrusted.join() !== asideBefore.join()) await clusters.setAside(cluster, distrusted);
+    return distrusted;
   }
 
   return {
@@ -105,7 +111,7 @@ export function createAddressComparisons(
       const dc = datacenters.find(({ state }) => state === "ok") ?? datacenters[0];
       if (dc === undefined || stopping.aborted) return;
       const comparison = { updatedAt: cluster.updatedAt, startedMs, hasEnded: false };
-      latest.set(cluster.id, comparison);
+      latestComparisons.set(cluster.id, comparison);
       compare(cluster, dc.datacenter).then(
         () => {
           comparison.hasEnded = true;
@@ -143,19 +149,19 @@ export function createAddressComparisons(
       onCompared: () => void,
     ): Promise<boolean> {
       const key = toScopeKey({ clusterId: cluster.id, datacenter });
-      const earlier = doubts.get(key);
-      if (earlier?.hasEnded) doubts.delete(key);
+      const earlier = unexpectedComparisons.get(key);
+      if (earlier?.hasEnded) unexpectedComparisons.delete(key);
       if (!(await areUnexpected(cluster, datacenter, servers))) return false;
       if (earlier !== undefined && !areApart(earlier.servers, servers)) return !earlier.hasEnded;
-      const doubt = { servers, hasEnded: false };
-      doubts.set(key, doubt);
+      const comparison = { servers, hasEnded: false };
+      unexpectedComparisons.set(key, comparison);
       compare(cluster, datacenter).then(
         () => {
-          doubt.hasEnded = true;
+          comparison.hasEnded = true;
           onCompared();
         },
         (error: unknown) => {
-          doubts.delete(key);
+          unexpectedComparisons.delete(key);
           warn(cluster, error);
         },
       );

@@ -28,7 +28,7 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
   let ownPeers: Promise<Servers> | undefined;
   let agent: Promise<{ datacenter: string } | null> | undefined;
 
-  async function areOfAgent(datacenter: string, servers: Servers): Promise<boolean> {
+  async function belongToAgentDatacenter(datacenter: string, servers: Servers): Promise<boolean> {
     const question = { client, address, datacenter };
     ownPeers ??= readPeers(question);
     const peers = await ownPeers;
@@ -56,7 +56,7 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
       if (
         agentDatacenter === undefined ||
         agentDatacenter === datacenter ||
-        !(await areOfAgent(agentDatacenter, servers))
+        !(await belongToAgentDatacenter(agentDatacenter, servers))
       )
         return null;
       return `${address} answers requests for ${datacenter} with the servers of its own datacenter. ${misroutedText}`;

@@ -151,7 +151,7 @@ it.each([
   ["every query", /./, "target", true],
   ["every query, and the servers' IDs are hidden", /./, "target", false],
   ["the query of snapshots", /snapshot/, "impact", true],
-])("if a proxy drops %s, dc1 doesn't pass as dc2", async (_, dropsQueryOf, blocker, hasIds) => {
+])("if a proxy drops %s, dc1 isn't mistaken for dc2", async (_, dropsQueryOf, blocker, hasIds) => {
   const gateway = await startGateway({ target: proxy.address, dropsQueryOf });
   onTestFinished(gateway.stop);
   const dc1 = await connect("shop", gateway.address);

@@ -10,7 +10,7 @@ import type { ClusterService } from "../service.ts";
 import type { AddressComparisons } from "./comparisons.ts";
 import { assertForwarded, createRoutingCheck } from "./misrouting.ts";
 
-/** Who has answered for a datacenter. */
+/** The servers that have answered for a datacenter. */
 export type Answerer = {
   servers: Servers;
   /** Default: the address that last responded for the datacenter. */
@@ -74,8 +74,12 @@ export function createOwnServers(
       // An archive that only names this datacenter needs no further request.
       if (archivedNames?.join() !== datacenter)
         await assertForwarded({ client, address, datacenter }, servers);
-      const aside = await comparisons.asideAfterSeeing(await clusters.get(clusterId), datacenter, servers);
-      if (!aside.includes(address)) return;
+      const distrusted = await comparisons.asideAfterSeeing(
+        await clusters.get(clusterId),
+        datacenter,
+        servers,
+      );
+      if (!distrusted.includes(address)) return;
       const userMessage = `${address} leads to other servers than the cluster's other addresses, so Snapkeep has set it aside. Try again, or choose the addresses on the Clusters page.`;
       throw new AppError({ code: "consul_error", userMessage, retryable: true });
     },

@@ -7,7 +7,7 @@ import {
   toServerIds,
 } from "#core/kernel/consul-servers.ts";
 
-/** How a datacenter came to its known servers. */
+/** The history of a datacenter's servers, to notice a change to those of another datacenter. */
 export const serverTrail = z.object({
   /** The cluster's addresses when they were last read. */
   addresses: z.array(z.string()),
@@ -18,7 +18,7 @@ export const serverTrail = z.object({
 });
 export type ServerTrail = z.infer<typeof serverTrail>;
 
-type Tracked = { raftServers: Servers; trail?: ServerTrail | undefined };
+type TrackedDatacenter = { raftServers: Servers; trail?: ServerTrail | undefined };
 
 /** Up to 1.4, only the IDs were stored, so an unknown raft address counts as the same one. */
 const haveCommonServer = (first: Servers, second: Servers): boolean =>
@@ -26,13 +26,13 @@ const haveCommonServer = (first: Servers, second: Servers): boolean =>
 
 /** A datacenter's trail after a health check has read its servers. @param connected can include `before` */
 export function advanceServerTrail(
-  before: Tracked | undefined,
+  before: TrackedDatacenter | undefined,
   { servers, address, addresses }: { servers: Servers; address: string; addresses: string[] },
-  connected: readonly Tracked[],
+  connected: readonly TrackedDatacenter[],
 ): ServerTrail {
   const trail = before?.trail ?? { addresses, formerServers: [], movedAddress: null };
   const formerServers = before?.raftServers ?? [];
-  const hasTheseServers = (dc: Tracked): boolean =>
+  const hasTheseServers = (dc: TrackedDatacenter): boolean =>
     dc !== before && haveCommonServer(dc.raftServers, servers);
   const areJustSaved = trail.addresses.join() !== addresses.join();
   if (!areApart(formerServers, servers)) {
@@ -40,7 +40,7 @@ export function advanceServerTrail(
     return { ...trail, addresses, movedAddress: isStillMoved ? trail.movedAddress : null };
   }
   // If a cluster is connected twice, one of the two sees a rebuild first.
-  const hadOtherServers = (dc: Tracked): boolean =>
+  const hadOtherServers = (dc: TrackedDatacenter): boolean =>
     !haveCommonServer(dc.trail?.formerServers ?? [], formerServers);
   const areBack = trail.movedAddress !== null && haveCommonServer(trail.formerServers, servers);
   const hasMoved = !areJustSaved && !areBack && connected.filter(hasTheseServers).some(hadOtherServers);
