@@ -24,7 +24,9 @@ const target = { kind: "retention", id: null, label: "retention" };
 async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promise<KeptList> {
   const oldDatabaseFinding = await oldDatabase.read();
   // The list reads all snapshots and copies, and is usually empty.
-  const unacceptedCounts = await Promise.all((await retentionStore.destinationIds()).map(copyStore.unaccepted));
+  const unacceptedCounts = await Promise.all(
+    (await retentionStore.destinationIds()).map(copyStore.unaccepted),
+  );
   if (oldDatabaseFinding === null && unacceptedCounts.every((count) => count === 0)) return emptyList;
   const rows = await retentionStore.kept(
     new Date(oldDatabaseFinding?.atMs ?? -1),
@@ -53,8 +55,7 @@ async function releaseKept({ retentionStore, copyStore, oldDatabase }: Deps, tx:
   const isOld = (await oldDatabase.read(tx)) !== null;
   if (isOld) await oldDatabase.release(tx);
   let acceptedCount = 0;
-  for (const id of await retentionStore.destinationIds())
-    acceptedCount += await copyStore.accept(id, tx);
+  for (const id of await retentionStore.destinationIds()) acceptedCount += await copyStore.accept(id, tx);
   if (!isOld && acceptedCount === 0) throw createConflictError("No snapshots are waiting to be released.");
 }
 

@@ -154,7 +154,15 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
   }
 
   return {
-    ...createHistory({ recordsFault, clock, store, diskSpace, row: requireRow, getLiveProgress, loadSnapshotDetail }),
+    ...createHistory({
+      recordsFault,
+      clock,
+      store,
+      diskSpace,
+      row: requireRow,
+      getLiveProgress,
+      loadSnapshotDetail,
+    }),
     ...newSnapshots,
     ...opening,
     ...createEdits({ deletion, clock, store, mountCheck, row: requireRow, earlyCounts }),

@@ -50,7 +50,8 @@ export function createUsers(deps: {
         ? currentUsers.filter((user) => user.id !== id)
         : currentUsers.map((user) => (user.id === id ? { ...user, ...after } : user));
     const refusalText = describeAdministratorLockout(currentUsers, usersAfterChange, {
-      mode, provider,
+      mode,
+      provider,
       unproven: await listOneTimePasswordUserIds(tx),
     });
     if (refusalText !== null) throw new AppError({ code: "conflict", userMessage: refusalText });

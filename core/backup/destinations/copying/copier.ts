@@ -52,7 +52,13 @@ export function createCopier(deps: CopierDeps) {
   const stopping = new AbortController();
   const locks = createLocks(deps);
   const checks = createChecks({ store, deletion, snapshots, audit, clock, log, locks });
-  const fromCopies = createFromCopies({ store, drivers, log, signal: stopping.signal, check: checkUnreadableCopy });
+  const fromCopies = createFromCopies({
+    store,
+    drivers,
+    log,
+    signal: stopping.signal,
+    check: checkUnreadableCopy,
+  });
   const writer = createCopyWriter({
     store,
     drivers,
