@@ -108,6 +108,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
     "warnings-of-a-plan-dropped_fields",
     "warnings-of-a-plan-links",
   ],
+  "docs/production.md#run-snapkeep-in-production": ["move-the-archives-to-another-disk", "retire-a-cluster"],
   "docs/restores.md#full-restores": ["restores-partial-restores-and-drills"],
   "docs/restores.md#related-tasks": [
     "approval",

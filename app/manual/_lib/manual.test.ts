@@ -81,6 +81,17 @@ it("begins with Getting started", () => {
   expect(manual.chapters()[0]?.pages[0]?.href).toBe("/manual/getting-started");
 });
 
+it("the README's table of contents has the same chapters and pages, in the same order", () => {
+  const readme = readFileSync(path.join(root, "README.md"), "utf8");
+  const rows = [...readme.matchAll(/^\| \*\*(\w+)\*\* \|(.*)$/gm)].map(([, title, links = ""]) => ({
+    title,
+    hrefs: links.match(/docs\/[\w-]+\.md/g)?.map(toManualHref),
+  }));
+  expect(rows).toEqual(
+    manual.chapters().map(({ title, pages }) => ({ title, hrefs: pages.map(({ href }) => href) })),
+  );
+});
+
 it("no page about an emergency has more than 1,500 words", () => {
   const emergencies = manual.chapters().find(({ title }) => title === "Emergencies")?.pages ?? [];
   const countWords = (href: string) => readPage(`${path.basename(href)}.md`).match(/\S+/g)?.length ?? 0;
