@@ -32,7 +32,7 @@ const repeatedOnPostgresql = [
   "core/inspect/changes/search/ages",
   "core/platform/clusters/seen",
   "core/backup/destinations/{local-archives/remote-only,copying/copies,coverage/coverage,listing/reconcile,expiry/rules,ownership/second-instance}",
-  "core/monitoring/datacenters/{fleet,page,year}",
+  "core/monitoring/datacenters/**/{fleet,page,year}",
   "core/monitoring/evidence/year",
   "core/restore/full/choice/choice",
   "core/backup/retention/{holds,retention}",

@@ -37,13 +37,13 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
     const { id: clusterId, name: clusterName, asideAddresses = [] } = cluster;
     if (asideAddresses.length > 0) {
       const title = `The addresses of ${clusterName} lead to different servers.`;
-      const said = {
+      const content = {
         ...describeAddressAlert(clusterName, describeSides(context.ask.health.getAddressSides(cluster))),
         title,
       };
-      return [{ clusterId, clusterName, said }];
+      return [{ clusterId, clusterName, content }];
     }
-    return context.ask.health.hasCompared(cluster) ? [] : [{ clusterId, said: "as before" }];
+    return context.ask.health.hasCompared(cluster) ? [] : [{ clusterId, content: "as before" }];
   };
   return [...(await context.ask.clusters.list()).flatMap(findClusterAlerts), ...ofDatacenters(context)];
 }

@@ -28,8 +28,8 @@ export type AlertListDeps = {
 
 /** The alerts that pages, the API and metrics show. */
 export function createAlertList({ store, facts, supervisor, clock }: AlertListDeps) {
-  /** The saved alerts. That Snapkeep can't save any is the only one that needs no row. */
-  async function openAlerts(): Promise<AlertRecord[]> {
+  /** The saved alerts. If the check of alerts has stalled, the alert about that is added, even if it couldn't be saved. */
+  async function listOpenAlerts(): Promise<AlertRecord[]> {
     const saved = await store.openAlerts();
     const stalled = findStalledAlertCheck(supervisor.states());
     if (stalled === null) return saved;
@@ -48,7 +48,7 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
     ];
   }
 
-  /** The check of alerts reads the same facts. If they have stopped it, they must not stop the page that says so. */
+  /** The check of alerts reads the same status. If that read hangs, the page that reports it must still load. */
   function readDatacenters(): Promise<DatacenterStatus[]> {
     const reading = facts().then(({ datacenters }) => datacenters);
     if (findStalledAlertCheck(supervisor.states()) === null) return reading;
@@ -60,12 +60,12 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
     async list(viewer: Rights | null): Promise<AlertList> {
       const nowMs = clock.nowMs();
       const datacenters = await readDatacenters();
-      const records = await openAlerts();
+      const records = await listOpenAlerts();
       const isManager = viewer === null || evaluateAccess(viewer, "alert.manage", [everywhere]).allowed;
       const getNotifications = isManager ? await readSentNotifications(store, records) : () => [];
-      const silenceOf = createSilenceFinder(await store.silences(), clock);
+      const findSilence = createSilenceFinder(await store.silences(), clock);
       const open = records
-        .map((alert) => toAlert(alert, getNotifications(alert), silenceOf(alert)))
+        .map((alert) => toAlert(alert, getNotifications(alert), findSilence(alert)))
         .sort(compareBySeverity);
       const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
       return {
@@ -90,9 +90,9 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
     },
     /** The open alerts, worst first, without their notifications. */
     async open(viewer: Rights | null): Promise<AlertView[]> {
-      const silenceOf = createSilenceFinder(await store.silences(), clock);
-      const seen = (await openAlerts()).filter(isSeenBy(viewer));
-      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(compareBySeverity);
+      const findSilence = createSilenceFinder(await store.silences(), clock);
+      const seen = (await listOpenAlerts()).filter(isSeenBy(viewer));
+      return seen.map((alert) => toAlert(alert, [], findSilence(alert))).sort(compareBySeverity);
     },
   };
 }
@@ -110,10 +110,10 @@ async function readSentNotifications(
   );
   const sent =
     times.size === 0 ? [] : await store.listDeliveriesByTimes([...times].map((time) => new Date(time)));
-  const ofCause = groupBy(alerts, ({ key }) => toCauseKey(key));
+  const alertsByCause = groupBy(alerts, ({ key }) => toCauseKey(key));
   const collectLatestMessages = ({ key }: AlertRecord) =>
     new Map(
-      ofCause
+      alertsByCause
         .get(toCauseKey(key))
         ?.flatMap((relatedAlert) => Object.entries(parseLatestMessages(relatedAlert))),
     );

@@ -9,11 +9,12 @@ const feedPatienceMs = 15 * minuteMs;
 export const findAuditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFinding[] =>
   ask.audit.feeds.failing().map(({ name, fault }): AlertFinding => {
     const key = `audit-feed/${name}`;
-    if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs) return { key, said: "as before" };
+    if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs)
+      return { key, content: "as before" };
     const title = `Audit entries since ${formatUtcTimestamp(fault.since)} could not be sent to ${name}.`;
     const detail = `${fault.text} Snapkeep keeps the entries and retries every minute.`;
     return {
       key,
-      said: { severity: "warning", title, detail, action: createLinkAction("Audit log", "/audit") },
+      content: { severity: "warning", title, detail, action: createLinkAction("Audit log", "/audit") },
     };
   });

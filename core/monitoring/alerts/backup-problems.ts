@@ -12,18 +12,18 @@ export async function findBackupProblems({ ask, nowMs }: ConditionContext): Prom
   const findings = backups.flatMap(({ id, name, lastAt, ageMs, fault }): AlertFinding[] => {
     const key = `backup/${id}`;
     const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
-    if (lateMs === null) return [{ key, said: "as before" }];
+    if (lateMs === null) return [{ key, content: "as before" }];
     if (lateMs <= backupPatienceMs) return [];
     const since = lastAt === null ? "" : ` since ${formatUtcTimestamp(lastAt)}`;
     const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
     const detail =
       fault ??
       "A backup is still running, or hasn't started. After Snapkeep's database is restored, backups resume after 15 minutes.";
-    return [{ key, said: { severity: "warning", title, detail, action: toDestinations } }];
+    return [{ key, content: { severity: "warning", title, detail, action: toDestinations } }];
   });
   if (backups.length === 0) return withoutBackup(ask);
   if (backups.some(({ needs }) => needs !== "key")) return findings;
-  const said = {
+  const content = {
     severity: "notice",
     title: "If the Snapkeep host is lost, the stored Consul tokens can't be recovered.",
     detail:
@@ -31,5 +31,5 @@ export async function findBackupProblems({ ask, nowMs }: ConditionContext): Prom
     action: createLinkAction("Encrypt…", "/destinations"),
     canWait: true,
   } as const;
-  return [...findings, { key: "key", said }];
+  return [...findings, { key: "key", content }];
 }

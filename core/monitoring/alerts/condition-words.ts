@@ -6,16 +6,16 @@ import type { DatacenterStatus, Ending } from "./system-status.ts";
 /** Longer than an election, which takes seconds. */
 export const patienceMs = 60_000;
 
-type Judge = (facts: DatacenterStatus, name: string, nowMs: number) => AlertFinding["said"] | null;
+type Judge = (dc: DatacenterStatus, name: string, nowMs: number) => AlertFinding["content"] | null;
 
 /** For conditions that a datacenter has at most once. */
 export const judgeEachDatacenter =
   (judge: Judge) =>
   ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
-    datacenters.flatMap((facts) => {
-      const { clusterId, clusterName, datacenter } = facts;
-      const said = judge(facts, formatDatacenterInCluster(facts), nowMs);
-      return said === null ? [] : [{ clusterId, clusterName, datacenter, said }];
+    datacenters.flatMap((dc) => {
+      const { clusterId, clusterName, datacenter } = dc;
+      const content = judge(dc, formatDatacenterInCluster(dc), nowMs);
+      return content === null ? [] : [{ clusterId, clusterName, datacenter, content }];
     });
 
 export const formatDatacenterInCluster = ({
@@ -36,10 +36,10 @@ export const describeImportedOnly = (takenAt: string): string =>
   `There are only imported or uploaded snapshots. The latest good one is from ${formatUtcTimestamp(takenAt)}.`;
 
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
-export function chooseSnapshotAction(facts: DatacenterStatus): ConditionAction {
-  const { health, lastAttempt } = facts;
+export function chooseSnapshotAction(dc: DatacenterStatus): ConditionAction {
+  const { health, lastAttempt } = dc;
   const trouble = findRestoreObstacle(health);
-  if (trouble === "unreachable") return createLinkAction("Open", buildDatacenterHref(facts));
+  if (trouble === "unreachable") return createLinkAction("Open", buildDatacenterHref(dc));
   if (trouble === null) return { kind: "take", label: "Take snapshot…", mode: "consistent", failedId: null };
   const failedId = lastAttempt?.failureCode === "consul_no_leader" ? lastAttempt.id : null;
   return { kind: "take", label: "Take stale snapshot…", mode: "stale", failedId };
@@ -61,16 +61,16 @@ export function findExpiryAlerts(
   return expiries.flatMap(
     ({ clusterId, clusterName, validUntil, lifetimeMs = Number.POSITIVE_INFINITY }): AlertFinding[] => {
       if (validUntil === "never") return [];
-      if (validUntil === "unknown") return [{ clusterId, clusterName, said: "as before" }];
+      if (validUntil === "unknown") return [{ clusterId, clusterName, content: "as before" }];
       const leftMs = Date.parse(validUntil) - nowMs;
       if (leftMs > Math.min(noticeDays * dayMs, lifetimeMs / 10)) return [];
-      const said = {
+      const content = {
         severity: leftMs <= Math.min(warningDays * dayMs, lifetimeMs / 20) ? "warning" : "notice",
         title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${formatUtcTimestamp(validUntil)}.`,
         detail,
         action: createLinkAction("Replace…", "/clusters"),
       } as const;
-      return [{ clusterId, clusterName, said }];
+      return [{ clusterId, clusterName, content }];
     },
   );
 }

@@ -134,7 +134,7 @@ export type Where = {
  * `as before`: an open alert stays open, and no new one starts. The state is currently unknown, or another alert
  * explains it.
  */
-export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
+export type AlertFinding = Where & ({ content: Said } | { content: "as before" });
 
 /**
  * What becomes of an open alert whose problem is no longer found.

@@ -68,7 +68,7 @@ async function found(datacenters: DatacenterStatus[], own: Partial<SnapkeepStatu
     );
   return all;
 }
-const said = async (change: Partial<DatacenterStatus>, own: Partial<SnapkeepStatus> = {}) =>
+const listAlertLines = async (change: Partial<DatacenterStatus>, own: Partial<SnapkeepStatus> = {}) =>
   (await found([facts(change)], own)).conditions.map(
     ({ condition, severity, title }) => `${severity} ${condition}: ${title}`,
   );
@@ -133,7 +133,7 @@ it("alert names and keys stay as released, because channels and open incidents r
 });
 
 it("nothing is reported without a problem", async () => {
-  expect(await said({})).toEqual([]);
+  expect(await listAlertLines({})).toEqual([]);
 });
 
 describe("the alerts for a datacenter", () => {
@@ -230,7 +230,7 @@ describe("the alerts for a datacenter", () => {
       ["warning proof: No restore or drill of dc1 in prod has succeeded since 2026-11-09 12:00 UTC."],
     ],
   ])("%s", async (_name, change, words) => {
-    expect(await said(change)).toEqual(words);
+    expect(await listAlertLines(change)).toEqual(words);
   });
 
   it("that wasn't checked since the start keeps its state", async () => {
@@ -265,7 +265,7 @@ it("Snapkeep itself is watched, too", async () => {
       { clusterId: "c-3", clusterName: "dev", validUntil: ago(-24 * 31) },
     ],
   };
-  expect((await said({}, own)).map((line) => line.split(":")[0])).toEqual([
+  expect((await listAlertLines({}, own)).map((line) => line.split(":")[0])).toEqual([
     "critical store",
     "critical records",
     "warning certificate",
@@ -279,8 +279,8 @@ it("a cluster that never answered is unreachable after a minute", async () => {
     { clusterId: "c-2", clusterName: "stage", problem: "connection refused", since: ago(minutes / 60) },
   ];
   const title = "unreachable: Snapkeep has never connected to stage.";
-  expect(await said({}, { unreached: unreached(0.5) })).toEqual([`notice ${title}`]);
-  expect(await said({}, { unreached: unreached(4) })).toEqual([`critical ${title}`]);
+  expect(await listAlertLines({}, { unreached: unreached(0.5) })).toEqual([`notice ${title}`]);
+  expect(await listAlertLines({}, { unreached: unreached(4) })).toEqual([`critical ${title}`]);
 });
 
 it("a destination is reported once, with the problem found or the time since it fails", async () => {

@@ -48,8 +48,8 @@ export const conditions = {
   "no-snapshot": {
     label: "No good snapshot",
     worst: "critical",
-    find: judgeEachDatacenter((facts, name, nowMs) => {
-      const { lastGood, importedAt, lastAttempt, health, objectiveMinutes } = facts;
+    find: judgeEachDatacenter((monitored, name, nowMs) => {
+      const { lastGood, importedAt, lastAttempt, health, objectiveMinutes } = monitored;
       if (lastGood !== null) return null;
       // A new cluster's first snapshot is probably about to be taken.
       const isNew =
@@ -64,14 +64,14 @@ export const conditions = {
               title: `Snapkeep hasn't taken a good snapshot of ${name}.`,
               detail: describeImportedOnly(importedAt),
             };
-      return { severity: isNew ? "notice" : "critical", ...words, action: chooseSnapshotAction(facts) };
+      return { severity: isNew ? "notice" : "critical", ...words, action: chooseSnapshotAction(monitored) };
     }),
   },
   overdue: {
     label: "Overdue",
     worst: "critical",
-    find: judgeEachDatacenter((facts, name, nowMs) => {
-      const { lastGood, health, objectiveMinutes, removal } = facts;
+    find: judgeEachDatacenter((monitored, name, nowMs) => {
+      const { lastGood, health, objectiveMinutes, removal } = monitored;
       const { overdueMs } = assessDatacenterCondition(
         { ...health, objectiveMinutes, removal },
         lastGood?.takenAt ?? null,
@@ -82,7 +82,7 @@ export const conditions = {
         severity: "critical",
         title: `${name} has had no good snapshot since ${formatUtcTimestamp(lastGood.takenAt)}.`,
         detail: `RPO: ${formatRpo(objectiveMinutes)}.`,
-        action: chooseSnapshotAction(facts),
+        action: chooseSnapshotAction(monitored),
       };
     }),
   },
@@ -119,21 +119,21 @@ export const conditions = {
     worst: "critical",
     find: async (context) => {
       const { datacenters, own, nowMs, ask } = context;
-      const never = own.unreached.map(({ clusterId, clusterName, problem, since }): AlertFinding => {
-        const said = {
+      const neverReached = own.unreached.map(({ clusterId, clusterName, problem, since }): AlertFinding => {
+        const content = {
           severity: nowMs - Date.parse(since) < patienceMs ? "notice" : "critical",
           title: `Snapkeep has never connected to ${clusterName}.`,
           detail: `${ensureFullStop(problem)} Check the address.`,
           action: createLinkAction("Check address…", "/clusters"),
         } as const;
-        return { clusterId, clusterName, said };
+        return { clusterId, clusterName, content };
       });
       const checkedClusterIds = new Set([...datacenters, ...own.unreached].map(({ clusterId }) => clusterId));
-      const notYet = (await ask.clusters.list()).filter(({ id }) => !checkedClusterIds.has(id));
+      const uncheckedClusters = (await ask.clusters.list()).filter(({ id }) => !checkedClusterIds.has(id));
       return [
         ...(await findOutageAlerts("unreachable", context)),
-        ...never,
-        ...notYet.map(({ id }): AlertFinding => ({ clusterId: id, said: "as before" })),
+        ...neverReached,
+        ...uncheckedClusters.map(({ id }): AlertFinding => ({ clusterId: id, content: "as before" })),
       ];
     },
   },
@@ -183,14 +183,14 @@ export const conditions = {
           if (last === null || last.state === "passed") return [];
           const name = formatDatacenterInCluster({ clusterName, datacenter });
           const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
-          const said = {
+          const content = {
             severity: "warning",
             title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
             // Only the drill's page shows Consul's own words.
             detail: "Open the drill for details.",
             action: createLinkAction("Open", `/drills/${last.id}`),
           } as const;
-          return [{ clusterId, clusterName, datacenter, said }];
+          return [{ clusterId, clusterName, datacenter, content }];
         },
       );
       return (await Promise.all(pendingFindings)).flat();
@@ -215,12 +215,12 @@ export const conditions = {
                   detail: "Snapkeep is checking what data the datacenter has now.",
                 }
               : { title: `The outcome of ${what} is unknown.`, detail: "Its data may have been replaced." };
-          const said = {
+          const content = {
             severity: "critical",
             ...words,
             action: createLinkAction("View", `/restores/${id}`),
           } as const;
-          return { id, clusterId, clusterName, datacenter, said };
+          return { id, clusterId, clusterName, datacenter, content };
         },
       ),
   },
@@ -239,23 +239,23 @@ export const conditions = {
       return [
         ...(await ask.restoreStore.waiting()).map(
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
-            const said = {
+            const content = {
               severity: "notice",
               title: `A restore of ${formatDatacenterInCluster({ clusterName, datacenter })} is waiting for approval.`,
               detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
               action: createLinkAction("View", `/restores/${id}`),
             } as const;
-            return { id, clusterId, clusterName, datacenter, said };
+            return { id, clusterId, clusterName, datacenter, content };
           },
         ),
         ...changes.map(({ id, clusterId, datacenter, byName, ...asked }): AlertFinding => {
-          const said = {
+          const content = {
             severity: "notice",
             title: "A change is waiting for approval.",
             detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(asked))}`,
             action: createLinkAction("View", buildPendingChangeHref(id)),
           } as const;
-          return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, said };
+          return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
         }),
       ];
     },
@@ -299,7 +299,7 @@ export const conditions = {
       const stateTexts = words[store.state];
       if (stateTexts === null) return [];
       const [severity, title, detail, label] = stateTexts;
-      return [{ said: { severity, title, detail, action: createLinkAction(label, "/snapshots") } }];
+      return [{ content: { severity, title, detail, action: createLinkAction(label, "/snapshots") } }];
     },
   },
   records: {
@@ -308,18 +308,18 @@ export const conditions = {
     isShared: true,
     find: async ({ own: { recordsFault, unlisted }, ask }) => {
       const findings: AlertFinding[] =
-        recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
+        recordsFault === null && !ask.isChecked() ? [{ content: "as before" }] : [];
       if (recordsFault !== null) {
         const title = "Snapkeep's database is damaged.";
         const action = createLinkAction("Download archives…", "/snapshots");
-        findings.push({ said: { severity: "critical", title, detail: recordsFault, action } });
+        findings.push({ content: { severity: "critical", title, detail: recordsFault, action } });
       }
       const unreadable = ask.unreadableValues();
       if (unreadable.length > 0) {
         const title = "Snapkeep can't read some of its stored data.";
         const detail = `It can't read ${formatAndList([...unreadable])}. Save that setting again, or restore the database from a backup.`;
         const action = createLinkAction("What to do", "/manual/troubleshooting-snapkeep#unreadable-values");
-        findings.push({ key: "unreadable", said: { severity: "warning", title, detail, action } });
+        findings.push({ key: "unreadable", content: { severity: "warning", title, detail, action } });
       }
       const old = await ask.oldDatabase.view();
       if (old !== null) {
@@ -327,12 +327,12 @@ export const conditions = {
         const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${formatUtcTimestamp(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         findings.push({
           key: "old",
-          said: { severity: "warning", title, detail, action: toRelease, canWait: true },
+          content: { severity: "warning", title, detail, action: toRelease, canWait: true },
         });
       }
       if (unlisted === 0) return findings;
-      if (unlisted === null) return [...findings, { key: "unlisted", said: "as before" }];
-      const said = {
+      if (unlisted === null) return [...findings, { key: "unlisted", content: "as before" }];
+      const content = {
         severity: "warning",
         title: `${unlisted === 1 ? "1 archive is" : `${unlisted} archives are`} not in the history.`,
         detail:
@@ -340,7 +340,7 @@ export const conditions = {
         action: createLinkAction("Snapshots", "/snapshots"),
         canWait: true,
       } as const;
-      return [...findings, { key: "unlisted", said }];
+      return [...findings, { key: "unlisted", content }];
     },
   },
   backup: {
@@ -377,14 +377,14 @@ export const conditions = {
     seenWith: "cluster.manage",
     find: ({ ask }) => {
       const doubt = ask.managed.doubt();
-      const said = {
+      const content = {
         severity: "warning",
         title: "Part of the settings file has no effect.",
         detail: `${doubt} Fix this when you next edit the file, or Snapkeep won't start.`,
         action: createLinkAction("Schedules", "/schedules"),
         canWait: true,
       } as const;
-      return doubt === null ? [] : [{ said }];
+      return doubt === null ? [] : [{ content }];
     },
   },
   proxy: {
@@ -393,12 +393,12 @@ export const conditions = {
     seenWith: "access.manage",
     find: async ({ ask }) => {
       const detail = await ask.proxyFault();
-      const said = {
+      const content = {
         severity: "notice",
         title: "No proxy is trusted.",
         action: createLinkAction("Users…", "/access"),
       } as const;
-      return detail === null ? [] : [{ said: { ...said, detail } }];
+      return detail === null ? [] : [{ content: { ...content, detail } }];
     },
   },
   workers: {

@@ -57,7 +57,7 @@ const isKeptBy = async (agent: string | undefined) => {
   return (await askConsul(target, "GET", `/v1/agent/service/${service}`)).status === 200;
 };
 
-it("a service that several agents keep by turns is reported, as the older ones turn critical", async () => {
+it("a service that is registered at several agents is reported, because the older registrations turn critical", async () => {
   await addChannel();
   await snapkeep.runtime.watch();
   expect(await lastOf()).toMatchObject({ state: "sent", text: null });
@@ -72,7 +72,7 @@ it("a service that several agents keep by turns is reported, as the older ones t
   expect((await lastOf())?.text).toMatch(warning);
 });
 
-it("one agent can be named, which needs a token for the service alone", async () => {
+it("a channel can name one agent, with a token that only covers the service", async () => {
   for (const httpAddress of agents)
     await askConsul({ ...consul.target(), httpAddress }, "PUT", `/v1/agent/service/deregister/${service}`);
   const token = await createToken(consul.target(), "checks", `service "${service}" { policy = "write" }`);

@@ -34,7 +34,7 @@ export function createConsulServices(deps: {
   /**
    * Whether several agents responded within an hour. Each has its own registration, and the older one becomes critical.
    */
-  function isSpread(key: string, agent: string): boolean {
+  function recordAgentAndDetectOthers(key: string, agent: string): boolean {
     const nowMs = clock.nowMs();
     const recentAgents = [...(agents.get(key) ?? [])].filter(([, atMs]) => nowMs - atMs < agentsKeptMs);
     const next = new Map([...recentAgents, [agent, nowMs] as const]);
@@ -61,7 +61,7 @@ export function createConsulServices(deps: {
       let spread = false;
       for (const clusterId of clusterIds) {
         const agent = await reportServiceChecks(await clusters.client(clusterId), config.service, fault);
-        spread = isSpread(`${channelId}/${clusterId}`, agent) || spread;
+        spread = recordAgentAndDetectOthers(`${channelId}/${clusterId}`, agent) || spread;
       }
       return spread ? spreadText : null;
     },

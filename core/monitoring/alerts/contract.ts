@@ -16,7 +16,7 @@ export const alertAction = z.discriminatedUnion("kind", [
     kind: z.literal("take"),
     label: z.string(),
     mode: z.enum(["consistent", "stale"]),
-    /** The snapshot that just failed for want of a leader. */
+    /** The snapshot that just failed because there was no leader. */
     failedId: z.string().nullable(),
   }),
   z.object({ kind: z.literal("link"), label: z.string(), href: z.string() }),
@@ -49,7 +49,7 @@ export const alertList = z.object({
       clusterId: z.string(),
       clusterName: z.string(),
       datacenter: z.string(),
-      /** recoverable: a leader responds, and the latest good snapshot meets the objective. */
+      /** recoverable: a leader responds, and the latest good snapshot meets the RPO. */
       condition: z.enum(["recoverable", "unknown", "overdue", "none", "removal", "no_leader", "unreachable"]),
       lastGoodAt: z.string().nullable(),
       ageSeconds: z.number().nullable(),

@@ -4,7 +4,7 @@ import { formatUtcTimestamp, judgeEachDatacenter, toDestinations, toRelease } fr
 
 const createWarning = (key: string, words: { title: string; detail: string }): AlertFinding => ({
   key,
-  said: { severity: "warning", ...words, action: toDestinations },
+  content: { severity: "warning", ...words, action: toDestinations },
 });
 
 const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
@@ -60,7 +60,7 @@ export async function copyProblems(context: ConditionContext): Promise<AlertFind
     };
     findings.push({
       key: `unaccepted/${id}`,
-      said: { severity: "warning", ...words, action: toRelease, canWait: true },
+      content: { severity: "warning", ...words, action: toRelease, canWait: true },
     });
   }
   return findings;

@@ -7,7 +7,7 @@ import { proofDaysMost } from "./names.ts";
 import { droppedEntries, findOfferAlertKey } from "./outage-alerts.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
-/** A live check that fails for another reason must not keep an outage open for ever. */
+/** A deletion check that fails for another reason must not keep an outage open for ever. */
 const liveCheckWaitMs = 30 * minuteMs;
 const closedOfferText =
   "The offer of its snapshot was dismissed or has expired. Writes may still be missing.";
@@ -21,29 +21,25 @@ export const findAlertDatacenter = (
 /** The alerts of a whole cluster need no further proof. */
 const createDatacenterRule =
   (
-    rule: (
-      facts: DatacenterStatus,
-      alert: OpenAlert,
-      context: ConditionContext,
-    ) => Outcome | Promise<Outcome>,
+    rule: (dc: DatacenterStatus, alert: OpenAlert, context: ConditionContext) => Outcome | Promise<Outcome>,
   ): OutcomeRule =>
   (alert, context) => {
-    const facts = findAlertDatacenter(alert, context);
-    return facts === undefined ? "works" : rule(facts, alert, context);
+    const dc = findAlertDatacenter(alert, context);
+    return dc === undefined ? "works" : rule(dc, alert, context);
   };
 
 /** Resolves an alert once this is seen. @param detail what the alert says until then. */
-export const resolveOnceSeen = (isSeen: (facts: DatacenterStatus) => boolean, detail: string): OutcomeRule =>
-  createDatacenterRule((facts) => (isSeen(facts) ? "works" : { stays: { detail } }));
+export const resolveOnceSeen = (isSeen: (dc: DatacenterStatus) => boolean, detail: string): OutcomeRule =>
+  createDatacenterRule((dc) => (isSeen(dc) ? "works" : { stays: { detail } }));
 
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
 export const createOutageRule = (past: string): OutcomeRule =>
-  createDatacenterRule(async (facts, { key, severity, since }, { ask, nowMs }) => {
-    const { health, removal } = facts;
+  createDatacenterRule(async (dc, { key, severity, since }, { ask, nowMs }) => {
+    const { health, removal } = dc;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
-    const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(facts)));
+    const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(dc)));
     const keepOpen = (detail: string) => ({
-      stays: { title: `${formatDatacenterInCluster(facts)} ${past}.`, detail, actionJson },
+      stays: { title: `${formatDatacenterInCluster(dc)} ${past}.`, detail, actionJson },
     });
     // Otherwise, a flapping network could leave one open notice after the other.
     if (findRestoreObstacle(health) !== null && severity === "notice")
@@ -54,7 +50,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     if (health.tokenProblem !== undefined)
       return keepOpen("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
     const backMs = Date.parse(health.since ?? "");
-    const { check, losses, large, isRead, hasSnapshot } = await readSince(facts, backMs, ask);
+    const { check, losses, large, isRead, hasSnapshot } = await readSince(dc, backMs, ask);
     const lossTimes = [
       removal?.before,
       ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
@@ -62,7 +58,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     const isLargeLossNew = large !== null && large.id !== removal?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return keepOpen("It has a leader again, but records are missing.");
-    const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(facts, since);
+    const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(dc, since);
     const open = await ask.alertStore.openAlerts();
     const offer = offers.find((candidate) => (findOfferAlertKey(candidate, open) ?? key) === key);
     if (offer !== undefined) {
@@ -74,7 +70,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     }
     if (isInDoubt) return keepOpen("It has a leader again. Snapkeep is checking its raft index.");
     const over = describeOutageEnd(left);
-    // A live check only reads names, and new servers may have got theirs from an older file.
+    // A deletion check only reads names, and new servers may have got theirs from an older file.
     if (hasNewServers(health, since) ? hasSnapshot : isRead) return over;
     const doubt = describeDoubtAfterOutage(health, since);
     if (doubt !== null) return keepOpen(doubt);
@@ -107,20 +103,20 @@ export function describeDoubtAfterOutage(health: DatacenterStatus["health"], sin
   return hasNewServers(health, since) ? `It has a leader again, but all its servers are new. ${proof}` : null;
 }
 
-/** What a datacenter lacks. `isRead`: a live check or a verified snapshot has shown that since the given time. */
-async function readSince(facts: DatacenterStatus, sinceMs: number, { losses }: ConditionContext["ask"]) {
+/** What a datacenter lacks. `isRead`: a deletion check or a verified snapshot has shown that since the given time. */
+async function readSince(dc: DatacenterStatus, sinceMs: number, { losses }: ConditionContext["ask"]) {
   const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
   // In this order, so that the state has the losses of the snapshot.
-  const hasSnapshot = isLater(facts.lastGood?.takenAt) && (await losses.isSearched(facts));
-  const state = await losses.of(facts);
+  const hasSnapshot = isLater(dc.lastGood?.takenAt) && (await losses.isSearched(dc));
+  const state = await losses.of(dc);
   return { ...state, hasSnapshot, isRead: hasSnapshot || isLater(state.check.checkedAt) };
 }
 
 /** A response that Snapkeep doesn't understand can be another way to reject the token. */
-export const afterRejection = createDatacenterRule(async (facts, { since }, { ask }) => {
-  const { state, unclearAnswer } = facts.health;
+export const afterRejection = createDatacenterRule(async (dc, { since }, { ask }) => {
+  const { state, unclearAnswer } = dc.health;
   const isAccepted =
-    state === "ok" && (unclearAnswer === undefined || (await readSince(facts, since.getTime(), ask)).isRead);
+    state === "ok" && (unclearAnswer === undefined || (await readSince(dc, since.getTime(), ask)).isRead);
   return isAccepted ? "works" : { stays: { detail: "Snapkeep can't check the token now." } };
 });
 

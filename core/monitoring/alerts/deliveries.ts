@@ -55,7 +55,7 @@ export function createDeliveries(deps: {
   const readChannelConfig = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
     deps.managed.withRenewed(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
 
-  async function sendOne(delivery: DeliveryRecord): Promise<void> {
+  async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal)
       return finish(delivery, "failed", { text: createRehearsalError("messages").userMessage });
     const channel = await store.findChannel(delivery.channelId);
@@ -79,11 +79,11 @@ export function createDeliveries(deps: {
       await finish(delivery, "sent", { text, attempts: delivery.attempts + 1 });
     } catch (error) {
       // An attempt that ends with the process is repeated by the next one.
-      if (!stopping.signal.aborted) await tryLater(delivery, { channel, message, arrived, error });
+      if (!stopping.signal.aborted) await saveFailedAttempt(delivery, { channel, message, arrived, error });
     }
   }
 
-  async function tryLater(
+  async function saveFailedAttempt(
     delivery: DeliveryRecord,
     tried: { channel: ChannelRecord; message: StoredMessage; arrived: AlertText[]; error: unknown },
   ): Promise<void> {
@@ -99,7 +99,7 @@ export function createDeliveries(deps: {
       mayHaveArrived: message.mayHaveArrived === true || fault.code === "outcome_unknown",
     };
     const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
-    // A test is answered at once, and not tomorrow.
+    // A test isn't retried, because the user is waiting for its result.
     const waitMs = delivery.kind === "test" ? undefined : waitsMs[delivery.attempts];
     if (waitMs === undefined) await finish(delivery, "failed", outcome);
     else await store.updateDelivery(delivery.id, { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) });
@@ -114,7 +114,7 @@ export function createDeliveries(deps: {
     void (await store.updateDelivery(id, { ...outcome, state, finishedAt: getNow(), nextTryAt: null }, tx));
 
   /** Withdraws messages that are no longer needed. */
-  const settle = (channelId: string): Promise<void> =>
+  const withdrawObsoleteMessages = (channelId: string): Promise<void> =>
     store.transaction(async (tx) => {
       const waiting = await store.waiting(channelId, tx);
       const shortenDelivery = async (
@@ -142,16 +142,16 @@ export function createDeliveries(deps: {
   /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
   async function sendAll(channelId: string): Promise<void> {
     while (!stopping.signal.aborted) {
-      await settle(channelId);
+      await withdrawObsoleteMessages(channelId);
       const next = (await store.waiting(channelId)).find(
         ({ id, nextTryAt }) => !lanes.isBusy(id) && hasCome(nextTryAt, getNow(), Math.max(...waitsMs)),
       );
       if (next === undefined) return;
-      await sendOne(next);
+      await sendDelivery(next);
     }
   }
 
-  const begin = (key: string, work: () => Promise<void>): Promise<void> =>
+  const startInLane = (key: string, work: () => Promise<void>): Promise<void> =>
     lanes.startUnlessBusy(key, () =>
       work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
     );
@@ -177,7 +177,7 @@ export function createDeliveries(deps: {
     /** Starts sending all messages that are due, independently for each channel. */
     async send(): Promise<void> {
       const channels = new Set((await store.waiting()).map(({ channelId }) => channelId));
-      for (const id of channels) void begin(id, () => sendAll(id));
+      for (const id of channels) void startInLane(id, () => sendAll(id));
     },
 
     /**
@@ -185,7 +185,9 @@ export function createDeliveries(deps: {
      * @returns the result. If there is no response yet, sending continues.
      */
     async sendNow(channel: ChannelRecord, message: Message): Promise<DeliveryRecord | null> {
-      const sending = begin(message.id, async () => sendOne(await write(channel, message, getNow())));
+      const sending = startInLane(message.id, async () =>
+        sendDelivery(await write(channel, message, getNow())),
+      );
       await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
       return store.findDelivery(message.id);
     },

@@ -13,9 +13,9 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
   return {
     topic,
     destination: (await ask.copyStore.destinations()).find(({ id }) => id === targetId),
-    async endedBy(act: string): Promise<Outcome> {
+    async endByChange(change: string): Promise<Outcome> {
       const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
-      return { why: `${who ?? "A settings change"} ${act}.` };
+      return { why: `${who ?? "A settings change"} ${change}.` };
     },
   };
 }
@@ -23,17 +23,17 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
 export const judgeCopiesOutcome: OutcomeRule = async (alert, context) => {
   if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
   const { alertStore, listingTimes } = context.ask;
-  const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
-  if (destination === undefined) return endedBy("removed the destination");
+  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
+  if (destination === undefined) return endByChange("removed the destination");
   if (topic === "unaccepted") {
     const who = await alertStore.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   }
   if (topic === "disabled")
     return destination.enabled
-      ? endedBy("enabled the destination")
+      ? endByChange("enabled the destination")
       : { why: "The destination no longer has the only copy of any archive." };
-  if (!destination.enabled) return endedBy("disabled the destination");
+  if (!destination.enabled) return endByChange("disabled the destination");
   if (topic === "listing") return resolveIf(isRight(destination) && listingTimes.hasSucceeded(destination));
   const isBehind = await alertStore.hasPendingCopies(
     { destinationId: destination.id, copiedAt: null },
@@ -71,24 +71,24 @@ export const judgeLocksOutcome: OutcomeRule = async (alert, context) => {
 
 export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
   const backups = await context.ask.backups();
-  const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
+  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
     if ((await context.ask.copyStore.destinations()).length > 0) return resolveIf(backups.length > 0);
     const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
-  if (destination === undefined) return endedBy("removed the destination");
+  if (destination === undefined) return endByChange("removed the destination");
   if (!destination.enabled || !isDatabaseRecipient(destination))
-    return endedBy("stopped the backups to the destination");
+    return endByChange("stopped the backups to the destination");
   return resolveIf(
     backups.some(({ id, lastAt, fault }) => id === destination.id && lastAt !== null && fault === null),
   );
 };
 
 export const judgeExposureOutcome: OutcomeRule = async (alert, context) => {
-  const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
-  if (destination === undefined) return endedBy("removed the destination. Its files can still be read");
+  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
+  if (destination === undefined) return endByChange("removed the destination. Its files can still be read");
   return topic === "database" && isDatabaseRecipient(destination)
-    ? endedBy("decided that it gets the database")
+    ? endByChange("decided that it gets the database")
     : "works";
 };

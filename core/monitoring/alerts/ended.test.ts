@@ -20,7 +20,7 @@ const row = (
   return { id: text, kind, state, messageJson: JSON.stringify(message) } as const;
 };
 /** The remaining alerts of each changed message. */
-const leftOf = (...rows: ReturnType<typeof row>[]) =>
+const listRemainingAlerts = (...rows: ReturnType<typeof row>[]) =>
   Object.fromEntries(
     settleEnded(rows).map(({ id, message }) => [id, message.alarms.map(({ key }) => key).join()]),
   );
@@ -28,11 +28,11 @@ const leftOf = (...rows: ReturnType<typeof row>[]) =>
 describe("the message that an alert is resolved", () => {
   it("is dropped, with any waiting first message, if the alert never arrived", () => {
     const [a, b] = [alert("a"), alert("b")];
-    expect(leftOf(row("raised waiting", [a, b]), row("resolved waiting", [a]))).toEqual({
+    expect(listRemainingAlerts(row("raised waiting", [a, b]), row("resolved waiting", [a]))).toEqual({
       "raised waiting": "b",
       "resolved waiting": "",
     });
-    expect(leftOf(row("raised failed", [a]), row("resolved waiting", [a]))).toEqual({
+    expect(listRemainingAlerts(row("raised failed", [a]), row("resolved waiting", [a]))).toEqual({
       "resolved waiting": "",
     });
   });
@@ -40,23 +40,29 @@ describe("the message that an alert is resolved", () => {
   it("is sent if the alert arrived, alone or with others, or may have arrived", () => {
     const [a, b] = [alert("a"), alert("b")];
     const end = row("resolved waiting", [a]);
-    expect(leftOf(row("raised sent", [a, b]), end)).toEqual({ "resolved waiting": "a" });
-    expect(leftOf(row("raised waiting", [b], { arrived: [a] }), end)["resolved waiting"]).toBe("a");
-    expect(leftOf(row("raised failed", [a], { mayHaveArrived: true }), end)["resolved waiting"]).toBe("a");
-    expect(leftOf(row("raised sent", [a]), row("repeated waiting", [a]), end)).toEqual({
+    expect(listRemainingAlerts(row("raised sent", [a, b]), end)).toEqual({ "resolved waiting": "a" });
+    expect(listRemainingAlerts(row("raised waiting", [b], { arrived: [a] }), end)["resolved waiting"]).toBe(
+      "a",
+    );
+    expect(
+      listRemainingAlerts(row("raised failed", [a], { mayHaveArrived: true }), end)["resolved waiting"],
+    ).toBe("a");
+    expect(listRemainingAlerts(row("raised sent", [a]), row("repeated waiting", [a]), end)).toEqual({
       "repeated waiting": "",
       "resolved waiting": "a",
     });
   });
 
-  it("doesn't close a newer alert for the same problem, which gets its own such message", () => {
+  it("doesn't close a newer alert for the same problem, which is resolved by its own message", () => {
     const [first, second] = [alert("a", 1), alert("a", 2)];
     const end = row("resolved waiting", [first], { isSettled: true });
-    expect(leftOf(end, row("raised sent", [second]))).toEqual({ "resolved waiting": "" });
+    expect(listRemainingAlerts(end, row("raised sent", [second]))).toEqual({ "resolved waiting": "" });
     const changes = settleEnded([end, row("raised waiting", [second])]);
     const again = changes.find(({ id }) => id === "raised waiting")?.message;
     expect(again).toMatchObject({ alarms: [second], stillOpen: [second] });
-    expect(leftOf(row("raised waiting", [second], again), row("resolved waiting", [second]))).toEqual({
+    expect(
+      listRemainingAlerts(row("raised waiting", [second], again), row("resolved waiting", [second])),
+    ).toEqual({
       "raised waiting": "",
       "resolved waiting": "a",
     });

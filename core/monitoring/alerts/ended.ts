@@ -46,8 +46,7 @@ export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMe
 /**
  * Keeps the messages of a channel in order, although they wait for different times:
  * - If an alert ended before the channel received it, neither the alert nor its end is sent. An incident that is opened
- * after the
- * end of its alert would never be closed.
+ *   after the end of its alert would never be closed.
  * - If the same alert is raised again while the message about its end waits, that message is dropped. It would close
  * the new incident.
  * @param rows the channel's messages since the start of the alerts whose end is waiting.
@@ -59,24 +58,24 @@ export function settleEnded(rows: readonly Row[]): { id: string; message: Stored
     return message === null ? [] : [{ ...row, message }];
   });
   const ends = deliveries.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
-  const beginnings = deliveries.filter(({ kind }) => kind === "raised" || kind === "repeated");
-  const heard = new Set(beginnings.flatMap(listHeardAlerts).map(toOccurrenceKey));
+  const raisingDeliveries = deliveries.filter(({ kind }) => kind === "raised" || kind === "repeated");
+  const receivedKeys = new Set(raisingDeliveries.flatMap(listHeardAlerts).map(toOccurrenceKey));
   const ended = new Set(ends.flatMap(({ message }) => message.alarms).map(toOccurrenceKey));
-  const begun = beginnings.flatMap(({ message }) => message.alarms);
+  const begun = raisingDeliveries.flatMap(({ message }) => message.alarms);
   const findRecurrence = ({ key, since }: AlertText) =>
     begun.find((candidate) => candidate.key === key && candidate.since > since);
 
   const reopened = new Set<string>();
   const settled = ends.map(({ id, message }) => {
-    const heardAlerts = message.alarms.filter(
-      (alert) => message.isSettled === true || heard.has(toOccurrenceKey(alert)),
+    const receivedAlerts = message.alarms.filter(
+      (alert) => message.isSettled === true || receivedKeys.has(toOccurrenceKey(alert)),
     );
-    for (const next of heardAlerts.map(findRecurrence))
+    for (const next of receivedAlerts.map(findRecurrence))
       if (next !== undefined) reopened.add(toOccurrenceKey(next));
-    const alerts = heardAlerts.filter((alert) => findRecurrence(alert) === undefined);
+    const alerts = receivedAlerts.filter((alert) => findRecurrence(alert) === undefined);
     return { id, before: message, message: { ...message, alarms: alerts, isSettled: true } };
   });
-  const overtaken = beginnings
+  const overtaken = raisingDeliveries
     .filter(({ state }) => state === "waiting")
     .map(({ id, message }) => {
       const stillOpen = message.alarms.filter((alert) => reopened.has(toOccurrenceKey(alert)));

@@ -54,14 +54,14 @@ export async function findExposures({ own, ask }: ConditionContext): Promise<Ale
   const candidates = [
     ...(await ask.databaseUses()).map((databaseUse) => ({
       key: `database/${databaseUse.id}`,
-      said: describeDatabaseExposure(databaseUse),
+      content: describeDatabaseExposure(databaseUse),
     })),
     ...own.listings.map((listing) => ({
       key: `unencrypted/${listing.id}`,
-      said: describeUnencryptedFiles(listing),
+      content: describeUnencryptedFiles(listing),
     })),
   ];
-  return candidates.flatMap(({ key, said }) => (said === null ? [] : [{ key, said }]));
+  return candidates.flatMap(({ key, content }) => (content === null ? [] : [{ key, content }]));
 }
 
 /** The notice that destinations exist, but the loss of this host would take the database with it. */
@@ -69,7 +69,7 @@ export async function withoutBackup(ask: ConditionContext["ask"]): Promise<Alert
   const databaseUses = await ask.databaseUses();
   if (databaseUses.length === 0 || databaseUses.some(({ use }) => use !== "none" && use !== "left"))
     return [];
-  const said = {
+  const content = {
     severity: "notice",
     title: "No destination gets Snapkeep's database.",
     detail:
@@ -77,5 +77,5 @@ export async function withoutBackup(ask: ConditionContext["ask"]): Promise<Alert
     action: toDestinations,
     canWait: true,
   } as const;
-  return [{ key: "none", said }];
+  return [{ key: "none", content }];
 }

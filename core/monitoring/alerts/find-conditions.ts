@@ -53,17 +53,17 @@ export async function findConditions(
     }),
   );
   const findings = findingsByCondition.flat();
-  const asBefore = new Set(findings.flatMap(({ said, key }) => (said === "as before" ? [key] : [])));
+  const asBefore = new Set(findings.filter(({ content }) => content === "as before").map(({ key }) => key));
   return {
     isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
-    conditions: findings.flatMap(({ said, key, condition, clusterId, clusterName, datacenter }) => {
-      if (said === "as before") return [];
+    conditions: findings.flatMap(({ content, key, condition, clusterId, clusterName, datacenter }) => {
+      if (content === "as before") return [];
       const scope = {
         clusterId: clusterId ?? null,
         clusterName: clusterName ?? "",
         datacenter: datacenter ?? null,
       };
-      return [{ key, condition, ...scope, ...said }];
+      return [{ key, condition, ...scope, ...content }];
     }),
   };
 }

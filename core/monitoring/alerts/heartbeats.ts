@@ -40,18 +40,18 @@ export function createHeartbeats(deps: {
   async function sendPing(
     channel: ChannelRecord,
     datacenters: readonly DatacenterStatus[],
-    labelOf: LabelOf,
+    formatLabel: LabelOf,
   ): Promise<string | null> {
     // The pings of a copy would hide that production is dead.
     if (deps.isRehearsal) throw createRehearsalError("messages");
-    const yielded = await deps.yieldedDestination();
-    if (yielded !== null)
+    const yieldedName = await deps.yieldedDestination();
+    if (yieldedName !== null)
       throw createConflictError(
-        `Ping not sent: Another instance with a copy of this database is using ${yielded}.`,
+        `Ping not sent: Another instance with a copy of this database is using ${yieldedName}.`,
       );
     if (datacenters.length === 0)
       throw createConflictError("Ping not sent: This channel doesn't monitor any datacenter.");
-    const why = describeHeartbeatFault(datacenters, labelOf, clock.nowMs());
+    const why = describeHeartbeatFault(datacenters, formatLabel, clock.nowMs());
     const config = deliveries.readChannelConfig(channel);
     if (config.kind === "consul") {
       // The service's two checks distinguish a dead Snapkeep from one without good snapshots.
@@ -93,8 +93,10 @@ export function createHeartbeats(deps: {
     pingChannel,
     /** Starts all pings. A slow one delays neither the others nor alerts. */
     async beat(datacenters: readonly DatacenterStatus[]): Promise<void> {
-      const hearts = (await store.channels()).filter(({ kind, enabled }) => isHeartbeat(kind) && enabled);
-      for (const channel of hearts) void pingChannel(channel, datacenters);
+      const heartbeatChannels = (await store.channels()).filter(
+        ({ kind, enabled }) => isHeartbeat(kind) && enabled,
+      );
+      for (const channel of heartbeatChannels) void pingChannel(channel, datacenters);
     },
     idle: lanes.idle,
     lastPing: (channelId: string): Ping | null => pings.get(channelId) ?? null,
@@ -104,10 +106,10 @@ export function createHeartbeats(deps: {
 /** Channels that get a ping every minute while all is well, and no alerts. */
 export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
-/** Why a datacenter doesn't meet its objective, with or without a leader, or null. */
+/** Why a datacenter doesn't meet its RPO, with or without a leader, or null. */
 function describeHeartbeatFault(
   datacenters: readonly DatacenterStatus[],
-  labelOf: LabelOf,
+  formatLabel: LabelOf,
   nowMs: number,
 ): string | null {
   const late = datacenters.filter(({ health, objectiveMinutes, removal, lastGood }) => {
@@ -115,13 +117,13 @@ function describeHeartbeatFault(
     const { ageMs, overdueMs } = assessDatacenterCondition(now, lastGood?.takenAt ?? null, nowMs);
     return ageMs === null || overdueMs !== null;
   });
-  const said = late.length === 0 ? [] : [`RPO missed: ${late.map(labelOf).join(", ")}.`];
+  const faults = late.length === 0 ? [] : [`RPO missed: ${late.map(formatLabel).join(", ")}.`];
   // A large loss can stay open for weeks. It must hide neither the other datacenters nor a dead Snapkeep.
   if (
     datacenters.every(
       ({ removal }) => removal !== null && Math.abs(nowMs - Date.parse(removal.before)) < lossUrgentMs,
     )
   )
-    said.push(...datacenters.map((dc) => `${labelOf(dc)} has lost ${dc.removal?.lost}.`));
-  return said.length === 0 ? null : said.join(" ");
+    faults.push(...datacenters.map((dc) => `${formatLabel(dc)} has lost ${dc.removal?.lost}.`));
+  return faults.length === 0 ? null : faults.join(" ");
 }

@@ -69,7 +69,7 @@ const deliveriesOf = async (name: string) => {
 };
 
 describe("an alert that ends before it could be sent", () => {
-  it("is not sent afterwards, and other channels hear of both", async () => {
+  it("isn't sent afterwards, while other channels get both its start and its end", async () => {
     const down = await incidents("down", "refuses");
     const well = await incidents("well", "works");
     await look(overdueMs);
@@ -100,7 +100,7 @@ describe("an alert that ends before it could be sent", () => {
     expect(down.events).toEqual([]);
   });
 
-  it("is closed when the answer to its beginning was lost", async () => {
+  it("is resolved if the response to its first message was lost", async () => {
     const lost = await incidents("lost", "takes it and says nothing");
     await look(overdueMs);
     expect(lost.open.size).toBe(1);
@@ -115,8 +115,8 @@ describe("an alert that ends before it could be sent", () => {
   });
 });
 
-describe("a mail server that needs its time", () => {
-  it("delays neither pings nor the next look, and gets each mail once", async () => {
+describe("a slow mail server", () => {
+  it("delays neither pings nor the next check, and gets each mail once", async () => {
     const mails: string[] = [];
     let answer = (): void => undefined;
     const smtp = new SMTPServer({

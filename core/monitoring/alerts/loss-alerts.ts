@@ -37,17 +37,17 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
       const { clusterId, clusterName, datacenter } = dc;
       // The key stays the same if the loss becomes large.
       const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
-      if (!loss.isSeenTwice) return [{ key, said: "as before" }];
-      // An incident closes when its loss leaves the headline. A notice that was never worse has opened none.
+      if (!loss.isSeenTwice) return [{ key, content: "as before" }];
+      // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
       const isHeadline = !isNotice(loss.currentLevel) && isNews(loss, context.nowMs);
       if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return [];
-      const said = {
+      const content = {
         severity: loss.currentLevel,
         title: `${formatDatacenterInCluster(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
         detail: describeDeletion(loss),
         action: createLinkAction("Open", buildDatacenterHref(dc)),
       };
-      return [{ key, clusterId, clusterName, datacenter, said }];
+      return [{ key, clusterId, clusterName, datacenter, content }];
     });
   },
 });

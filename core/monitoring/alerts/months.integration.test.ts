@@ -39,7 +39,7 @@ afterAll(async () => {
   removeTempFolder(folder);
 });
 
-const watchOf = (
+const createTestChecker = (
   nowMs: () => number,
   datacenters: () => DatacenterStatus[],
   onMessage?: (message: Message) => void,
@@ -110,7 +110,7 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
         nowMs >= one.fromMs &&
         nowMs < one.fromMs + one.hours * hourMs,
     );
-  const factsOf = (datacenter: string): DatacenterStatus => {
+  const buildMonitoredDatacenter = (datacenter: string): DatacenterStatus => {
     const isFailing = isOut(datacenter, "takes") || isOut(datacenter, "leader");
     if (!isFailing) lastGood.set(datacenter, nowMs);
     const takenAt = new Date(lastGood.get(datacenter) ?? begin).toISOString();
@@ -154,9 +154,9 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
       tx,
     ),
   );
-  const watch = watchOf(
+  const watch = createTestChecker(
     () => nowMs,
-    () => ["dc1", "dc2"].map(factsOf),
+    () => ["dc1", "dc2"].map(buildMonitoredDatacenter),
     ({ kind, alarms: alerts }) => told.push(...alerts.map(({ key }) => ({ key, kind, atMs: nowMs }))),
   );
   for (; nowMs < end; nowMs += stepMs) await watch.runRound();
@@ -173,13 +173,13 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
   }
 });
 
-it("a check that is held up judges its facts by the time at which it read them", async () => {
+it("a delayed check judges the status by the time at which it read it", async () => {
   let nowMs = end;
   const readSlowly = () => {
     nowMs += 25 * hourMs;
     return [newDatacenter];
   };
-  const watch = watchOf(() => nowMs, readSlowly);
+  const watch = createTestChecker(() => nowMs, readSlowly);
   const open = () => db.prisma.alarm.findMany({ where: { endedAt: null, condition: "no-snapshot" } });
   await watch.runRound();
   expect(await open()).toMatchObject([{ severity: "notice" }]);

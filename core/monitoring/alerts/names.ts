@@ -37,16 +37,16 @@ export const toCauseKey = (key: string): string => key.replace(/^(listing|backup
 /** A stored title says `dc1 in production`, so that it stays clear when clusters are added or removed. */
 export function formatLabelledTitle(
   alert: Scope & { clusterName: string; title: string },
-  labelOf: LabelOf,
+  formatLabel: LabelOf,
 ): string {
   const { title, datacenter } = alert;
-  return datacenter === null ? title : withLabel(title, alert, labelOf({ ...alert, datacenter }));
+  return datacenter === null ? title : withLabel(title, alert, formatLabel({ ...alert, datacenter }));
 }
 
-type Worded = { severity: Severity; title: string; detail: string };
+type AlertTexts = { severity: Severity; title: string; detail: string };
 
-/** Words the alerts of one cause as one: the worst, followed by what else fails. */
-export function asOne<Alert extends Worded>(alerts: readonly Alert[]): Alert | undefined {
+/** Merges the alerts of one cause into the worst one, and appends the other titles to its detail, except those of notices. */
+export function asOne<Alert extends AlertTexts>(alerts: readonly Alert[]): Alert | undefined {
   const [first, ...others] = alerts.toSorted(
     (a, b) => compareBySeverity(a, b) || compareNames(a.title, b.title),
   );
@@ -55,7 +55,7 @@ export function asOne<Alert extends Worded>(alerts: readonly Alert[]): Alert | u
 }
 
 /** Open alerts as pages show them. */
-export function mergeAlertsByCause<Alert extends Worded & { cause?: string | undefined }>(
+export function mergeAlertsByCause<Alert extends AlertTexts & { cause?: string | undefined }>(
   alerts: readonly Alert[],
 ): Alert[] {
   const groups = new Map<string | Alert, Alert[]>();
@@ -63,5 +63,5 @@ export function mergeAlertsByCause<Alert extends Worded & { cause?: string | und
     const cause = alert.cause ?? alert;
     groups.set(cause, [...(groups.get(cause) ?? []), alert]);
   }
-  return [...groups.values()].flatMap((group) => asOne(group) ?? []);
+  return [...groups.values()].map((group) => asOne(group)).filter((alert) => alert !== undefined);
 }

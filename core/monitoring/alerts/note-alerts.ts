@@ -46,7 +46,7 @@ export async function judgeOpenAlerts(
   return outcomes;
 }
 
-/** Opens new alerts, updates those that last, and ends the others. */
+/** Opens new alerts, updates those that are still active, and ends the others. */
 export async function noteAlerts(
   { store, log }: Deps,
   {

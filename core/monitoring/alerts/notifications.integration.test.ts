@@ -220,7 +220,7 @@ it("a test message is sent immediately, or the other server's error is shown", a
   await expect(snapkeep.execute("alerts.test", { id })).rejects.toThrow(/responded with 403/);
 });
 
-it("a channel shows its settings again, but for its secrets", async () => {
+it("a channel shows its settings, except its secrets", async () => {
   const mail = { host: "smtp.example.com", port: "25", encryption: "none", username: "snapkeep" };
   const users = { from: "snapkeep@example.com", to: "ops@example.com" };
   await snapkeep.execute("alerts.saveChannel", {
@@ -243,7 +243,7 @@ it("a channel shows its settings again, but for its secrets", async () => {
   expect(JSON.stringify(channels)).not.toMatch(/S3CRET|whsec_/);
 });
 
-it("a heartbeat is only sent while the objective is met", async () => {
+it("a heartbeat is only sent while the RPO is met", async () => {
   await snapkeep.execute("alerts.saveChannel", {
     name: "switch of dc1",
     clusterId,
@@ -267,7 +267,7 @@ it("a heartbeat is only sent while the objective is met", async () => {
   expect(received).toHaveLength(3);
 });
 
-it("the checks of the Enterprise agent are there in Consul, and say whether snapshots are saved", async () => {
+it("the checks of the Enterprise agent are registered in Consul, and say whether snapshots are saved", async () => {
   await snapkeep.execute("alerts.saveChannel", { name: "checks", config: { kind: "consul" } });
   const states = async () => {
     const { text } = await askConsul(consul.target(), "GET", "/v1/agent/checks");

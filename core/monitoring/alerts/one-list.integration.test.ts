@@ -74,7 +74,7 @@ describe("a datacenter that loses its leader", () => {
     await consul?.stop();
   });
 
-  it("is called that by the page and by the message, and not by its failed snapshot", async () => {
+  it("is reported as having no leader on the page and in the message, and not as a failed snapshot", async () => {
     await tellMe(snapkeep);
     const other = consul.servers[1];
     await other?.kill();

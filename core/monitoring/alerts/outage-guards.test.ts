@@ -109,7 +109,7 @@ it("two offers share one alert, which stays until both have ended", async () => 
   }
 });
 
-it("an outage that was too short to be sent is sent if it has lost writes, unless their proof is", async () => {
+it("an outage that was too short to be sent is sent if it has lost writes, unless going back has its own alert", async () => {
   const endWith = (proofText: string | null) =>
     endOf({ key: usualKey, severity: "notice" }, {}, aftermath({ offers: [{ ...offer, proofText }] }));
   expect(await endWith(null)).toMatchObject({ stays: { severity: "warning" }, isNews: true });

@@ -433,7 +433,7 @@ it.each<[string, Change]>([
   ["one manual drill long ago", noDrills],
   ["a token for a day with four hours left", { own: { tokens: expiring(4, dayMs) } }],
   ["a certificate for a month with five days left", { own: { certificates: expiring(120, 30 * dayMs) } }],
-])("ordinary life raises nothing: %s", async (_, change) => {
+])("normal operation raises no alert: %s", async (_, change) => {
   expect((await find(change)).conditions).toEqual([]);
 });
 

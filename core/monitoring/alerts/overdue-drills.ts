@@ -17,13 +17,13 @@ export async function findOverdueDrills({
     if (!(await ask.drillStore.isScheduled(dc))) continue;
     // The refused drill has its own warning, and another drill would be refused, too.
     if (isMemoryRefusal((await ask.drillStore.newestEnded(dc))?.outcomeText ?? null)) continue;
-    const said = {
+    const content = {
       severity: "warning",
       title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,
       detail: `Run a drill of the latest snapshot at least every ${proofDaysMost} days.`,
       action: createLinkAction("Restore drills", "/drills"),
     } as const;
-    findings.push({ ...dc, said });
+    findings.push({ ...dc, content });
   }
   return findings;
 }

@@ -54,7 +54,7 @@ export function listSubscribedAlerts(channel: ChannelRecord): ReadonlySet<string
 export function selectPendingMessages(
   channel: ChannelRecord,
   { open, ended }: Alerts,
-  receiptOf: (alert: AlertRecord) => Receipt,
+  getReceipt: (alert: AlertRecord) => Receipt,
   now: Date,
 ): { kind: Kind; alarms: AlertRecord[] }[] {
   const getLastSentTime = (alert: AlertRecord): string | undefined =>
@@ -80,7 +80,7 @@ export function selectPendingMessages(
     return [{ ...words, id, key, condition, since, toldJson }];
   });
   const byKind = groupBy(wanted, (alert) => {
-    const { received, awaited } = receiptOf(alert);
+    const { received, awaited } = getReceipt(alert);
     const needsReminder = isDue(getLastSentTime(alert)) && isUrgent(alert);
     if (!isWorse(alert.severity, received)) return needsReminder ? "repeated" : "none";
     // What never arrived is tried again even if it needs no reminders.

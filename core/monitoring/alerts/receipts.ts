@@ -41,7 +41,11 @@ export async function readReceipts(
   { channel, open, now }: { channel: ChannelRecord; open: readonly AlertRecord[]; now: Date },
   tx: Tx,
 ): Promise<(alert: AlertRecord) => Receipt> {
-  const times = [...new Set(open.flatMap((alert) => parseLatestMessages(alert)[channel.id]?.at ?? []))];
+  const times = [
+    ...new Set(
+      open.map((alert) => parseLatestMessages(alert)[channel.id]?.at).filter((at) => at !== undefined),
+    ),
+  ];
   const rows = times.length === 0 ? [] : await store.listChannelMessagesByTimes(channel.id, times, tx);
   const sentAt = rows.some(({ state }) => state === "failed")
     ? await store.findLastSentTime(channel.id, tx)

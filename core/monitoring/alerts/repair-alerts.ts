@@ -36,6 +36,6 @@ function describeRepairAlert(row: RestoreRecord): Said {
 export async function findRepairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
   return (await ask.restoreStore.withOpenRepairs()).map((row) => {
     const { id, clusterId, clusterName, datacenter } = row;
-    return { id, clusterId, clusterName, datacenter, said: describeRepairAlert(row) };
+    return { id, clusterId, clusterName, datacenter, content: describeRepairAlert(row) };
   });
 }

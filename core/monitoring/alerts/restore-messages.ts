@@ -35,14 +35,14 @@ export function createRestoreMessages(deps: {
   const { store, deliveries, clock } = deps;
   return async (restore: RestoreNews): Promise<void> => {
     const now = new Date(clock.nowMs());
-    const labelOf = createDatacenterLabeler(
+    const formatLabel = createDatacenterLabeler(
       (await deps.clusters.list()).map(({ id }) => ({ clusterId: id })),
     );
     const text = {
       key: restore.id,
       severity: "notice",
       since: now.toISOString(),
-      ...describeRestore(restore, labelOf(restore), now),
+      ...describeRestore(restore, formatLabel(restore), now),
     } as const;
     const link = `${deps.link}/restores/${restore.id}`;
     const channels = (await store.channels()).filter((channel) => isFor(restore, channel));

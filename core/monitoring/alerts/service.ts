@@ -60,8 +60,8 @@ export function createAlertService(deps: Deps) {
     return channel;
   }
 
-  /** If the objective isn't met, a test doesn't ping the service either, because it would count as a sign of life. */
-  async function tryBeat(channel: ChannelRecord): Promise<void> {
+  /** If the RPO isn't met, a test doesn't ping the service either, because it would count as a sign of life. */
+  async function testHeartbeat(channel: ChannelRecord): Promise<void> {
     if (!channel.enabled) throw createConflictError("The channel is disabled.");
     const ping = await deps.heartbeats.pingChannel(channel, (await deps.facts()).datacenters);
     if (ping?.state !== "sent") throw createConflictError(ping?.text ?? "Could not send to the channel.");
@@ -156,7 +156,7 @@ export function createAlertService(deps: Deps) {
     /** Sends a test message. @throws AppError with the other server's words. */
     async test(id: string, byName: string): Promise<void> {
       const channel = await find(id);
-      if (isHeartbeat(channel.kind)) return tryBeat(channel);
+      if (isHeartbeat(channel.kind)) return testHeartbeat(channel);
       const message = createTestMessage(channel.name, byName);
       const sent = await deliveries.sendNow(channel, message);
       if (sent?.state === "waiting")
@@ -174,7 +174,7 @@ export function createAlertService(deps: Deps) {
       const { config, name } = input;
       if (config.kind === "consul")
         throw createConflictError("Save the channel first. A test registers its service in Consul.");
-      if (config.kind === "heartbeat") return tryBeat(toDraftChannel(input));
+      if (config.kind === "heartbeat") return testHeartbeat(toDraftChannel(input));
       const signal = AbortSignal.timeout(trialMs);
       const missed = await send(config, createTestMessage(name || "a new channel", byName), deps.targets, {
         arrived: () => undefined,

@@ -21,7 +21,7 @@ export async function findSizeProblems({
         ? ""
         : `${getRecordKindLabels(largest.kind, "Other records").title} take up ${largest.percent}% of the snapshot (${formatCount(largest.count)} records). `;
     const folder = largest?.folder ?? null;
-    const said = {
+    const content = {
       severity: "warning",
       title: describeSizeChange(change, formatDatacenterInCluster({ clusterName, datacenter })),
       detail: `${cause}Check whether an application is writing too much.`,
@@ -34,7 +34,7 @@ export async function findSizeProblems({
               `/snapshots/${latest.id}?prefix=${folder.keyId}`,
             ),
     } as const;
-    findings.push({ clusterId, clusterName, datacenter, said });
+    findings.push({ clusterId, clusterName, datacenter, content });
   }
   return findings;
 }

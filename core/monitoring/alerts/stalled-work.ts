@@ -37,9 +37,9 @@ const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || stat
 
 function extractWorkerNames({ reasons, title, detail }: AlertWords): string[] {
   if (reasons) return reasons.split(",");
-  return Object.entries(releasedTasks).flatMap(([name, task]) =>
-    `${title} ${detail}`.includes(task) ? [name] : [],
-  );
+  return Object.entries(releasedTasks)
+    .filter(([, task]) => `${title} ${detail}`.includes(task))
+    .map(([name]) => name);
 }
 
 /** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
@@ -47,21 +47,21 @@ export const hasMoreStalledTasks = (now: AlertWords, sent: AlertWords): boolean 
   extractWorkerNames(now).some((name) => !extractWorkerNames(sent).includes(name));
 
 function describeStalledWorkers(workers: readonly WorkerState[], ending: string): AlertWords {
-  const theirs = new Set(workers.map(({ name }) => tasks[name]));
-  const [first, ...others] = Object.values(tasks).filter((task) => theirs.has(task));
+  const stalledTasks = new Set(workers.map(({ name }) => tasks[name]));
+  const [first, ...others] = Object.values(tasks).filter((task) => stalledTasks.has(task));
   const detail = others.length === 0 ? ending : `It also can't ${anyOf.format(others)}. ${ending}`;
   return { title: `Snapkeep can't ${first}.`, detail, reasons: workers.map(({ name }) => name).join(",") };
 }
 
 /** One alert for all workers that hang or keep failing, because one fault often stops many. */
-export function findStalledWork(workers: readonly WorkerState[]): { said: Said }[] {
+export function findStalledWork(workers: readonly WorkerState[]): { content: Said }[] {
   const stalled = workers.filter(isStalled);
   if (stalled.length === 0) return [];
   const ending = stalled.some(({ state }) => state === "hangs")
     ? `This work has made no progress for at least ${stalledAfterMinutes} minutes. Restart Snapkeep.`
     : `This work has failed for at least ${stalledAfterMinutes} minutes. Snapkeep keeps trying, and its log has the cause.`;
   const action = createLinkAction("What to do", "/manual/troubleshooting#background-work");
-  return [{ said: { severity: "warning", ...describeStalledWorkers(stalled, ending), action } }];
+  return [{ content: { severity: "warning", ...describeStalledWorkers(stalled, ending), action } }];
 }
 
 /** The same alert as the check of alerts would find, if that check is among what has stopped. */
@@ -72,7 +72,7 @@ export function findStalledAlertCheck(workers: readonly WorkerState[]) {
   const scope = { clusterId: null, clusterName: "", datacenter: null };
   return finding === undefined
     ? null
-    : ({ key: "workers", condition: "workers", ...scope, ...finding.said } as const);
+    : ({ key: "workers", condition: "workers", ...scope, ...finding.content } as const);
 }
 
 /** A restart forgets which workers had stopped, but the alert still names their tasks. */

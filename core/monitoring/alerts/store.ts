@@ -76,7 +76,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
     silences,
     putSilences: (silences: readonly Silence[], tx: Tx) =>
       writeSetting(tx, silencesKey, JSON.stringify(silences)),
-    /** The same, if they differ from what is stored. */
+    /** Writes the silences only if they differ from the stored ones. */
     async keepSilences(silences: readonly Silence[], tx: Tx): Promise<void> {
       const text = JSON.stringify(silences);
       if (text !== JSON.stringify(await readSilences(tx))) await writeSetting(tx, silencesKey, text);

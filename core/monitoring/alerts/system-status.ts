@@ -161,7 +161,7 @@ export function createStatusReader(deps: {
     return Promise.all(pendingStatuses);
   }
 
-  async function gather(): Promise<SystemStatus> {
+  async function gatherStatus(): Promise<SystemStatus> {
     const yesterday = new Date(clock.nowMs() - 24 * hourMs);
     const tomorrow = new Date(clock.nowMs() + 24 * hourMs);
     const destinations = await listTroubledDestinations(yesterday);
@@ -192,14 +192,15 @@ export function createStatusReader(deps: {
       const dc = { clusterId, datacenter };
       const key = toScopeKey(dc);
       const good = latest.good.get(key) ?? null;
-      const isIts = (copy: CopyFault) => copy.clusterId === clusterId && copy.datacenter === datacenter;
+      const isInDatacenter = (copy: CopyFault) =>
+        copy.clusterId === clusterId && copy.datacenter === datacenter;
       const lateCopies = late.filter(
         (copy) =>
-          isIts(copy) &&
+          isInDatacenter(copy) &&
           // The destination's alert already explains why they are waiting.
           !(copy.state === "waiting" && destinations.some(({ id }) => id === copy.destinationId)),
       );
-      const itsUnlocked = unlocked.filter(isIts);
+      const unlockedCopies = unlocked.filter(isInDatacenter);
       return {
         ...dc,
         clusterName,
@@ -228,7 +229,7 @@ export function createStatusReader(deps: {
         awaitedDestinations: lateCopies.every(({ state }) => state === "waiting" || state === "copying")
           ? [...new Set(lateCopies.map(({ destinationId }) => destinationId))]
           : undefined,
-        unlocked: { count: itsUnlocked.length, text: findFirstFaultText(itsUnlocked) },
+        unlocked: { count: unlockedCopies.length, text: findFirstFaultText(unlockedCopies) },
         lastProven: proven.get(key) ?? null,
       };
     });
@@ -264,7 +265,7 @@ export function createStatusReader(deps: {
   /** Reads all data again. */
   async function fresh(): Promise<SystemStatus> {
     const before = changes;
-    const facts = await gather();
+    const facts = await gatherStatus();
     if (changes === before) cachedStatus = facts;
     return facts;
   }

@@ -15,7 +15,7 @@ export function toMessage(
   kind: Message["kind"],
   alerts: readonly AlertRecord[],
   alertsUrl: string,
-  labelOf: LabelOf,
+  formatLabel: LabelOf,
 ): Message {
   return {
     id: newDeliveryId(),
@@ -25,7 +25,7 @@ export function toMessage(
       key: alert.key,
       condition: alert.condition,
       severity: alert.severity,
-      title: formatLabelledTitle(alert, labelOf),
+      title: formatLabelledTitle(alert, formatLabel),
       detail: alert.detail,
       ...(alert.reasons ? { reasons: alert.reasons } : {}),
       since: alert.since.toISOString(),

@@ -12,13 +12,15 @@ export async function listUndeliveredLossAlerts(store: AlertStore, now: Date): P
   if (open.length === 0) return [];
   return store.transaction(async (tx) => {
     const channels = (await store.channels(tx)).filter(({ kind }) => !isHeartbeat(kind));
-    let unheard = open.filter((alert) =>
+    let undeliveredAlerts = open.filter((alert) =>
       channels.some((channel) => channel.enabled && isSubscribedTo(channel, alert)),
     );
     for (const channel of channels) {
-      const receiptOf = await readReceipts(store, { channel, open: unheard, now }, tx);
-      unheard = unheard.filter((alert) => isWorse(alert.severity, receiptOf(alert).received));
+      const getReceipt = await readReceipts(store, { channel, open: undeliveredAlerts, now }, tx);
+      undeliveredAlerts = undeliveredAlerts.filter((alert) =>
+        isWorse(alert.severity, getReceipt(alert).received),
+      );
     }
-    return unheard;
+    return undeliveredAlerts;
   });
 }

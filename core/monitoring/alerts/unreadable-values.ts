@@ -8,7 +8,7 @@ export function watchUnreadableValues({ clock, log }: { clock: Clock; log: Logge
   const lastReadMs = new Map<string, number>();
   /** Many values are only read now and then, so each counts for a day. */
   const names = (): string[] =>
-    [...lastReadMs].flatMap(([name, atMs]) => (clock.monotonicMs() - atMs < dayMs ? name : []));
+    [...lastReadMs].filter(([, atMs]) => clock.monotonicMs() - atMs < dayMs).map(([name]) => name);
 
   const stop = onUnreadable(({ name, fault }) => {
     if (!names().includes(name)) log.error({ value: name, fault }, "stored value could not be read");

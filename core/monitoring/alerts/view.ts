@@ -14,7 +14,7 @@ const lostText =
   "damaged, or encrypted with an instance key that is lost. Edit the channel and enter its settings again";
 
 type ChannelFacts = {
-  /** null: its secrets don't open any more. */
+  /** null: its settings can't be decrypted. */
   config: ChannelConfig | null;
   /** Why it can't be changed. */
   fixed: string | null;

@@ -48,10 +48,10 @@ export type WatchDeps = {
 export function createWatch(deps: WatchDeps) {
   const { store, deliveries, clock, log } = deps;
   const turns = createTurns();
-  let news: NodeJS.Timeout | null = null;
+  let changeTimer: NodeJS.Timeout | null = null;
   let isStopped = false;
   let tookMs = 0;
-  let labelOf = createDatacenterLabeler([]);
+  let formatLabel = createDatacenterLabeler([]);
 
   /** One check at a time: an older one must not overwrite the result of a newer one. */
   function check(): Promise<SystemStatus> {
@@ -62,7 +62,7 @@ export function createWatch(deps: WatchDeps) {
     const beganMs = performance.now();
     // Read first: after a pause or a jump of the clock, facts from before it would look overdue.
     const now = new Date(clock.nowMs());
-    // The three days of a warning don't run while a silence or a dead channel keeps it from everyone.
+    // A loss's warning closes after three days. That period doesn't start until a channel has received the warning.
     for (const { key } of await listUndeliveredLossAlerts(store, now))
       await deps.ask.losses.postpone(key, now);
     const facts = await deps.facts();
@@ -72,7 +72,7 @@ export function createWatch(deps: WatchDeps) {
       log.warn({ err: error, condition }, failure);
     });
     const outcomes = await judgeOpenAlerts(deps, foundConditions, context);
-    labelOf = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
+    formatLabel = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
     await store.transaction(async (tx) => {
       await queueForAllChannels(await noteAlerts(deps, { ...foundConditions, outcomes, now }, tx), now, tx);
     });
@@ -103,18 +103,18 @@ export function createWatch(deps: WatchDeps) {
 
   async function queueForAllChannels({ open, ended }: Alerts, now: Date, tx: Tx): Promise<void> {
     // The end of an alert is never held back: a channel that got its start would keep the incident open.
-    const alerts = { open: await withoutSilenced(open, tx), ended };
+    const alerts = { open: await listUnsilencedAlerts(open, tx), ended };
     for (const channel of await store.channels(tx)) await queueChannelMessages(channel, alerts, now, tx);
   }
 
   /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
-  async function withoutSilenced(open: readonly Sendable[], tx: Tx): Promise<Sendable[]> {
+  async function listUnsilencedAlerts(open: readonly Sendable[], tx: Tx): Promise<Sendable[]> {
     const current = (await store.silences(tx)).filter(
       (silence) => getSilenceState(silence, clock) !== "ended",
     );
     await store.keepSilences(current, tx);
-    const silenceOf = createSilenceFinder(current, clock);
-    return open.filter((alert) => silenceOf(alert) === undefined);
+    const findSilence = createSilenceFinder(current, clock);
+    return open.filter((alert) => findSilence(alert) === undefined);
   }
 
   async function queueChannelMessages(
@@ -124,12 +124,12 @@ export function createWatch(deps: WatchDeps) {
     tx: Tx,
   ): Promise<void> {
     if (!channel.enabled || isHeartbeat(channel.kind)) return;
-    const receiptOf = await readReceipts(store, { channel, open: alerts.open, now }, tx);
-    for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, receiptOf, now)) {
-      await deliveries.write(channel, toMessage(kind, messageAlerts, deps.link, labelOf), now, tx);
+    const getReceipt = await readReceipts(store, { channel, open: alerts.open, now }, tx);
+    for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, getReceipt, now)) {
+      await deliveries.write(channel, toMessage(kind, messageAlerts, deps.link, formatLabel), now, tx);
       const sent = new Map(messageAlerts.map(({ id, severity }) => [id, severity]));
       for (const alert of alerts.open.filter(({ id }) => sent.has(id))) {
-        const { received } = receiptOf(alert);
+        const { received } = getReceipt(alert);
         const latest = { at: now.toISOString(), severity: sent.get(alert.id), received };
         alert.toldJson = withLatestMessage(alert, channel.id, latest);
         await store.updateAlert(alert.id, { toldJson: alert.toldJson }, tx);
@@ -155,14 +155,14 @@ export function createWatch(deps: WatchDeps) {
     onChange(): void {
       // The next start checks changes that happen during shutdown.
       if (isStopped) return;
-      news ??= setTimeout(
+      changeTimer ??= setTimeout(
         () => {
-          news = null;
+          changeTimer = null;
           check().catch((error: unknown) => log.warn({ err: error }, failure));
         },
         Math.max(newsRestMs, restsPerLook * tookMs),
       );
-      news.unref();
+      changeTimer.unref();
     },
     /** Resolves when nothing is being sent. */
     idle: async (): Promise<void> => void (await Promise.all([deliveries.idle(), deps.heartbeats.idle()])),
@@ -172,7 +172,7 @@ export function createWatch(deps: WatchDeps) {
     },
     async stop(): Promise<void> {
       isStopped = true;
-      if (news !== null) clearTimeout(news);
+      if (changeTimer !== null) clearTimeout(changeTimer);
       await Promise.all([rounds.stop(), watchdog.stop()]);
       await turns.idle();
       // Pings have no state to save, so they can end here.

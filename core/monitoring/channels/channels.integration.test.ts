@@ -51,19 +51,19 @@ const configs = (): Exclude<ChannelConfig, { kind: "email" }>[] => [
   { kind: "webhook", url: `${origin}/hook`, secret },
   { kind: "heartbeat", url: `${origin}/ping?status=up` },
 ];
-const configOf = (kind: ChannelConfig["kind"]) => {
+const buildConfig = (kind: ChannelConfig["kind"]) => {
   const found = configs().find((one) => one.kind === kind);
   if (found === undefined) throw new Error(`There is no ${kind}.`);
   return found;
 };
 const bodyOf = async (kind: ChannelConfig["kind"], change: Partial<Message> = {}) => {
-  await send(configOf(kind), { ...message, ...change }, open);
+  await send(buildConfig(kind), { ...message, ...change }, open);
   return got.map(({ text }) => JSON.parse(text));
 };
 
 const withLogin = (kind: ChannelConfig["kind"], login: string, change: object = {}) => {
   const url = `${origin.replace("//", `//${login}@`)}/backups`;
-  return channelConfig.parse({ ...configOf(kind), url, token: undefined, ...change });
+  return channelConfig.parse({ ...buildConfig(kind), url, token: undefined, ...change });
 };
 
 describe("every channel", () => {
@@ -85,10 +85,10 @@ describe("every channel", () => {
   it.each(["slack", "teams", "pagerduty", "ntfy", "webhook", "heartbeat"] as const)(
     "%s counts as delivered only if the server confirms it, and shows the server's message",
     async (kind) => {
-      await send(configOf(kind), message, open);
+      await send(buildConfig(kind), message, open);
       expect(got).toHaveLength(1);
       status = 400;
-      await expect(send(configOf(kind), message, open)).rejects.toThrow(
+      await expect(send(buildConfig(kind), message, open)).rejects.toThrow(
         /it responded with 400: invalid key\./,
       );
     },
@@ -97,13 +97,13 @@ describe("every channel", () => {
   it.each(["slack", "teams", "pagerduty", "ntfy", "webhook", "heartbeat"] as const)(
     "%s goes to no address that the policy refuses",
     async (kind) => {
-      await expect(send(configOf(kind), message, createTargetPolicy(false))).rejects.toThrow(/loopback/);
+      await expect(send(buildConfig(kind), message, createTargetPolicy(false))).rejects.toThrow(/loopback/);
       expect(got).toEqual([]);
     },
   );
 });
 
-it("Slack gets text in which nothing has a meaning", async () => {
+it("Slack gets escaped text without markup", async () => {
   const [body] = await bodyOf("slack");
   expect(body.mrkdwn).toBe(false);
   expect(body.text).toContain("dc1 in &lt;prod&gt; &amp; *co* has no good snapshot.\nRPO: 1 h.");
@@ -177,7 +177,7 @@ it.each(["slack", "teams", "ntfy", "pagerduty", "webhook"] as const)(
 );
 
 it("a webhook can be checked with its secret", async () => {
-  await send(configOf("webhook"), message, open);
+  await send(buildConfig("webhook"), message, open);
   const [{ headers, text } = { headers: {}, text: "" }] = got;
   const body = new Webhook(secret).verify(text, headers as Record<string, string>);
   expect(body).toMatchObject({ type: "alarm.raised", data: { alarms: [alert] } });
@@ -226,7 +226,7 @@ describe("e-mail", () => {
     expect(mails[0]).toContain("RPO: 1 h.");
   });
 
-  it("isn't sent in clear when it must not be, nor to a refused address", async () => {
+  it("isn't sent unencrypted if TLS is required, nor to a refused address", async () => {
     await expect(send(config({ encryption: "starttls" }), message, open)).rejects.toThrow(
       /did not accept the email/,
     );
@@ -234,7 +234,7 @@ describe("e-mail", () => {
     expect(mails).toEqual([]);
   });
 
-  it("has no room for another header", () => {
+  it("doesn't allow injecting another header", () => {
     expect(() => config({ to: "a@example.com\r\nBcc: all@example.com" })).toThrow();
   });
 });

@@ -81,12 +81,12 @@ export function formatMessageHeadline({ kind, alarms: alerts }: Message): string
 /**
  * The text below the headline: the details of a single alert, or one line per alert with critical ones first. If they
  * don't fit, the last line has the number of the others and a link.
- * @param bytesOf the size of a line.
+ * @param measureBytes the size of a line.
  */
 export function formatMessageLines(
   { alarms: alerts, link }: Message,
   bytesMax = Number.POSITIVE_INFINITY,
-  bytesOf = (line: string): number => Buffer.byteLength(line) + 1,
+  measureBytes = (line: string): number => Buffer.byteLength(line) + 1,
 ): string[] {
   const alertLines = alerts
     .toSorted(compareBySeverity)
@@ -94,12 +94,12 @@ export function formatMessageLines(
     .filter((line) => line !== "")
     .map((line) => cut(line));
   const formatMoreLine = (count: number) => `and ${count} more: ${link}`;
-  const total = alertLines.reduce((sum, line) => sum + bytesOf(line), 0);
+  const total = alertLines.reduce((sum, line) => sum + measureBytes(line), 0);
   if (total <= bytesMax) return alertLines;
   const fitting: string[] = [];
-  let left = bytesMax - bytesOf(formatMoreLine(alertLines.length));
+  let left = bytesMax - measureBytes(formatMoreLine(alertLines.length));
   for (const line of alertLines) {
-    left -= bytesOf(line);
+    left -= measureBytes(line);
     if (left < 0) break;
     fitting.push(line);
   }

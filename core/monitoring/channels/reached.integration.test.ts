@@ -98,7 +98,7 @@ describe("every channel names why its server can't be reached", () => {
       expect(await said(config), config.kind).toMatch(/closed|reset/i);
   });
 
-  it("its certificate is of the company's issuing CA, whose file makes it trusted", async () => {
+  it("its certificate is from the company's issuing CA, and is trusted once that CA's file is set", async () => {
     const authority = await createAuthority(await createAuthority());
     const { keyPem, certPem } = await authority.issue({ names: [{ type: "dns", value: "localhost" }] });
     const folder = makeTempFolder("snapkeep-channel-ca-");

@@ -35,13 +35,13 @@ const words = (work: Promise<void>) =>
   );
 
 describe("a request to an external server", () => {
-  it("is JSON, once", async () => {
+  it("sends its JSON once", async () => {
     const address = await listen(204);
     expect(await words(postJson(`${address}/anchor`, { entry: 1 }, open))).toBe("posted");
     expect(received).toEqual(['POST /anchor application/json {"entry":1}']);
   });
 
-  it("has failed unless the answer is a good one, and follows no redirect", async () => {
+  it("fails unless the response is successful, and follows no redirect", async () => {
     const address = await listen(302, { location: "/elsewhere" });
     expect(await words(postJson(address, {}, open))).toContain("it responded with 302");
     expect(received).toHaveLength(1);

@@ -7,7 +7,7 @@ import { postJson } from "./send-http.ts";
  */
 const textBytesMax = 36_000;
 
-/** An incoming webhook. Three characters have a meaning in its text; the rest is switched off. */
+/** An incoming webhook. `&`, `<` and `>` are escaped, and Markdown is turned off. */
 export const sendToSlack: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
   const below = formatMessageLines(
     message,

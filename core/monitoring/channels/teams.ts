@@ -6,19 +6,22 @@ const linesBytesMax = 11_000;
 
 /** For a workflow that posts the message as an adaptive card. Its text runs don't support Markdown. */
 export const sendToTeams: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
-  const run = (text: string, weight: "Bolder" | "Default") => ({
+  const createTextBlock = (text: string, weight: "Bolder" | "Default") => ({
     type: "RichTextBlock",
     inlines: [{ type: "TextRun", text, weight }],
   });
-  const measureLineBytes = (line: string) => Buffer.byteLength(JSON.stringify(run(line, "Default"))) + 1;
+  const measureLineBytes = (line: string) =>
+    Buffer.byteLength(JSON.stringify(createTextBlock(line, "Default"))) + 1;
   const manual = findManualLink(message);
   const card = {
     $schema: "http://adaptivecards.io/schemas/adaptive-card.json",
     type: "AdaptiveCard",
     version: "1.4",
     body: [
-      run(formatMessageHeadline(message), "Bolder"),
-      ...formatMessageLines(message, linesBytesMax, measureLineBytes).map((line) => run(line, "Default")),
+      createTextBlock(formatMessageHeadline(message), "Bolder"),
+      ...formatMessageLines(message, linesBytesMax, measureLineBytes).map((line) =>
+        createTextBlock(line, "Default"),
+      ),
     ],
     actions: [
       { type: "Action.OpenUrl", title: "Open Snapkeep", url: message.link },

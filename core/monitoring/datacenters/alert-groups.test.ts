@@ -3,14 +3,14 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 
-const datacenterOf = (path: string) => {
+const parseDatacenterPath = (path: string) => {
   const [clusterName = "", datacenter = null] = path.split("/");
   return { clusterId: clusterName, clusterName, datacenter };
 };
 const alert = (path: string, condition: string, severity: string, detail = "") =>
   ({
     id: `${path} ${condition}`,
-    ...datacenterOf(path),
+    ...parseDatacenterPath(path),
     condition,
     severity,
     detail,
@@ -19,7 +19,7 @@ const alert = (path: string, condition: string, severity: string, detail = "") =
     since: "2026-07-23T02:00:00.000Z",
   }) as AlertView;
 const known = ["a/1", "a/2", "a/3", "b/1", "b/2"].map((path) => ({
-  health: datacenterOf(path) as DatacenterHealth,
+  health: parseDatacenterPath(path) as DatacenterHealth,
   denial: path.startsWith("b") ? "ACL not found" : null,
 }));
 const sizes = new Map([

@@ -16,19 +16,19 @@ type Words = Pick<AlertGroup, "title" | "detail" | "action">;
 type Members = readonly [AlertView, ...AlertView[]];
 
 /** The title for several datacenters. Any other condition needs a decision for each datacenter, so it isn't grouped. */
-const titles: Partial<Record<ConditionName, (who: string) => string>> = {
-  unreachable: (who) => `${who} are unreachable.`,
-  address: (who) => `An address leads to other servers for ${who}.`,
-  "no-snapshot": (who) => `${who} have no good snapshot.`,
-  overdue: (who) => `Snapshots are overdue for ${who}.`,
-  failing: (who) => `The latest snapshot failed, or is stale or damaged, for ${who}.`,
-  servers: (who) => `${who} have unhealthy servers.`,
-  size: (who) => `Snapshots have an unusual size for ${who}.`,
-  clock: (who) => `${who} have a snapshot dated in the future.`,
-  drill: (who) => `The latest restore drill didn't pass for ${who}.`,
-  proof: (who) => `Restore drills are overdue for ${who}.`,
-  copies: (who) => `Copies of ${who} can't be used.`,
-  locks: (who) => `Object Lock can't be extended for copies of ${who}.`,
+const titles: Partial<Record<ConditionName, (subject: string) => string>> = {
+  unreachable: (subject) => `${subject} are unreachable.`,
+  address: (subject) => `An address leads to other servers for ${subject}.`,
+  "no-snapshot": (subject) => `${subject} have no good snapshot.`,
+  overdue: (subject) => `Snapshots are overdue for ${subject}.`,
+  failing: (subject) => `The latest snapshot failed, or is stale or damaged, for ${subject}.`,
+  servers: (subject) => `${subject} have unhealthy servers.`,
+  size: (subject) => `Snapshots have an unusual size for ${subject}.`,
+  clock: (subject) => `${subject} have a snapshot dated in the future.`,
+  drill: (subject) => `The latest restore drill didn't pass for ${subject}.`,
+  proof: (subject) => `Restore drills are overdue for ${subject}.`,
+  copies: (subject) => `Copies of ${subject} can't be used.`,
+  locks: (subject) => `Object Lock can't be extended for copies of ${subject}.`,
 };
 /** What follows from an outage or a rejected token. */
 const consequences: Partial<Record<ConditionName, string>> = {
@@ -78,14 +78,14 @@ export function groupAlerts(
 ): AlertGroup[] {
   const outages = new Map(alerts.filter(isOutage).map((alert) => [toScopeKey(alert), alert]));
   const denials = new Map(connections.map(({ health, denial }) => [toScopeKey(health), denial]));
-  const inCluster = groupBy(connections, ({ health }): string | null => health.clusterId);
+  const connectionsByCluster = groupBy(connections, ({ health }): string | null => health.clusterId);
   const findDenial = (alert: AlertView) =>
     isConsequence(alert) ? (denials.get(toScopeKey(alert)) ?? null) : null;
-  // An outage that has turned into another fault has words of its own.
+  // If the servers respond again, an outage's alert describes another fault, so it isn't grouped with outages.
   const responding = new Set(
-    connections.flatMap(({ health }) =>
-      health.state === "ok" || health.state === "no_leader" ? [toScopeKey(health)] : [],
-    ),
+    connections
+      .filter(({ health }) => health.state === "ok" || health.state === "no_leader")
+      .map(({ health }) => toScopeKey(health)),
   );
   const toGroupKey = (alert: AlertView): string => {
     const outage = isConsequence(alert)
@@ -102,7 +102,7 @@ export function groupAlerts(
     const members: Members = [first, ...others];
     const affected =
       first.datacenter === null
-        ? (inCluster.get(first.clusterId) ?? []).map(({ health }) => health)
+        ? (connectionsByCluster.get(first.clusterId) ?? []).map(({ health }) => health)
         : groupedAlerts;
     const datacenters = listUniqueDatacenters(affected);
     const denial = findDenial(first);
@@ -151,13 +151,13 @@ function describeAlertGroup(
     return { title, detail, action: { kind: "link", label, href: buildDatacenterHref(dc) } };
   }
   const isOneCluster = datacenters.every((candidate) => candidate.clusterId === clusterId);
-  const who = `${pluralize(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
+  const subject = `${pluralize(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
   const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === datacenters.length;
   const isShared =
     action?.kind === "link" &&
     causes.every((alert) => alert.action?.kind === "link" && alert.action.href === action.href);
   return {
-    title: isWhole ? `Cluster ${clusterName} is unreachable.` : (titles[condition]?.(who) ?? title),
+    title: isWhole ? `Cluster ${clusterName} is unreachable.` : (titles[condition]?.(subject) ?? title),
     detail,
     action: isWhole ? checkCluster : isShared ? action : null,
   };

@@ -7,7 +7,7 @@ import { createTimelineRow } from "./timeline-rows.ts";
 
 /** The snapshot that first shows a change, and the one before it. */
 type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
-/** The words for where keys have changed, and the folders and keys that those words name. */
+/** A phrase that says where keys have changed, and the folders and keys that it names. */
 type Location = { phrase: Phrase; keyPaths: readonly PathChange[] };
 
 const namedMax = 3;

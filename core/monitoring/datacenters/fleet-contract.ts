@@ -42,7 +42,7 @@ export const verdictListInput = z.object({ limit: z.coerce.number().int().min(1)
 export const verdictList = z.object({
   /** For all datacenters together. */
   summary: verdict.pick({ tone: true, headline: true, sentence: true }),
-  /** How many datacenters have a verdict of each tone. `bad` ones are in trouble. */
+  /** How many datacenters have a status of each tone. `bad` ones are in trouble. */
   counts: z.record(z.enum(tones), z.number()),
   /** Worst first. */
   datacenters: z.array(fleetRow),

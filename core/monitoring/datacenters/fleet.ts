@@ -59,9 +59,11 @@ export function buildFleetOverview(
         compareByStatus(a.verdict, b.verdict) || countMissingSafeguards(b) - countMissingSafeguards(a),
     );
   const counts = countTones(rows.map(({ verdict }) => verdict));
-  const heard = alerts.filter(({ silence }) => silence === null);
-  const situationOf = new Map(situations.map((situation) => [toScopeKey(situation.health), situation]));
-  const current = heard.filter((alert) => !isOutdated(alert, situationOf.get(toScopeKey(alert))));
+  const unsilencedAlerts = alerts.filter(({ silence }) => silence === null);
+  const situationsByKey = new Map(situations.map((situation) => [toScopeKey(situation.health), situation]));
+  const current = unsilencedAlerts.filter(
+    (alert) => !isOutdated(alert, situationsByKey.get(toScopeKey(alert))),
+  );
   const groups = groupAlerts(current, situations, sizes);
   return {
     summary: summarizeFleet(counts, unreached),
@@ -70,6 +72,6 @@ export function buildFleetOverview(
     datacenters: rows.slice(0, limit),
     groups: limit === undefined ? groups : [],
     openGroups: groups.filter(({ severity }) => severity !== "notice").length,
-    silencedAlerts: alerts.length - heard.length,
+    silencedAlerts: alerts.length - unsilencedAlerts.length,
   };
 }

@@ -21,7 +21,7 @@ export function readCursor(text: string | undefined): Position | null {
 export type Folded = { row: TimelineRow; oldestMs: number };
 
 /**
- * Folds consecutive routine snapshots of one day into one row, and so failures with the same text.
+ * Folds consecutive routine snapshots of one day into one row. The same goes for failures with the same text.
  * @param rows newest first
  */
 export function fold(
@@ -56,7 +56,7 @@ export function fold(
     }
     const title = say(`${pluralize(run.length, "snapshot")} with no unusual changes`);
     const cursor = toCursor({ fromMs: oldestMs, untilMs: Date.parse(newest.at) + 1, isUnfolded: true });
-    // The oldest one names it, so that an unfolded row stays open when a snapshot joins it.
+    // The row's ID comes from its oldest snapshot, so that an unfolded row stays open when a new snapshot joins it.
     return {
       row: createTimelineRow({
         id: `folded:${oldest.id}`,

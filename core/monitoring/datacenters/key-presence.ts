@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 /** Looking up more takes too long for a request that pages repeat. */
 const lookedUpMax = 20_000;
 
-/** A snapshot's keys with a name or prefix, and how many of them the live check found or missed. */
+/** A snapshot's keys with a name or prefix, and how many of them the deletion check found or missed. */
 export type Presence = { isKey: boolean; keys: number; present: number; missing: number };
 
 /** @param hasKey whether a key exists now; null: unknown */

@@ -25,8 +25,8 @@ const truncateToMinute = (at: string): string => at.slice(0, "2026-12-18T14:02".
 
 /** `between 14:02 and 15:02`, with seconds where minutes would be the same. */
 function formatTimeSpan(from: string, to: string, nowMs: number): string {
-  const timeOf = truncateToMinute(from) === truncateToMinute(to) ? formatUtcTime : undefined;
-  return `between ${formatUtcShort(from, nowMs, timeOf)} and ${formatUtcShort(to, nowMs, timeOf)}`;
+  const formatTime = truncateToMinute(from) === truncateToMinute(to) ? formatUtcTime : undefined;
+  return `between ${formatUtcShort(from, nowMs, formatTime)} and ${formatUtcShort(to, nowMs, formatTime)}`;
 }
 
 const toPreselection = ({ kind, keyId }: KeyHistory): string =>
@@ -41,7 +41,7 @@ function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Ti
   // The link shows a removed key in the last snapshot that has it.
   const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
   const oldest = `in the oldest snapshot${history.unread === 0 && history.unsearchedUntil === null ? "" : " that was searched"}`;
-  const facts = [
+  const details = [
     ...(kind === "folder" && keys > 0 ? [pluralize(keys, "key")] : []),
     ...(keys > 0 ? [formatByteSize(valueBytes)] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
@@ -53,7 +53,7 @@ function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Ti
     snapshotId: (before ?? step).snapshotId,
     ...(before !== null && { focus: { changedIn: step.snapshotId, within: toPreselection(history) } }),
     title: say(`${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`),
-    detail: facts.join(", "),
+    detail: details.join(", "),
     href: `/snapshots/${shownId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
   });
 }
@@ -72,7 +72,7 @@ function describeCurrentPresence(name: Phrase, presence: Presence | null, exists
   );
 }
 
-/** Which snapshot has it. */
+/** Says which snapshot last had the key or folder. */
 function describeLastHoldingSnapshot(
   { kind, last, snapshots, missing, unread, unsearchedUntil }: KeyHistory,
   nowMs: number,
@@ -109,7 +109,7 @@ function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersions | und
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
 export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
-  return async function keyTimeline(
+  return async function readKeyTimeline(
     { clusterId, datacenter }: z.output<typeof timelineInput>,
     name: string,
   ): Promise<Timeline> {
@@ -122,7 +122,7 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
     const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
     const presence = index === null ? null : await readKeyPresence(index, name, hasKey).catch(() => null);
-    // The live check can only be asked for whole keys, so a folder that no snapshot has is unknown.
+    // The deletion check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
     const nowMs = clock.nowMs();

@@ -30,17 +30,17 @@ const filterLossesOpenAtSnapshot = (losses: readonly LossSpan[], { takenAt }: Go
  * earlier one lacks more: at 02:00 the schedule saves a wipe, at 02:10 a user restores most of it, and Snapkeep's
  * snapshot of 02:11 is the better one.
  * @param losses those that channels get, without the ones that were marked as intended
- * @param before finds the previous good snapshot
+ * @param findPrevious finds the previous good snapshot
  */
 export async function chooseLastGood(
   latest: GoodSnapshot,
   losses: readonly LossSpan[],
-  before: (snapshot: GoodSnapshot) => Promise<GoodSnapshot | undefined>,
+  findPrevious: (snapshot: GoodSnapshot) => Promise<GoodSnapshot | undefined>,
 ): Promise<GoodSnapshot> {
   let chosen = latest;
   for (let candidate = latest; isTakenForLoss(candidate); ) {
     const lacking = filterLossesOpenAtSnapshot(losses, chosen);
-    const earlier = lacking.length === 0 ? undefined : await before(candidate);
+    const earlier = lacking.length === 0 ? undefined : await findPrevious(candidate);
     if (earlier === undefined) break;
     // A loss has `originalParts` once some of its records are back.
     const lacksMore = filterLossesOpenAtSnapshot(losses, earlier).some(

@@ -65,7 +65,7 @@ function buildLostCountsStatus(large: LargeLoss, situation: Situation): Omit<Rul
   };
 }
 
-/** A large loss counts at once. Only its alert waits for a second look. */
+/** A large loss changes the status at once. Only its alert waits until the loss is confirmed. */
 export const judgeLargeLoss: Rule = (situation) => {
   if (situation.live.large === null) return null;
   const loss = findLeadingLoss(situation.live);
@@ -84,7 +84,7 @@ export const judgeOtherLoss: Rule = (situation) => {
     : { tone: loss.severity === "critical" ? "bad" : "warning", ...buildLossStatus(loss, situation) };
 };
 
-/** A notice changes neither the tone nor the headline, and stays out of a verdict about a loss or worse. */
+/** A notice changes neither the tone nor the headline, and stays out of a status about a loss or worse. */
 export function withNotice(ruleResult: RuleResult, situation: Situation): RuleResult {
   const notice = situation.live.losses.find(({ leads }) => leads);
   if (notice?.severity !== "notice" || ruleResult.tone === "bad") return ruleResult;

@@ -33,7 +33,7 @@ export function buildLossPhrase({ parts, folder }: NonNullable<Loss["original"]>
 const formatListTail = (rest: readonly string[]): string =>
   rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${formatAndList(rest)}`;
 
-/** A loss lies between the snapshot with it and the first one without it, whenever it was noticed. */
+/** The records were deleted before Snapkeep noticed it, and before the first snapshot without them. */
 export const getLatestDeletionMs = ({ firstSeenAt, missingIn }: Loss): number =>
   Math.min(Date.parse(firstSeenAt), Date.parse(missingIn?.takenAt ?? firstSeenAt));
 
@@ -45,9 +45,9 @@ export const createRestoreAllAction = (snapshotId: string): DatacenterAction => 
 
 /** An agent removes what a restore writes for its node, so only its own registration helps. */
 export function formatAgentAdvice({ parts }: Loss): string {
-  const theirs = parts.filter(({ isOfAgents }) => isOfAgents);
-  if (theirs.length === 0) return "";
-  return `Register the ${formatLossCounts(theirs)} again through their agents, because a restore won't help.`;
+  const agentParts = parts.filter(({ isOfAgents }) => isOfAgents);
+  if (agentParts.length === 0) return "";
+  return `Register the ${formatLossCounts(agentParts)} again through their agents, because a restore won't help.`;
 }
 
 /** The snapshot that users get for a loss: its own, or else an earlier one. */

@@ -1,6 +1,6 @@
 // Lists and limits, without zod, because the browser imports this file.
 
-/** The first one that applies is the verdict. `unknown`: Consul hasn't been asked yet, or the live check fails. */
+/** The first one that applies is the status. `unknown`: Consul hasn't been asked yet, or the deletion check fails. */
 export const verdictKinds = [
   "unreachable",
   "no_leader",
@@ -15,7 +15,7 @@ export const verdictKinds = [
 ] as const;
 export type VerdictKind = (typeof verdictKinds)[number];
 
-/** Only the verdict `protected` is good. */
+/** Only the status `protected` is good. */
 export const tones = ["good", "neutral", "warning", "bad"] as const;
 export type Tone = (typeof tones)[number];
 

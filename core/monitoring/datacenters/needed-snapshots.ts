@@ -29,11 +29,13 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
     const openLosses = (await losses.of(dc).catch(nullIfNotFound))?.losses ?? [];
     const offeredIds = await outages.listKeptSnapshotIds(dc);
     return (snapshotId) => {
-      const heldLosses = openLosses.filter((loss) => pickOfferedSnapshot(loss)?.snapshotId === snapshotId);
+      const snapshotLosses = openLosses.filter(
+        (loss) => pickOfferedSnapshot(loss)?.snapshotId === snapshotId,
+      );
       return joinSentences(
-        heldLosses.length === 0
+        snapshotLosses.length === 0
           ? ""
-          : `This is the last snapshot with ${formatShortList(heldLosses.map(describeHeldRecords))} that ${dc.datacenter} is missing.`,
+          : `This is the last snapshot with ${formatShortList(snapshotLosses.map(describeHeldRecords))} that ${dc.datacenter} is missing.`,
         offeredIds.has(snapshotId) ? `It has writes that ${dc.datacenter} may have lost.` : "",
       );
     };
@@ -47,10 +49,10 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
       if (clusterId == null || datacenter == null) continue;
       const dc = { clusterId, datacenter };
       if (!isPartlyInReach(reach, dc)) continue;
-      const reasonsOf = reasonsByDatacenter.get(toScopeKey(dc)) ?? (await readReasons(dc));
-      reasonsByDatacenter.set(toScopeKey(dc), reasonsOf);
+      const describeReasons = reasonsByDatacenter.get(toScopeKey(dc)) ?? (await readReasons(dc));
+      reasonsByDatacenter.set(toScopeKey(dc), describeReasons);
       const refusal = await whyLossNeeds(snapshotId);
-      const text = refusal ?? reasonsOf(snapshotId);
+      const text = refusal ?? describeReasons(snapshotId);
       if (text !== "") rows.push({ snapshotId, text, blocksDeletion: refusal !== null });
     }
     return { rows };

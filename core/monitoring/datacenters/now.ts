@@ -47,13 +47,13 @@ export function buildLiveState(situation: Situation, serverBuild: string | null 
 }
 
 function describeQuorum(quorum: Quorum | null): Words {
-  const { all, responding, inGossip, needed } = groupVotersByState(quorum ?? { peers: [] });
-  if (all.length === 0) return { tone: "bad", title: "No leader", detail: "" };
+  const { allVoters, responding, inGossip, needed } = groupVotersByState(quorum ?? { peers: [] });
+  if (allVoters.length === 0) return { tone: "bad", title: "No leader", detail: "" };
   // Through a client agent, Snapkeep can't ask a single server.
   const isByGossip = responding.length === 0 && inGossip.length > 0;
   const { length: count } = isByGossip ? inGossip : responding;
-  const title = `${count} of ${all.length} servers ${count === 1 ? "is" : "are"} ${isByGossip ? "alive in gossip" : "responding"}`;
-  return { tone: "bad", title, detail: `Quorum needs ${needed} of ${all.length} servers.` };
+  const title = `${count} of ${allVoters.length} servers ${count === 1 ? "is" : "are"} ${isByGossip ? "alive in gossip" : "responding"}`;
+  return { tone: "bad", title, detail: `Quorum needs ${needed} of ${allVoters.length} servers.` };
 }
 
 function describeRecentLosses(recent: readonly Loss[], { live }: Situation): Words {

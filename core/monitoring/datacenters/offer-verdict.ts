@@ -25,7 +25,7 @@ export function withOffer(verdict: Draft, situation: Situation): Draft {
   const { offer, nextOffer, health, live, name, newerStale } = situation;
   if (offer === undefined || findRestoreObstacle(health) !== null) return verdict;
   const { kind, snapshotId, takenAt, proof } = offer;
-  // While the new servers are empty, their own verdict offers the snapshot.
+  // While the new servers are empty, their own status offers the snapshot.
   if (isForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return verdict;
   const snapshot = `the ${formatStatusTime(takenAt, situation)} snapshot`;
   // The timeline's entry has the proof and its possible causes.

@@ -129,7 +129,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
   };
 }
 
-/** Every list of datacenters is here, because each has their verdicts. */
+/** Every list of datacenters is here, because each has their statuses. */
 function listOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
   async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
@@ -140,9 +140,12 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       checkedAt: list.checkedAt,
     };
   }
-  async function withVerdicts<One extends Datacenter>(caller: Caller, datacenterRows: readonly One[]) {
-    const kindOf = await datacenters.kinds(toViewer(caller));
-    return datacenterRows.map((datacenterRow) => ({ ...datacenterRow, verdict: kindOf(datacenterRow) }));
+  async function addStatusKinds<One extends Datacenter>(caller: Caller, datacenterRows: readonly One[]) {
+    const getStatusKind = await datacenters.kinds(toViewer(caller));
+    return datacenterRows.map((datacenterRow) => ({
+      ...datacenterRow,
+      verdict: getStatusKind(datacenterRow),
+    }));
   }
   return {
     "datacenters.list": defineOperation({
@@ -180,7 +183,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       permission: "cluster.read",
       run: async ({ caller, reach }) => {
         const list = await readHealthWithinReach(reach);
-        return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
+        return { ...list, datacenters: await addStatusKinds(caller, list.datacenters) };
       },
     }),
     "clusters.health": defineOperation({
@@ -212,7 +215,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: async ({ caller }) => {
         const list = await alerts.list(toViewer(caller));
-        return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
+        return { ...list, datacenters: await addStatusKinds(caller, list.datacenters) };
       },
     }),
   };

@@ -59,7 +59,7 @@ beforeAll(async () => {
 afterAll(() => fixture?.close());
 
 describe("the page of a datacenter", () => {
-  it("isn't green after the setup, and every list has the same verdict", async () => {
+  it("isn't green after the setup, and every list has the same status", async () => {
     const { verdict, facts, now, pickedId } = await look();
     expect(verdict).toMatchObject({
       kind: "gap",
@@ -85,7 +85,7 @@ describe("the page of a datacenter", () => {
     expect((await look()).verdict.sentence).toContain(" ago (RPO");
   });
 
-  it("is green once no gap counts", async () => {
+  it("is green once each safeguard is set up or marked as not needed", async () => {
     for (const { name } of (await look()).facts)
       await snapkeep().execute("protection.markNotNeeded", { clusterId, fact: name });
     expect((await look()).verdict).toMatchObject({ kind: "protected", tone: "good" });
@@ -121,7 +121,7 @@ describe("the page of a datacenter", () => {
     ]);
   });
 
-  it("restores only the loss with the verdict's action, and is green at once", async () => {
+  it("restores only the loss with the status's action, and is green at once", async () => {
     await restore((await look()).verdict.actions[0]);
     expect((await look()).verdict.kind).toBe("protected");
     expect(await readKey(fixture.target, "checkout/flags/k1")).toBe("overwritten");

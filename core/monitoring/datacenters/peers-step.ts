@@ -19,11 +19,11 @@ export function buildPeersStep(situation: OutageSituation): OutageStep {
 
 function explainNoPeersFile(quorum: Quorum | null): string | null {
   if (quorum === null) return "Snapkeep hasn't asked the servers yet.";
-  const { all, responding, inGossip, unknown, isQuorumLost } = groupVotersByState(quorum);
+  const { allVoters, responding, inGossip, unknown, isQuorumLost } = groupVotersByState(quorum);
   const remaining = [...responding, ...inGossip];
   if (quorum.hasOnlyEmpty)
     return "The servers that respond have no raft peers, as with an empty data folder. Only a server with its old data can use peers.json.";
-  if (all.length === 0)
+  if (allVoters.length === 0)
     return hasOnlyRestarted(quorum)
       ? "A restarted server doesn't return its raft configuration."
       : joinSentences(
@@ -46,8 +46,8 @@ function buildPeersInstructions(quorum: Quorum | null): Pick<OutageStep, "title"
       text: `${why} Snapkeep can't fill in the file, because a wrong one splits the datacenter. Follow the disaster recovery guide. Each server's ID is in the node-id file in its data folder.`,
       code: null,
     };
-  const { all, silent } = groupVotersByState(quorum);
-  const remaining = all.filter((peer) => !silent.includes(peer));
+  const { allVoters, silent } = groupVotersByState(quorum);
+  const remaining = allVoters.filter((peer) => !silent.includes(peer));
   const left = formatAndList(toPeerNames(remaining));
   const gone = formatAndList(toPeerNames(silent));
   const how =

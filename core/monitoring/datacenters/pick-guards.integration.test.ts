@@ -49,7 +49,7 @@ beforeAll(async () => {
 });
 afterAll(() => snapkeep?.remove());
 
-describe("without a live check", () => {
+describe("without a deletion check", () => {
   it.each(["app/kept", "app/"])("%s is neither called present nor missing", async (name) => {
     const text = expect.stringContaining("doesn't know whether");
     expect((await timeline(name)).key).toMatchObject({ existsNow: null, text });
@@ -61,7 +61,7 @@ describe("without a live check", () => {
   });
 });
 
-describe("with a live check", () => {
+describe("with a deletion check", () => {
   beforeAll(async () => {
     await setLiveCheck(true);
     await snapkeep.runtime.checkLive();

@@ -42,48 +42,48 @@ const unreadable: Lists = {
   note: "Could not read the key names in this snapshot. Open Details to see its contents.",
 };
 
-/** What a restore of one snapshot would change. Reads only indexes and the stored live check. */
+/** What a restore of one snapshot would change. Reads only indexes and the stored deletion check. */
 export function createPick({ snapshots, contents, losses, outages, clock }: Deps) {
-  const pairs = new Map<string, ChangedData>();
-  const open = (id: string) => contents.openWhole(id, null).catch(() => null);
+  const changesByPair = new Map<string, ChangedData>();
+  const openIndexOrNull = (id: string) => contents.openWhole(id, null).catch(() => null);
 
   /** Pages ask again after every change, and a million keys take a second. null: an index can't be read. */
   async function readChangesBetween(id: string, latestId: string): Promise<ChangedData | null> {
-    const cachedChanges = pairs.get(`${id} ${latestId}`);
+    const cachedChanges = changesByPair.get(`${id} ${latestId}`);
     if (cachedChanges !== undefined) return cachedChanges;
-    const before = await open(id);
-    const after = await open(latestId);
+    const before = await openIndexOrNull(id);
+    const after = await openIndexOrNull(latestId);
     if (before === null || after === null) return null;
     const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
     const configEntries: string[] = [];
     await compareRecords("config-entry", before, after, (identity) => configEntries.push(identity));
     const changedData = { ...counts, configEntries, keyPaths: keyPaths.slice(0, foldersMax) };
-    if (pairs.size >= pairsKept) pairs.clear();
-    pairs.set(`${id} ${latestId}`, changedData);
+    if (changesByPair.size >= pairsKept) changesByPair.clear();
+    changesByPair.set(`${id} ${latestId}`, changedData);
     return changedData;
   }
 
   async function loadPickLists(
     { rowId, ...dc }: Pointed,
     takenAt: string,
-    back: ComingBack | null,
+    missingRecords: ComingBack | null,
     changed: ChangedData | null,
   ): Promise<Lists> {
-    if (back === null) return unreadable;
+    if (missingRecords === null) return unreadable;
     const nowMs = clock.nowMs();
-    const hasOthers = back.parts.some(({ lossId }) => lossId === null);
+    const hasOthers = missingRecords.parts.some(({ lossId }) => lossId === null);
     const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
     const listed = changed?.keyPaths.reduce((sum, { count }) => sum + count, 0) ?? 0;
     const unlisted = (changed?.changed ?? 0) - listed;
-    const isLive = back.comparedWith === "live";
+    const isLive = missingRecords.comparedWith === "live";
     const note = joinSentences(
       !isLive && changed !== null ? "Compared with the latest snapshot." : "",
-      isLive && back.count === 0 ? "Nothing from this snapshot is missing in Consul." : "",
+      isLive && missingRecords.count === 0 ? "Nothing from this snapshot is missing in Consul." : "",
       unlisted > 0 ? `Keys have changed in more than ${foldersMax} folders.` : "",
       `To see ${isLive ? "changed values" : "all that differs from Consul"}, use Compare with now.`,
     );
     return {
-      comesBack: buildMissingGroups(back, createRecurringPartTest(history, takenAt, nowMs), rowId),
+      comesBack: buildMissingGroups(missingRecords, createRecurringPartTest(history, takenAt, nowMs), rowId),
       changed,
       note,
     };
@@ -91,7 +91,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
   async function loadKeyPickLists({ rowId, ...dc }: Pointed, id: string, name: string): Promise<Lists> {
-    const index = await open(id);
+    const index = await openIndexOrNull(id);
     if (index === null) return unreadable;
     const {
       isKey,
@@ -128,7 +128,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
   }
 
   /** @param latest the latest good snapshot */
-  return async function pick(
+  return async function readPickedSnapshot(
     input: PickInput,
     latest: { id: string; takenAt: string } | null,
   ): Promise<PickedSnapshot & Lists> {
@@ -138,22 +138,22 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
     const changed = isOlder ? await readChangesBetween(id, latest.id) : null;
     const dc = { clusterId, datacenter };
-    const back = key === "" ? await losses.comingBack(dc, id) : null;
+    const missingRecords = key === "" ? await losses.comingBack(dc, id) : null;
     const lists =
       key === ""
-        ? await loadPickLists({ ...dc, rowId }, snapshot.takenAt, back, changed)
+        ? await loadPickLists({ ...dc, rowId }, snapshot.takenAt, missingRecords, changed)
         : await loadKeyPickLists({ ...dc, rowId }, id, key);
     if (await outages.showsAccident(dc, id))
       return { snapshot, ...lists, everythingText: accidentText, showsAccident: true };
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
-    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${describeRemovedKeys(back, changed)}`;
+    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${describeRemovedKeys(missingRecords, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
 }
 
-/** Only the live check knows how many newer keys there are now. */
-function describeRemovedKeys(back: ComingBack | null, changed: ChangedData | null): string {
-  const newerKeys = back?.newerKeys ?? null;
+/** Only the deletion check knows how many newer keys there are now. */
+function describeRemovedKeys(missingRecords: ComingBack | null, changed: ChangedData | null): string {
+  const newerKeys = missingRecords?.newerKeys ?? null;
   if (newerKeys === 0) return ". No keys would be removed.";
   if (newerKeys !== null) return ` and removes ${pluralize(newerKeys, "newer key")}.`;
   const added = changed?.added ?? 0;

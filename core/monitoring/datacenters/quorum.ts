@@ -90,7 +90,7 @@ export function groupVotersByState({ peers }: Pick<Quorum, "peers">) {
   const inGossip = voters.filter(({ isOnlyInGossip }) => isOnlyInGossip);
   const needed = Math.floor(voters.length / 2) + 1;
   return {
-    all: voters,
+    allVoters: voters,
     responding,
     inGossip,
     silent,
@@ -108,10 +108,10 @@ export function hasOnlyRestarted(quorum: Quorum | null): boolean {
 
 /** The servers that run, or may. An index only counts while its server has no leader. */
 export function listSurvivors(quorum: Quorum): Survivor[] {
-  const { all, responding, inGossip, silent, unknown } = groupVotersByState(quorum);
+  const { allVoters, responding, inGossip, silent, unknown } = groupVotersByState(quorum);
   // A client agent forwards to any server, so its snapshots only say something about the last one that is left.
   const agent = quorum.answers.find(({ answers, isRestarted }) => answers && !isRestarted);
-  const forwarder = all.length - silent.length === 1 ? (agent?.httpAddress ?? null) : null;
+  const forwarder = allVoters.length - silent.length === 1 ? (agent?.httpAddress ?? null) : null;
   return [
     ...responding.map(({ id, httpAddress, index, knownLeader }) => ({
       id,

@@ -29,7 +29,10 @@ export async function readQuorum(client: ConsulClient, datacenter: string, nowMs
     best.isRestarted ? null : readRaftServers(client, best.httpAddress, datacenter).catch(() => null),
     readServerMembers(client, best.httpAddress, datacenter).catch(() => []),
   ]);
-  const namedServers = [...members, ...answers.flatMap(({ status }) => status?.server ?? [])];
+  const namedServers = [
+    ...members,
+    ...answers.map(({ status }) => status?.server).filter((server) => server != null),
+  ];
   return {
     peers: buildPeers(configured ?? fromStatus(best.status, namedServers), answers, members),
     answers,

@@ -15,7 +15,7 @@ export function createServerBuilds({ clusters, clock, log }: Deps) {
   const builds = new Map<string, string>();
   const nextAskMs = new Map<string, number>();
 
-  async function read(dc: Datacenter): Promise<void> {
+  async function readAndCacheBuild(dc: Datacenter): Promise<void> {
     const client = await clusters.client(dc.clusterId);
     const build = await readServerBuild({ client, datacenter: dc.datacenter });
     if (build !== null) builds.set(toScopeKey(dc), build);
@@ -29,7 +29,9 @@ export function createServerBuilds({ clusters, clock, log }: Deps) {
     refresh(dc: Datacenter): void {
       if (clock.monotonicMs() < (nextAskMs.get(toScopeKey(dc)) ?? 0)) return;
       nextAskMs.set(toScopeKey(dc), clock.monotonicMs() + askEveryMs);
-      read(dc).catch((error: unknown) => log.warn({ err: error }, "Consul's edition could not be read"));
+      readAndCacheBuild(dc).catch((error: unknown) =>
+        log.warn({ err: error }, "Consul's edition could not be read"),
+      );
     },
   };
 }

@@ -49,24 +49,24 @@ function toDatacenterRow(situation: FullSituation): DatacenterRow {
 function buildDatacenterPage(situation: FullSituation, serverBuild: string | null): DatacenterPage {
   const { live, toRestore, newerStale = null, offer = null } = situation;
   const loss = findLeadingLoss(live);
-  const ofLoss = loss && pickOfferedSnapshot(loss);
+  const lossSnapshot = loss && pickOfferedSnapshot(loss);
   // The picked snapshot gets a button for a full restore, which would repeat an accident.
   const offered = [offer, situation.nextOffer].find((candidate) => !candidate?.proof?.showsAccident);
-  const isLossLater = ofLoss !== undefined && ofLoss.takenAt > (offered?.takenAt ?? "");
-  const needed = findRebuildPreferringStale(situation)?.snapshot ?? (isLossLater ? ofLoss : offered);
+  const isLossLater = lossSnapshot !== undefined && lossSnapshot.takenAt > (offered?.takenAt ?? "");
+  const needed = findRebuildPreferringStale(situation)?.snapshot ?? (isLossLater ? lossSnapshot : offered);
   const pickedId = needed?.snapshotId ?? (toRestore && getSuggestedSnapshot(toRestore).id);
   const steps = buildOutageSteps(situation, connectAndRestore(situation));
   const now = buildLiveState(situation, serverBuild);
   return { ...toDatacenterRow(situation), now, steps, pickedId, toRestore, newerStale, offer };
 }
 
-/** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */
+/** The statuses of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */
 export function createDatacenterService(deps: Deps) {
   const situations = createSituations(deps);
   const builds = createServerBuilds(deps);
-  const timeline = createTimeline(deps);
-  const keyTimeline = createKeyTimeline(deps);
-  const pick = createPick(deps);
+  const readTimeline = createTimeline(deps);
+  const readKeyTimeline = createKeyTimeline(deps);
+  const readPickedSnapshot = createPick(deps);
 
   return {
     list: async (viewer: Rights | null, limit?: number) =>
@@ -84,7 +84,7 @@ export function createDatacenterService(deps: Deps) {
     },
     get: async (viewer: Rights | null, dc: Datacenter) =>
       buildDatacenterPage(await situations.of(viewer, dc), builds.of(dc)),
-    /** Speeds up the live check, and asks the servers if there is no leader. */
+    /** Speeds up the deletion check, and asks the servers if there is no leader. */
     async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
       await situations.askServers(dc);
       const page = buildDatacenterPage(await situations.of(viewer, dc), builds.of(dc));
@@ -94,8 +94,8 @@ export function createDatacenterService(deps: Deps) {
     },
     async timeline(viewer: Rights | null, input: z.output<typeof timelineInput>) {
       const { key = "" } = input;
-      if (key !== "") return keyTimeline(input, key);
-      return timeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
+      if (key !== "") return readKeyTimeline(input, key);
+      return readTimeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
     },
     liveKey: createLiveKey(deps),
     neededSnapshots: createNeededSnapshots(deps),
@@ -114,6 +114,7 @@ export function createDatacenterService(deps: Deps) {
       }
       return { datacenters: cards };
     },
-    pick: async (input: z.output<typeof pickInput>) => pick(input, await situations.lastGood(input)),
+    pick: async (input: z.output<typeof pickInput>) =>
+      readPickedSnapshot(input, await situations.lastGood(input)),
   };
 }

@@ -9,13 +9,13 @@ import type { NewerStale, OutageOffer } from "./contract.ts";
 import type { OutageSnapshots, Survivor } from "./outages/standing.ts";
 import type { Quorum } from "./quorum.ts";
 
-/** Everything that a verdict depends on. */
+/** Everything that a status depends on. */
 export type Situation = {
   /** `dc1`, or `staging/dc1`. */
   name: string;
   health: DatacenterHealth;
   lastGood: { id: string; takenAt: string } | null;
-  /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no verdict better. */
+  /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no status better. */
   laterCopy?: { id: string; takenAt: string } | undefined;
   toRestore: SnapshotChoice | null;
   /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
@@ -44,7 +44,7 @@ export type OutageSituation = Pick<Situation, "quorum" | "outage" | "newerStale"
   health: Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "problem" | "since" | "state">;
 };
 
-/** The loss that the verdict is about. A notice never is. */
+/** The loss that the status is about. A notice never is. */
 export function findLeadingLoss({ losses, large }: Situation["live"]): Loss | undefined {
   return losses.find((loss) =>
     large === null ? loss.leads && loss.severity !== "notice" : loss.severity === "critical",

@@ -25,7 +25,7 @@ export type FullSituation = Omit<Situation, "facts"> & {
   lastVerifiedAt: string | null;
   /** `lastGood` hasn't been searched for losses yet, so `live` doesn't know what it lacks. */
   awaitsSearch: boolean;
-  /** The `lastGood` of the API, which can be earlier than the one that the verdict goes by. */
+  /** The `lastGood` of the API, which can be earlier than the one that the status is based on. */
   lastGoodForPrograms: DatacenterRow["lastGood"];
 };
 
@@ -67,7 +67,7 @@ export function createSituations(deps: SituationDeps) {
   const { losses, clock } = deps;
 
   /** @param viewer null: Snapkeep itself, which can see everything */
-  async function listFor(viewer: Rights | null) {
+  async function listVisibleHealth(viewer: Rights | null) {
     const reach = viewer === null ? null : computeReach(viewer, "snapshot.read");
     const list = await deps.health.datacenters();
     const seen = list.datacenters.filter((datacenterHealth) => isPartlyInReach(reach, datacenterHealth));
@@ -78,12 +78,12 @@ export function createSituations(deps: SituationDeps) {
       list,
       seen,
       unreached,
-      labelOf: createDatacenterLabeler([...list.datacenters, ...list.unreached]),
+      formatLabel: createDatacenterLabeler([...list.datacenters, ...list.unreached]),
     };
   }
 
-  async function read(viewer: Rights | null, only?: Datacenter) {
-    const { list, seen, unreached, labelOf } = await listFor(viewer);
+  async function readSituations(viewer: Rights | null, only?: Datacenter) {
+    const { list, seen, unreached, formatLabel } = await listVisibleHealth(viewer);
     const wanted =
       only === undefined
         ? seen
@@ -92,7 +92,7 @@ export function createSituations(deps: SituationDeps) {
     const nowMs = clock.nowMs();
     // This comes first, so that the losses include all that a finished search has found.
     const searchedUntil = await losses.searchedUntil();
-    const [good, suggested, verified, attempts, proven, lives, alerts] = await Promise.all([
+    const [good, suggested, verified, attempts, proven, lossReports, alerts] = await Promise.all([
       deps.snapshots.lastGood(wanted),
       deps.snapshots.lastSuggested(wanted),
       deps.snapshots.lastVerified(wanted),
@@ -112,8 +112,8 @@ export function createSituations(deps: SituationDeps) {
       };
     });
     const facts = await deps.protection.readSafeguards(statuses);
-    const liveOf = new Map(lives.map((report) => [toScopeKey(report), report]));
-    const alertsOf = groupBy(alerts, (alert) => toScopeKey(alert));
+    const lossReportsByKey = new Map(lossReports.map((report) => [toScopeKey(report), report]));
+    const alertsByScope = groupBy(alerts, (alert) => toScopeKey(alert));
     const situations = wanted.map((health, at): FullSituation => {
       const lastGood = good.get(toScopeKey(health)) ?? null;
       const latest = suggested.get(toScopeKey(health));
@@ -121,7 +121,7 @@ export function createSituations(deps: SituationDeps) {
       const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
       const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
-        name: labelOf(health),
+        name: formatLabel(health),
         health,
         nowMs,
         lastGood,
@@ -131,15 +131,15 @@ export function createSituations(deps: SituationDeps) {
         awaitsSearch: (lastGood?.seenAt ?? "") > (searchedUntil.get(toScopeKey(health)) ?? ""),
         lastVerifiedAt: verified.get(toScopeKey(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
-        live: liveOf.get(toScopeKey(health)) ?? notChecked,
-        alerts: scopes.flatMap((scope) => alertsOf.get(toScopeKey(scope)) ?? []),
+        live: lossReportsByKey.get(toScopeKey(health)) ?? notChecked,
+        alerts: scopes.flatMap((scope) => alertsByScope.get(toScopeKey(scope)) ?? []),
         facts: facts[at] ?? [],
         quorum: null,
       };
     });
-    const outageOf = await deps.outages.read(only);
+    const readOutageState = await deps.outages.read(only);
     for (const situation of situations) {
-      Object.assign(situation, await outageOf(situation.health));
+      Object.assign(situation, await readOutageState(situation.health));
       const dc = toDatacenter(situation);
       const latest = good.get(toScopeKey(dc));
       if (latest === undefined) continue;
@@ -164,7 +164,7 @@ export function createSituations(deps: SituationDeps) {
       const choice = await deps.findToRestore(toDatacenter(situation), stale);
       situation.newerStale = { id: stale.id, takenAt: stale.takenAt, isComplete: choice?.pick === "latest" };
     }
-    // The counts of a new snapshot can show a wipe before the search does. The verdict must not be green meanwhile.
+    // The counts of a new snapshot can show a wipe before the search does. The status must not be green meanwhile.
     if (awaitsSearch && toRestore?.complete && live.check.problem === null)
       situation.live = { ...live, check: { ...live.check, state: "waiting" } };
     else if (
@@ -184,20 +184,20 @@ export function createSituations(deps: SituationDeps) {
 
   return {
     async all(viewer: Rights | null) {
-      const fleet = await read(viewer);
+      const fleet = await readSituations(viewer);
       for (const situation of fleet.situations.filter(mayLackRecords)) await chooseToRestore(situation);
       return fleet;
     },
     /** For a caller that suggests no snapshot. Its `toRestore` is always the latest, so it waits for no index. */
-    allWithoutChoice: async (viewer: Rights | null) => (await read(viewer)).situations,
+    allWithoutChoice: async (viewer: Rights | null) => (await readSituations(viewer)).situations,
     /** @throws AppError `not_found` */
     async of(viewer: Rights | null, dc: Datacenter): Promise<FullSituation> {
-      const situation = (await read(viewer, dc)).situations[0] as FullSituation;
+      const situation = (await readSituations(viewer, dc)).situations[0] as FullSituation;
       await chooseToRestore(situation);
       return situation;
     },
-    visible: async (viewer: Rights | null) => (await listFor(viewer)).seen,
-    labels: async (viewer: Rights | null) => (await listFor(viewer)).labelOf,
+    visible: async (viewer: Rights | null) => (await listVisibleHealth(viewer)).seen,
+    labels: async (viewer: Rights | null) => (await listVisibleHealth(viewer)).formatLabel,
     lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(toScopeKey(dc)) ?? null,
     suggested: async (dc: Datacenter) =>
       (await deps.snapshots.lastSuggested([dc])).get(toScopeKey(dc)) ?? null,

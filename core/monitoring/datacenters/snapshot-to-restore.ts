@@ -5,7 +5,7 @@ import { type Draft, formatStatusTime } from "./verdict-rule.ts";
 
 /**
  * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest
- * snapshot is depleted, a verdict's full restore uses the complete one, or asks.
+ * snapshot is depleted, a status's full restore uses the complete one, or asks.
  */
 export function withSnapshotToRestore(verdict: Draft, situation: Situation): Draft {
   const { toRestore, health } = situation;

@@ -30,15 +30,16 @@ const asked = (number: number, answers: boolean): ServerAnswer => ({
   lastContactMs: null,
 });
 const gossip = (...states: boolean[]) => states.map((isAlive, at) => ({ id: `id-${at + 1}`, isAlive }));
-const quorumOf = (...[servers, answers, members]: Parameters<typeof buildPeers>) => ({
+const buildQuorum = (...[servers, answers, members]: Parameters<typeof buildPeers>) => ({
   peers: buildPeers(servers, answers, members),
   answers,
   askedAt: "",
 });
-const stepsIn = (change: Partial<OutageSituation>) =>
+const buildSteps = (change: Partial<OutageSituation>) =>
   buildOutageSteps({ health, quorum: null, nowMs: 0, ...change });
-const steps = (...given: Parameters<typeof buildPeers>) => stepsIn({ quorum: quorumOf(...given) });
-const fileOf = (all: ReturnType<typeof steps>) => all.find(({ name }) => name === "peers")?.code ?? null;
+const steps = (...given: Parameters<typeof buildPeers>) => buildSteps({ quorum: buildQuorum(...given) });
+const findPeersFile = (all: ReturnType<typeof steps>) =>
+  all.find(({ name }) => name === "peers")?.code ?? null;
 const oneOfThree = [asked(1, true), asked(2, false), asked(3, false)];
 
 it.each<[string, Parameters<typeof buildPeers>]>([
@@ -58,12 +59,12 @@ it.each<[string, Parameters<typeof buildPeers>]>([
     ],
   ],
 ])("fills no peers.json if %s", (_, given) => {
-  expect(fileOf(steps(...given))).toBeNull();
+  expect(findPeersFile(steps(...given))).toBeNull();
 });
 
 it("lists every running server in peers.json, also one whose HTTP address Snapkeep doesn't have", () => {
   const all = steps(raft(5), [asked(1, true)], gossip(true, true, false, false, false));
-  expect(JSON.parse(fileOf(all) ?? "")).toEqual([
+  expect(JSON.parse(findPeersFile(all) ?? "")).toEqual([
     { id: "id-1", address: "10.0.0.1:8300", non_voter: false },
     { id: "id-2", address: "10.0.0.2:8300", non_voter: false },
   ]);
@@ -81,7 +82,7 @@ it.each([
 ])("decides whether to warn that peers.json drops config entries in Consul %s", (consulVersion, warns) => {
   const peers = buildPeers(raft(3), oneOfThree, gossip(true, false, false));
   for (const quorum of [null, { peers, answers: oneOfThree, askedAt: "" }]) {
-    const step = stepsIn({ health: { ...health, consulVersion }, quorum }).find(
+    const step = buildSteps({ health: { ...health, consulVersion }, quorum }).find(
       ({ name }) => name === "peers",
     );
     expect(step?.text.includes("can drop config entries")).toBe(warns);
@@ -89,7 +90,7 @@ it.each([
 });
 
 it("says how the cluster of CONSUL_HTTP_ADDR gets a new address, and offers no restore without a snapshot", () => {
-  expect(stepsIn({ health: { ...health, clusterId: "c-environment" } }).at(-1)).toMatchObject({
+  expect(buildSteps({ health: { ...health, clusterId: "c-environment" } }).at(-1)).toMatchObject({
     text: expect.stringContaining("restart Snapkeep with it in CONSUL_HTTP_ADDR"),
     action: null,
   });
@@ -128,7 +129,7 @@ it.each([
 it.each([
   [4, 3],
   [3, 2],
-])("if %i of four servers vote, a leader needs %i", (voters, needed) => {
+])("if %i of four servers vote, quorum needs %i", (voters, needed) => {
   const servers = raft(4).map((one, at) => ({ ...one, Voter: at < voters }));
   expect(groupVotersByState({ peers: buildPeers(servers, [], []) }).needed).toBe(needed);
 });
@@ -172,8 +173,8 @@ it.each<[string, ServerAnswer[], number, RegExp]>([
   "says whether peers.json loses the writes of a snapshot if, of the survivors, %s",
   (_, answers, alive, text) => {
     const stale = [{ ...good, id: "s-2", raftIndex: 95, takenFrom: clientAgent.httpAddress }];
-    const quorum = quorumOf(raft(5), answers, gossip(true, alive === 2, false, false, false));
-    const step = stepsIn({ quorum, outage: { good, stale, survivors: [] } }).find(
+    const quorum = buildQuorum(raft(5), answers, gossip(true, alive === 2, false, false, false));
+    const step = buildSteps({ quorum, outage: { good, stale, survivors: [] } }).find(
       ({ name }) => name === "peers",
     );
     expect(step?.text).toMatch(text);
@@ -185,8 +186,8 @@ it.each([
   ["refuse connections", oneOfThree.slice(1), "restore the lost writes"],
   ["can't be asked", [], "offers that snapshot if writes may have been lost"],
 ])("advises on a server that is behind if the others aren't in gossip, and %s", (_, others, advice) => {
-  const quorum = quorumOf(raft(3), [atIndex(1, 99), ...others], gossip(true));
-  expect(stepsIn({ quorum, outage: { good, stale: [], survivors: [] } })[2]?.text).toContain(advice);
+  const quorum = buildQuorum(raft(3), [atIndex(1, 99), ...others], gossip(true));
+  expect(buildSteps({ quorum, outage: { good, stale: [], survivors: [] } })[2]?.text).toContain(advice);
 });
 
 const saved = { ...good, takenAt: "2026-07-23T03:01:00Z", takenFrom: asked(1, true).httpAddress };
@@ -199,20 +200,20 @@ it.each<[string, ServerAnswer[], RaftSnapshot, boolean]>([
   ["may be behind a second survivor", [atIndex(1, 100), atIndex(2, null)], saved, true],
   ["can't be compared with any server", [], saved, true],
 ])("decides whether to ask for another stale snapshot if one %s", (_, answers, stale, asks) => {
-  const quorum = quorumOf(raft(5), answers, []);
-  const [step] = stepsIn({ quorum, outage: { good, stale: [stale], survivors: [] } });
+  const quorum = buildQuorum(raft(5), answers, []);
+  const [step] = buildSteps({ quorum, outage: { good, stale: [stale], survivors: [] } });
   expect([step?.name, step?.action !== null]).toEqual(["stale", asks]);
 });
 
 it("never advises restoring from the stale snapshot of a server that is behind", () => {
-  const quorum = quorumOf(raft(3), [atIndex(1, 99)], gossip(true, false, false));
+  const quorum = buildQuorum(raft(3), [atIndex(1, 99)], gossip(true, false, false));
   const outage = { good, stale: [], survivors: [] };
-  const step = stepsIn({ health: { ...health, consulVersion: "2.1.0" }, quorum, outage })[2];
+  const step = buildSteps({ health: { ...health, consulVersion: "2.1.0" }, quorum, outage })[2];
   expect(step?.text).toContain("restore the lost writes");
   expect(step?.text).not.toContain("stale snapshot");
 });
 
 it("doesn't blame the token if only an empty server responds", () => {
-  const quorum = { ...quorumOf([], oneOfThree, []), hasOnlyEmpty: true };
-  expect(stepsIn({ quorum }).find(({ name }) => name === "peers")?.text).toContain("empty data folder");
+  const quorum = { ...buildQuorum([], oneOfThree, []), hasOnlyEmpty: true };
+  expect(buildSteps({ quorum }).find(({ name }) => name === "peers")?.text).toContain("empty data folder");
 });

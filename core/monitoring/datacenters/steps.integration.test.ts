@@ -35,7 +35,7 @@ const connection = (token: string) => ({
   token,
 });
 const consul = (token = tokens.management): ConsulTarget => ({ ...cluster.target(), token });
-const stepOf = (name: OutageStep["name"]) => page.steps.find((one) => one.name === name) as OutageStep;
+const findStep = (name: OutageStep["name"]) => page.steps.find((one) => one.name === name) as OutageStep;
 /** The servers that a part of a text names. */
 function serversIn(text: string, pattern: RegExp): ConsulAgent[] {
   const part = pattern.exec(text)?.[1] ?? "";
@@ -54,7 +54,7 @@ async function open(what: string, isWanted: (found: DatacenterPage) => boolean):
 const openWithFile = () =>
   open("peers.json", ({ steps }) => steps.some(({ name, code }) => name === "peers" && code !== null));
 const openWithLeader = () => open("a leader", ({ health }) => health.state === "ok");
-const valueIn = (key: string, target = consul()) => waitFor(key, () => readKey(target, key));
+const waitForValue = (key: string, target = consul()) => waitFor(key, () => readKey(target, key));
 
 beforeAll(async () => {
   cluster = await startConsulCluster({ address: oldAddress, acl });
@@ -106,7 +106,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
   });
 
   it("step 1 takes a stale snapshot", async () => {
-    const { action } = stepOf("stale");
+    const { action } = findStep("stale");
     const taken = await snapkeep.take({
       ...dc,
       ...(action?.kind === "take" ? { mode: action.mode } : {}),
@@ -117,17 +117,17 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
   });
 
   it("step 2 gets a leader with one more server, and loses nothing", async () => {
-    expect(stepOf("start").text).toContain("needs 1 more server");
-    const [one] = serversIn(stepOf("start").title, /^Start (.+ or .+)$/);
+    expect(findStep("start").text).toContain("needs 1 more server");
+    const [one] = serversIn(findStep("start").title, /^Start (.+ or .+)$/);
     await one?.restart();
     await openWithLeader();
-    expect(await valueIn("later")).toBe("after the snapshot");
+    expect(await waitForValue("later")).toBe("after the snapshot");
     await one?.kill();
     await openWithFile();
   });
 
   it("keeps peers.json after consul force-leave", async () => {
-    const { code } = stepOf("peers");
+    const { code } = findStep("peers");
     for (const { name } of cluster.servers.slice(1))
       await callConsul(consul(), "PUT", `/v1/agent/force-leave/${name}`);
     const statuses = async () =>
@@ -137,11 +137,11 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     await expect.poll(statuses).toEqual([1, 3, 3]);
     const leftAt = new Date().toISOString();
     await open("a later check", ({ now }) => (now.checkedAt ?? "") > leftAt);
-    expect(stepOf("peers").code).toBe(code);
+    expect(findStep("peers").code).toBe(code);
   });
 
   it("step 3 gets a leader with peers.json, and takes a new server", async () => {
-    const { text, code } = stepOf("peers");
+    const { text, code } = findStep("peers");
     await Promise.all(serversIn(text, /Make sure that (.+?) can't start again/).map((one) => one.stop()));
     const left = serversIn(text, /Stop (.+?), save/);
     for (const server of left) {
@@ -150,7 +150,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
       await server.restart();
     }
     await openWithLeader();
-    expect(await valueIn("later")).toBe("after the snapshot");
+    expect(await waitForValue("later")).toBe("after the snapshot");
     expect(await snapkeep.take(dc)).toMatchObject({ state: "verified" });
 
     expect(text).toContain("Then add servers with empty data folders.");
@@ -167,7 +167,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
       extra: undefined,
     });
     started.push(added);
-    expect(await valueIn("later", { ...consul(), httpAddress: added.httpAddress })).toBe(
+    expect(await waitForValue("later", { ...consul(), httpAddress: added.httpAddress })).toBe(
       "after the snapshot",
     );
   });
@@ -175,7 +175,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
   it("step 4 restores the stale snapshot onto new servers with the old names", async () => {
     await Promise.all(started.splice(0).map((one) => one.stop()));
     await open("no response", ({ verdict }) => verdict.kind === "unreachable");
-    const { text, action } = stepOf("new_servers");
+    const { text, action } = findStep("new_servers");
     expect(action).toMatchObject({ href: `/restores/new?snapshot=${page.lastGood?.id}&servers=new` });
     cluster = await startConsulCluster({ address: newAddress, acl });
     started.push(cluster);
@@ -194,7 +194,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     expect(restore).toMatchObject({ state: "succeeded", openRepairs: null });
 
     expect(await lookUp(consul(), "consul")).toEqual([newAddress, newAddress, newAddress]);
-    expect(await valueIn("later", consul(tokens.own))).toBe("after the snapshot");
+    expect(await waitForValue("later", consul(tokens.own))).toBe("after the snapshot");
     expect(await callConsul(consul(tokens.own), "GET", "/v1/acl/token/self")).toMatchObject({
       Policies: [{ Name: "snapkeep" }],
     });

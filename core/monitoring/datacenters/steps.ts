@@ -14,11 +14,11 @@ type Voters = ReturnType<typeof groupVotersByState>;
 
 export const takeStale: DatacenterAction = { kind: "take", label: "Take stale snapshot…", mode: "stale" };
 const plain = { code: null, action: null };
-/** Go's words for the connection of an agent to the servers. */
+/** Go's error text if a certificate between an agent and the servers has expired. */
 const expiredCertificate = /certificate has expired|expired certificate/i;
 
 /**
- * What to do without a leader, the step that loses the least first. `steps.integration.test.ts` follows these texts
+ * What to do without a leader, the step that loses the least first. `outage-steps.integration.test.ts` follows these texts
  * with real servers.
  * @param restore the button for new servers, if Snapkeep has a snapshot for them
  */
@@ -114,8 +114,8 @@ function waitStep({ responding }: Voters): OutageStep {
   return { ...plain, name: "wait", title: "Wait for the election", text };
 }
 
-function startStep({ all, responding, inGossip, silent, unknown, needed }: Voters): OutageStep {
-  if (all.length === 0) return startAny;
+function startStep({ allVoters, responding, inGossip, silent, unknown, needed }: Voters): OutageStep {
+  if (allVoters.length === 0) return startAny;
   const missing = needed - responding.length - inGossip.length;
   if (missing <= 0) {
     const text = `Check ${formatAndList(toPeerNames([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;

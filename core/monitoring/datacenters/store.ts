@@ -8,14 +8,13 @@ import { createWeekStore } from "./week-store.ts";
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
 /** A period. Its end isn't included, and null means that it has none. */
 export type Period = { from: Date; until: Date | null };
-type RowOf<Name extends keyof DatacenterStore> =
-  Awaited<ReturnType<DatacenterStore[Name]>> extends (infer Row)[] ? Row : never;
-export type SnapshotEntry = RowOf<"snapshots">;
-export type AlertEntry = RowOf<"alerts">;
-export type DrillEntry = RowOf<"drills">;
-export type RestoreEntry = RowOf<"restores">;
-export type PartialRestoreEntry = RowOf<"partialRestores">;
-export type UndoEntry = RowOf<"listUndos">;
+type ListedRow<List extends (...args: never[]) => Promise<unknown[]>> = Awaited<ReturnType<List>>[number];
+export type SnapshotEntry = ListedRow<DatacenterStore["snapshots"]>;
+export type AlertEntry = ListedRow<DatacenterStore["alerts"]>;
+export type DrillEntry = ListedRow<DatacenterStore["drills"]>;
+export type RestoreEntry = ListedRow<DatacenterStore["restores"]>;
+export type PartialRestoreEntry = ListedRow<DatacenterStore["partialRestores"]>;
+export type UndoEntry = ListedRow<DatacenterStore["listUndos"]>;
 
 const listed = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
@@ -137,8 +136,8 @@ export function createDatacenterStore(db: Database) {
           reason: true,
         },
       });
-      const approvalOf = await approvals.ofPartialRestores(rows.map(({ id }) => id));
-      return rows.map((row) => ({ ...row, approval: approvalOf(row.id) }));
+      const findApproval = await approvals.ofPartialRestores(rows.map(({ id }) => id));
+      return rows.map((row) => ({ ...row, approval: findApproval(row.id) }));
     },
     /** The undos of partial restores. A row only has the time of its last one. */
     async listUndos(dc: Datacenter, period: Period, take: number) {

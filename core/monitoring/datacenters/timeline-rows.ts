@@ -57,7 +57,7 @@ function formatNote(note: string): string {
   return restore === null ? `“${note}”` : `${restore.when} the restore`;
 }
 
-/** The snapshot that the status goes by. `hasNewer`: a stale or uploaded one stands above it. */
+/** The snapshot that the status is based on. `hasNewer`: a stale or uploaded snapshot is newer. */
 export type Latest = { id: string; hasNewer: boolean };
 
 export function buildSnapshotRow(
@@ -102,7 +102,7 @@ function describeLossSize(loss: Loss): string {
   return removed.count > 1 && buildLossPhrase(removed)[0]?.isName ? formatLossCounts(removed.parts) : "";
 }
 
-/** A whole folder is one thing, too: `payments/routes/ was deleted`. */
+/** A whole folder is singular, too: `payments/routes/ was deleted`. */
 function isSingular(loss: Loss): boolean {
   const removed = loss.original ?? loss;
   return removed.count === 1 || buildLossPhrase(removed).every(({ isName }) => isName);

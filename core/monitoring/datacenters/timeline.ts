@@ -85,7 +85,7 @@ function buildChangeRows(change: SnapshotChange, routine: Routine, losses: reado
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
 export function createTimeline({ store, losses, outages, goodAmong, clock }: Deps) {
   /** The snapshots and summaries of a period, which is shortened if it has too many. */
-  async function scan(dc: Datacenter, wanted: Period) {
+  async function scanPeriod(dc: Datacenter, wanted: Period) {
     const snapshots = await store.snapshots(dc, wanted, scannedMax);
     const records = await store.changes(dc, wanted, scannedMax);
     const ends = [snapshots, records].map(
@@ -94,9 +94,10 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const from = new Date(Math.max(wanted.from.getTime(), ...ends));
     // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
     const next = wanted.until === null ? null : await store.nextChange(dc, wanted.until);
-    const earlier = records.flatMap(({ beforeId, beforeAt }) =>
-      beforeId !== null && beforeAt !== null && beforeAt < from ? [beforeId] : [],
-    );
+    const earlier = records
+      .filter(({ beforeAt }) => beforeAt !== null && beforeAt < from)
+      .map(({ beforeId }) => beforeId)
+      .filter((id) => id !== null);
     const good = snapshots.filter(({ state }) => state === "verified" || state === "stale");
     const keptIds = new Set([...good.map(({ id }) => id), ...(await goodAmong(earlier))]);
     return {
@@ -128,13 +129,15 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
   }
 
   async function loadLostWritesRows(dc: Datacenter): Promise<TimelineRow[]> {
-    const findings = await outages.withFindings(dc);
-    if (findings.length === 0) return [];
-    const keptIds = await goodAmong(findings.flatMap(({ snapshotId }) => snapshotId ?? []));
-    return findings.map((outage) => buildLostWritesRow(outage, keptIds));
+    const lossOutages = await outages.withFindings(dc);
+    if (lossOutages.length === 0) return [];
+    const keptIds = await goodAmong(
+      lossOutages.map(({ snapshotId }) => snapshotId).filter((id) => id !== null),
+    );
+    return lossOutages.map((outage) => buildLostWritesRow(outage, keptIds));
   }
 
-  const hasNewer = async (dc: Datacenter, takenAt: string): Promise<boolean> =>
+  const hasNewerSnapshot = async (dc: Datacenter, takenAt: string): Promise<boolean> =>
     (await store.countSnapshots(dc, { from: new Date(Date.parse(takenAt) + 1), until: null })) > 0;
 
   async function loadTimelineRows(
@@ -144,7 +147,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     now: { latest: Latest | null; losses: Loss[]; zone: Zone; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
-    const { period, snapshots, changes, next, uncompared } = await scan(dc, wanted);
+    const { period, snapshots, changes, next, uncompared } = await scanPeriod(dc, wanted);
     const keys = new Map(
       changes.map((change) => [
         change.snapshotId,
@@ -154,7 +157,8 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const snapshotRows = snapshots.map((snapshot) =>
       buildSnapshotRow(snapshot, keys.get(snapshot.id) ?? null, now.latest),
     );
-    if (at.isUnfolded) return { period, all: fold(snapshotRows, () => false, clock.nowMs(), now.zone) };
+    if (at.isUnfolded)
+      return { period, foldedRows: fold(snapshotRows, () => false, clock.nowMs(), now.zone) };
 
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
     const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
@@ -177,14 +181,14 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       if (rows.length > 0) unfoldedIds.add(change.snapshotId).add(change.before?.snapshotId);
       return rows;
     });
-    const isIn = ({ at: time }: TimelineRow) =>
+    const isInPeriod = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
     const others = [
       ...now.losses.map(buildLossRow),
       ...unusual,
       ...lostWrites,
       ...uncompared.map(buildUncheckedRow),
-    ].filter(isIn);
+    ].filter(isInPeriod);
     const rows = [
       ...snapshotRows,
       ...others,
@@ -197,26 +201,26 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
         .filter((snapshot) => isAutomatic(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id))
         .map(({ id }) => id),
     );
-    return { period, all: fold(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
+    return { period, foldedRows: fold(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
   }
 
   /** @param latest the latest good snapshot, or a later copy that was found */
-  return async function timeline(
+  return async function readTimeline(
     input: z.output<typeof timelineInput>,
     latest: { id: string; takenAt: string } | null,
     label: string,
   ): Promise<Timeline> {
     const { cursor, limit } = input;
     const since = parseSince(input.since, clock.nowMs());
-    const open = (await losses.of(input)).losses;
+    const openLosses = (await losses.of(input)).losses;
     if (input.only === "losses") {
-      const rows = open.map(buildLossRow).sort(compareNewestFirst);
+      const rows = openLosses.map(buildLossRow).sort(compareNewestFirst);
       return { rows, nextCursor: null, earlierCursor: null, snapshots: 0, key: null };
     }
     // The period always reaches back to the snapshots that the page offers.
     const offered = [
       ...(latest === null ? [] : [latest]),
-      ...open.filter(({ leads }) => leads).map((loss) => loss.earlierSnapshot ?? loss.snapshot),
+      ...openLosses.filter(({ leads }) => leads).map((loss) => loss.earlierSnapshot ?? loss.snapshot),
     ];
     const fromMs = Math.max(
       0,
@@ -224,14 +228,15 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     );
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
     const zone = createZone(normalizeTimeZone(input.timeZone));
-    const { period, all } = await loadTimelineRows(input, at, limit, {
-      latest: latest && { id: latest.id, hasNewer: await hasNewer(input, latest.takenAt) },
-      losses: open,
+    const { period, foldedRows } = await loadTimelineRows(input, at, limit, {
+      latest: latest && { id: latest.id, hasNewer: await hasNewerSnapshot(input, latest.takenAt) },
+      losses: openLosses,
       zone,
       label,
     });
-    const page = takeFirstRows(all, limit);
-    const untilMs = (page.length < all.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
+    const page = takeFirstRows(foldedRows, limit);
+    const untilMs =
+      (page.length < foldedRows.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
     const hasMore = untilMs > at.fromMs;
     const before = { from: new Date(0), until: new Date(at.fromMs) };
     const hasEarlier =

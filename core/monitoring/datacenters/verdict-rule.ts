@@ -11,7 +11,7 @@ export type RuleResult = StatusText & {
 };
 /** Returns null if it doesn't apply. */
 export type Rule = (situation: Situation) => RuleResult | null;
-/** A verdict before its sentences are chosen. */
+/** A status before its sentences are chosen. */
 export type Draft = RuleResult & { kind: VerdictKind };
 
 export const formatStatusTime = (at: string, { nowMs }: Pick<Situation, "nowMs">): string =>

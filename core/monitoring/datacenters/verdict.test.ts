@@ -65,7 +65,7 @@ it("the status shows the most serious problem, and is only green without any", (
   ]);
 });
 
-it("is green only with a complete live check, or with one that is turned off", () => {
+it("is green only with a complete deletion check, or with one that is turned off", () => {
   const states = ["checked", "off", "waiting", "partial", "failed"] as const;
   expect(states.filter((state) => judgeDatacenterStatus(withCheckState(state)).tone === "good")).toEqual([
     "checked",

@@ -142,7 +142,7 @@ const isOfOutage = ({ condition }: { condition: ConditionName }): boolean =>
 
 const warning: Rule = (situation) => {
   const { name, health, alerts } = situation;
-  // The alert of an outage outlasts it while a leader proves nothing. An offer says that in its own words.
+  // An outage's alert stays open until the data is known to be intact. An offer has its own text for that case.
   const isJudgedAbove = ({ condition, since }: Situation["alerts"][number]): boolean =>
     isOfOutage({ condition })
       ? situation.offer !== undefined || describeDoubtAfterOutage(health, new Date(since)) === null
@@ -249,7 +249,7 @@ const rules = {
   unknown,
 } satisfies Record<Exclude<VerdictKind, "protected">, Rule>;
 
-/** Decides the verdict of a datacenter for pages, the API and metrics. */
+/** Decides the status of a datacenter for pages, the API and metrics. */
 export function judgeDatacenterStatus(situation: Situation): DatacenterVerdict {
   const draft = buildStatusDraft(situation);
   const { kind, tone, label, headline, actions } = draft;

@@ -52,7 +52,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
         behindIndex: toNumber(snapshot.behindIndex),
       };
     },
-    /** By the start of each block. One snapshot answers for its block, so a dense schedule costs no more. */
+    /** By the start of each block. The query stops at a block's first snapshot, so a dense schedule costs no more. */
     async goodByBlock(dc: Datacenter, blocks: readonly Pick<WeekBlock, "from" | "until">[]) {
       // Without its time zone, a time sorts before the same stored time.
       const bounds = blocks.map(({ from, until }) => [from, from.slice(0, -1), until.slice(0, -1)]);
@@ -68,7 +68,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
       );
       return new Map(rows);
     },
-    /** A run only counts if its snapshot doesn't. */
+    /** A scheduled run only counts if it has no snapshot row, so that nothing counts twice. */
     troublesSince: ({ clusterId, datacenter }: Datacenter, from: Date) =>
       queryList<Trouble>(
         [

@@ -11,8 +11,8 @@ const nowMs = Date.now();
 const count = 180 * 6;
 /** The snapshot that shows an accident, by its position. It is the last one that the first request reads. */
 const accident = 999;
-const idOf = (age: number) => `s-year${String(age).padStart(5, "0")}`;
-const timeOf = (age: number) => new Date(nowMs - (age + 0.5) * 4 * hourMs);
+const toSnapshotId = (age: number) => `s-year${String(age).padStart(5, "0")}`;
+const toSnapshotTime = (age: number) => new Date(nowMs - (age + 0.5) * 4 * hourMs);
 const ages = Array.from({ length: count }, (_, age) => age);
 let snapkeep: TestRuntime;
 let consul: Awaited<ReturnType<typeof startConsulServer>>;
@@ -22,12 +22,12 @@ function changeOf(age: number) {
   const counts = { added: 0, changed: 0, removed };
   const keyPaths = JSON.stringify([{ keyId: "", text, isUtf8: true, isFolder: true, ...counts }]);
   return {
-    id: idOf(age),
+    id: toSnapshotId(age),
     clusterId,
     datacenter: "dc1",
-    takenAt: timeOf(age),
-    beforeId: idOf(age + 1),
-    beforeAt: timeOf(age + 1),
+    takenAt: toSnapshotTime(age),
+    beforeId: toSnapshotId(age + 1),
+    beforeAt: toSnapshotTime(age + 1),
     isTaken: true,
     kindsJson: JSON.stringify([{ kind: "kv", before: 500, after: 500, churn: 0, ...counts }]),
     mostlyInJson: keyPaths,
@@ -42,9 +42,9 @@ beforeAll(async () => {
   await db.prisma.snapshotChange.createMany({ data: ages.map(changeOf) });
   await db.prisma.snapshot.createMany({
     data: ages.map((age) => ({
-      id: idOf(age),
-      takenAt: timeOf(age),
-      startedAt: timeOf(age),
+      id: toSnapshotId(age),
+      takenAt: toSnapshotTime(age),
+      startedAt: toSnapshotTime(age),
       clusterId,
       clusterName: "prod",
       datacenter: "dc1",
@@ -68,7 +68,7 @@ afterAll(async () => {
 
 const ask = (input: Partial<TimelineInput>) =>
   snapkeep.execute("datacenters.timeline", { clusterId, datacenter: "dc1", ...input });
-const countIn = (rows: readonly TimelineRow[]): number =>
+const countSnapshots = (rows: readonly TimelineRow[]): number =>
   rows.reduce(
     (sum, { kind, title }) =>
       sum + (kind === "folded" ? Number.parseInt(toPlainText(title), 10) : Number(kind === "snapshot")),
@@ -77,17 +77,17 @@ const countIn = (rows: readonly TimelineRow[]): number =>
 
 it("shows a day of snapshots in a few rows, which unfold", async () => {
   const { rows, snapshots, nextCursor } = await ask({});
-  expect([snapshots, countIn(rows), nextCursor]).toEqual([6, 6, null]);
+  expect([snapshots, countSnapshots(rows), nextCursor]).toEqual([6, 6, null]);
   expect(rows.length).toBeLessThanOrEqual(3);
-  expect(rows[0]).toMatchObject({ snapshotId: idOf(0), snapshot: { isLatest: true, keys: 500 } });
+  expect(rows[0]).toMatchObject({ snapshotId: toSnapshotId(0), snapshot: { isLatest: true, keys: 500 } });
   const folded = rows.find(({ kind }) => kind === "folded") as TimelineRow;
-  expect((await ask({ cursor: folded.cursor ?? "" })).rows).toHaveLength(countIn([folded]));
+  expect((await ask({ cursor: folded.cursor ?? "" })).rows).toHaveLength(countSnapshots([folded]));
 });
 
 it("folds the snapshots of one day in the reader's zone", async () => {
   const timeZone = "Asia/Tokyo";
   const { rows } = await ask({ since: "4d", timeZone });
-  const wholeDay = rows.find((row) => countIn([row]) === 6);
+  const wholeDay = rows.find((row) => countSnapshots([row]) === 6);
   const unfolded = await ask({ cursor: wholeDay?.cursor ?? "" });
   const days = unfolded.rows.map(({ at }) => new Date(at).toLocaleDateString("en", { timeZone }));
   expect(days).toEqual(Array(6).fill(days[0]));
@@ -107,10 +107,10 @@ it.each([
       rows.push(...page.rows);
       cursor = page.nextCursor ?? page.earlierCursor;
     }
-    expect(countIn(rows)).toBe(count);
+    expect(countSnapshots(rows)).toBe(count);
     expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);
     expect(rows.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([accident, accident + 1, 500, 1_050].map(idOf)),
+      expect.arrayContaining([accident, accident + 1, 500, 1_050].map(toSnapshotId)),
     );
     // The first three removals have no history that makes them routine.
     expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => toPlainText(title))).toEqual([

@@ -2,7 +2,7 @@ import type { Evidence } from "./contract.ts";
 import { always, type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
-type Alert = Awaited<ReturnType<EvidenceStore["alerts"]>>[number];
+type Alert = Awaited<ReturnType<EvidenceStore["listAlerts"]>>[number];
 
 /** Finds the losses and critical alerts that were active in a period, oldest first. */
 export async function gatherAlerts(
@@ -10,11 +10,11 @@ export async function gatherAlerts(
   { from, until }: Span,
   scope: ScopeFilter,
 ): Promise<Pick<Evidence, "losses" | "criticalAlerts">> {
-  const marks = await store.entries(["loss.intended", "removal.confirm"], always, ["ok"], scope);
+  const marks = await store.listAuditEntries(["loss.intended", "removal.confirm"], always, ["ok"], scope);
   const losses: Evidence["losses"] = [];
   const critical = new Map<string, Evidence["criticalAlerts"][number]>();
   for await (const slice of splitIntoSlices({ from: always.from, until }, store.ends.alerts))
-    for (const alert of await store.alerts(slice)) {
+    for (const alert of await store.listAlerts(slice)) {
       const { clusterId, datacenter, condition, since, endedAt } = alert;
       if ((endedAt !== null && endedAt < from) || !isInScope(alert, scope)) continue;
       if (condition === "loss" || condition === "removal") {

@@ -39,11 +39,13 @@ const isWithin = (at: string | null, { from, until }: Span): boolean =>
 async function* readSnapshots(store: EvidenceStore, span: Span, scope: ScopeFilter) {
   const { ends } = store;
   for await (const slice of splitIntoSlices(span, ends.runs, ends.compared, ends.snapshots)) {
-    const runs = await store.runs(slice, scope);
-    const stored = await store.snapshots(slice, scope);
+    const runs = await store.listRuns(slice, scope);
+    const stored = await store.listSnapshots(slice, scope);
     const good = [
-      ...(await store.compared(slice, scope)),
-      ...stored.flatMap(([id, name, , , at, , isOnly]) => (isOnly ? [[id, name, at] as const] : [])),
+      ...(await store.listComparedSnapshots(slice, scope)),
+      ...stored
+        .filter(([, , , , , , isOnlyRecord]) => isOnlyRecord)
+        .map(([id, name, , , at]) => [id, name, at] as const),
       ...runs.flatMap(([id, name, , , , , , , at, isOnly]) =>
         isOnly && at !== null && isWithin(at, span) ? [[id, name, at] as const] : [],
       ),
@@ -96,7 +98,7 @@ export async function readLastGoodTimes({ store, span, scope, tallies }: Reading
   return lastGoodTimes;
 }
 
-/** @returns those without a datacenter. */
+/** @returns the deletions of snapshots that belong to no datacenter. */
 async function countDeletions({ store, span, scope, tallies }: Reading): Promise<Evidence["deletedOthers"]> {
   const others: Evidence["deletedOthers"] = [];
   for await (const slice of splitIntoSlices(span, store.ends.entries)) {
@@ -109,7 +111,10 @@ async function countDeletions({ store, span, scope, tallies }: Reading): Promise
 
 async function countCopies({ store, span, scope, tallies }: Reading): Promise<void> {
   for await (const slice of splitIntoSlices(span, store.ends.copies))
-    for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.copies(slice, scope)) {
+    for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.listCopies(
+      slice,
+      scope,
+    )) {
       const copies = tallies.of(clusterId, datacenter)?.copies;
       const counts = copies?.get(destinationId) ?? { good: 0, bad: 0, checked: 0 };
       counts[state === "good" ? "good" : "bad"] += 1;
@@ -120,7 +125,7 @@ async function countCopies({ store, span, scope, tallies }: Reading): Promise<vo
 
 async function listProofs({ store, span, scope, tallies }: Reading): Promise<void> {
   for await (const slice of splitIntoSlices(span, store.ends.drills))
-    for (const row of await store.drills(slice, scope))
+    for (const row of await store.listDrills(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
         id: row.id,
         at: row.startedAt.toISOString(),
@@ -131,7 +136,7 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
         text: row.outcomeText,
       });
   for await (const slice of splitIntoSlices(span, store.ends.restores))
-    for (const row of await store.restores(slice, scope))
+    for (const row of await store.listRestores(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
         id: row.id,
         at: row.startedAt.toISOString(),

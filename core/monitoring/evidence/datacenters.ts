@@ -32,11 +32,13 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
     if (isExpected(knownDatacenter, reportScope))
       tallies.of(knownDatacenter.clusterId, knownDatacenter.datacenter);
   const earlier = await readLastGoodTimes({ store, span, scope, tallies });
-  const removals = (await store.entries(["cluster.remove", "cluster.remove_datacenter"], always)).reverse();
+  const removals = (
+    await store.listAuditEntries(["cluster.remove", "cluster.remove_datacenter"], always)
+  ).reverse();
   const filterRemovals = (clusterId: string, datacenter: string | null) =>
     removals.filter((removal) => removal.clusterId === clusterId && removal.datacenter === datacenter);
-  const additions = await store.entries(["cluster.add"], always);
-  const settingsOf = await readSettings(store, end);
+  const additions = await store.listAuditEntries(["cluster.add"], always);
+  const getSettings = await readSettings(store, end);
 
   const datacenterReports = tallies.all().map((tally) => {
     const { clusterId, datacenter } = tally;
@@ -55,7 +57,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
       span.from,
       end,
     );
-    const settings = settingsOf(tally, cluster);
+    const settings = getSettings(tally, cluster);
     const figures: Datacenter = {
       clusterName: cluster?.name ?? tally.clusterName ?? clusterRemovals[0]?.target ?? clusterId,
       datacenter,
@@ -125,7 +127,7 @@ function describeKeepRules({ last, leastDays, ...rules }: KeepRules): string {
   const spans = ["hourly", "daily", "weekly", "monthly", "yearly"] as const;
   const ruleTexts = [
     ...(last > 0 ? [`latest ${last}`] : []),
-    ...spans.flatMap((span) => (rules[span] > 0 ? [`${rules[span]} ${span}`] : [])),
+    ...spans.filter((span) => rules[span] > 0).map((span) => `${rules[span]} ${span}`),
   ];
   return `${ruleTexts.join(", ")}${leastDays > 0 ? `; all for ${leastDays} days` : ""}`;
 }

@@ -25,8 +25,8 @@ const markup = `<img src=x onerror="alert(1)">`;
 
 let aheadMs = 0;
 const clock = { ...systemClock, nowMs: () => systemClock.nowMs() + aheadMs };
-const dayOf = (ms: number) => new Date(ms).toISOString().slice(0, 10);
-const quarter = () => ({ from: dayOf(clock.nowMs() - 90 * 24 * hourMs), to: dayOf(clock.nowMs()) });
+const formatDay = (ms: number) => new Date(ms).toISOString().slice(0, 10);
+const quarter = () => ({ from: formatDay(clock.nowMs() - 90 * 24 * hourMs), to: formatDay(clock.nowMs()) });
 
 let program: string;
 let closed: Awaited<ReturnType<typeof startClosedServer>>;
@@ -101,7 +101,7 @@ describe("a report over a quarter", () => {
     found = await jsonReport();
   });
 
-  it("counts the runs as the records have them", async () => {
+  it("counts the runs that are in the database", async () => {
     const { rows } = await snapkeep.execute("schedules.runs", { limit: 200 });
     const count = (state: string) =>
       rows.filter((run) => run.state === state).reduce((sum, { times }) => sum + times, 0);
@@ -147,7 +147,7 @@ describe("a report over a quarter", () => {
     ]);
   });
 
-  it("begins with the verdict, and names the datacenter of each exception", async () => {
+  it("begins with the overall result, and names the datacenter of each exception", async () => {
     const where = [{ name: "dc1 in prod", count: expect.any(Number) }];
     expect(found.verdict).toBe("exceptions");
     expect(found.exceptions.filter(({ kind }) => kind !== "alerts")).toMatchObject([
@@ -348,7 +348,7 @@ it("a search for a key finds the restore of its folder", async () => {
   ]);
 });
 
-it("tells a rollback from the restore that it rolled back", async () => {
+it("distinguishes a rollback from the restore that it rolled back", async () => {
   const [restore] = (await snapkeep.execute("restores.list", {})).rows;
   const id = restore?.id ?? "";
   const cluster = { id: dc.clusterId, name: "prod", addresses: [consul.target().httpAddress] };

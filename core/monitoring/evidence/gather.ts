@@ -35,7 +35,7 @@ export type EvidenceSources = HolderSources & {
   version: string;
 };
 
-type Entries = Awaited<ReturnType<EvidenceStore["entries"]>>;
+type Entries = Awaited<ReturnType<EvidenceStore["listAuditEntries"]>>;
 
 /** Collects the data of a period from the database. */
 export async function gatherEvidence(
@@ -56,16 +56,16 @@ export async function gatherEvidence(
     known: await sources.datacenters(),
   };
   const { perhapsNew, ...counted } = await gatherDatacenters(store, reportScope, end);
-  const removals = await store.entries(["cluster.remove"], always);
+  const removals = await store.listAuditEntries(["cluster.remove"], always);
   const removed = removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target }));
   const { assumed, ...access } = await gatherAccess(sources, { from, until: end }, removals);
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
-  const changes = await store.entries(rulesActions, span);
-  const approvalOf = await store.approvalsOf(changes);
+  const changes = await store.listAuditEntries(rulesActions, span);
+  const findApproval = await store.approvalsOf(changes);
   const figures = {
     ...counted,
     ...(await gatherAlerts(store, span, scope)),
-    changes: changes.map((row) => toChange(row, approvalOf)),
+    changes: changes.map((row) => toChange(row, findApproval)),
     ...access,
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
   };
@@ -104,7 +104,7 @@ async function gatherNotNeeded(sources: EvidenceSources, datacenters: Evidence["
 }
 
 async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entries) {
-  const changes = await sources.store.entries(rolesActions, always);
+  const changes = await sources.store.listAuditEntries(rolesActions, always);
   const restorers = await listPermissionHolders(
     sources,
     changes,
@@ -124,7 +124,7 @@ async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entr
   };
 }
 
-function toChange(row: Entries[number], approvalOf: ApprovalOf): Evidence["changes"][number] {
+function toChange(row: Entries[number], findApproval: ApprovalOf): Evidence["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
   const auditEntry: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
@@ -134,7 +134,7 @@ function toChange(row: Entries[number], approvalOf: ApprovalOf): Evidence["chang
     byName,
     action,
     target,
-    sentence: formatAuditSentence({ ...auditEntry, labelOf: formatReportLabel, approval: approvalOf(row) }),
+    sentence: formatAuditSentence({ ...auditEntry, labelOf: formatReportLabel, approval: findApproval(row) }),
     edits: listFieldEdits(auditEntry),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? extractSilencePeriod(auditEntry) : null,

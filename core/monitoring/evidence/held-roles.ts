@@ -15,12 +15,11 @@ type Period = { from: Date; until: Date };
 export function listUsersWithAssumedRoles(histories: readonly History[], { from, until }: Period): string[] {
   return histories
     .filter(({ assumedUntilMs }) => assumedUntilMs > from.getTime())
-    .flatMap(({ states }) => {
-      const lastState = states.findLast(
-        ({ sinceMs, holder }) => holder !== null && sinceMs < until.getTime(),
-      );
-      return lastState?.holder == null ? [] : [lastState.holder.name];
-    });
+    .map(({ states }) =>
+      states.findLast(({ sinceMs, holder }) => holder !== null && sinceMs < until.getTime()),
+    )
+    .map((lastState) => lastState?.holder?.name)
+    .filter((name) => name !== undefined);
 }
 
 /**

@@ -84,7 +84,7 @@ const recordedChange = z.object({ before: record, after: record });
 function buildRecordedHistories(
   changes: readonly RoleChange[],
   users: readonly UserView[],
-  rolesOf: RolesOf,
+  formatRoles: RolesOf,
 ): Map<string, History> {
   const parsed = changes.flatMap(({ at, targetId, changesJson }) => {
     const { data } = recordedChange.safeParse(parseIfJson(changesJson ?? "null"));
@@ -100,8 +100,8 @@ function buildRecordedHistories(
   const toHolder = (userRecord: z.output<typeof record>) =>
     userRecord === null
       ? null
-      : { name: userRecord.name, roles: userRecord.disabled ? [] : rolesOf(userRecord.grants) };
-  const withKnown = (history: History, userRecord: z.output<typeof record>, atMs: number): History =>
+      : { name: userRecord.name, roles: userRecord.disabled ? [] : formatRoles(userRecord.grants) };
+  const addKnownRoles = (history: History, userRecord: z.output<typeof record>, atMs: number): History =>
     userRecord !== null && isFromProvider(userRecord.name)
       ? withUnrecorded(history, toHolder(userRecord)?.roles ?? [], atMs)
       : history;
@@ -115,13 +115,13 @@ function buildRecordedHistories(
       states: [{ sinceMs: created.get(key) ?? Number.NEGATIVE_INFINITY, holder: toHolder(before) }],
       assumedUntilMs: isFirst ? Number.NEGATIVE_INFINITY : sinceMs,
     };
-    const history = withKnown(earlier, before, sinceMs);
+    const history = addKnownRoles(earlier, before, sinceMs);
     byId.set(key, { ...history, states: [...history.states, { sinceMs, holder: toHolder(after) }] });
   }
   for (const { id, name, grants, disabledAt } of users) {
     const history = byId.get(id);
     const now = { name, grants, disabled: disabledAt !== null };
-    if (history !== undefined) byId.set(id, withKnown(history, now, Number.POSITIVE_INFINITY));
+    if (history !== undefined) byId.set(id, addKnownRoles(history, now, Number.POSITIVE_INFINITY));
   }
   return byId;
 }
@@ -129,11 +129,11 @@ function buildRecordedHistories(
 /** A user without a recorded change. */
 const toUnchangedUserHistory = (
   { name, grants, disabledAt, createdAt }: UserView,
-  rolesOf: RolesOf,
+  formatRoles: RolesOf,
 ): History => ({
   kind: "person",
   states: [
-    { sinceMs: Date.parse(createdAt), holder: { name, roles: rolesOf(grants) } },
+    { sinceMs: Date.parse(createdAt), holder: { name, roles: formatRoles(grants) } },
     ...(disabledAt === null ? [] : [{ sinceMs: Date.parse(disabledAt), holder: null }]),
   ],
   assumedUntilMs: isFromProvider(name) ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY,
@@ -142,13 +142,13 @@ const toUnchangedUserHistory = (
 /** The roles of an API token never change. */
 function toTokenHistory(
   { name, grants, createdAt, expiresAt, revokedAt }: TokenView,
-  rolesOf: RolesOf,
+  formatRoles: RolesOf,
 ): History {
-  const ends = [expiresAt, revokedAt].flatMap((at) => (at === null ? [] : [Date.parse(at)]));
+  const ends = [expiresAt, revokedAt].filter((at) => at !== null).map((at) => Date.parse(at));
   return {
     kind: "token",
     states: [
-      { sinceMs: Date.parse(createdAt), holder: { name, roles: rolesOf(grants) } },
+      { sinceMs: Date.parse(createdAt), holder: { name, roles: formatRoles(grants) } },
       ...(ends.length === 0 ? [] : [{ sinceMs: Math.min(...ends), holder: null }]),
     ],
     assumedUntilMs: Number.NEGATIVE_INFINITY,

@@ -1,4 +1,4 @@
-/** HTML in which every text from outside is a text. */
+/** HTML in which all inserted values are escaped. */
 export type Markup = { readonly text: string };
 type Part = Markup | string | number | readonly (Markup | string)[];
 

@@ -7,7 +7,7 @@ import { formatReportDay, formatReportMinutes, formatReportTime, renderHtmlTable
 
 type Row = [what: string, where: string];
 
-/** What lowers or moves the bar that the result is measured against. Equal rows of a fleet are merged. */
+/** Lists assumed RPOs, RPO changes and the safeguards that are marked as not needed. Equal rows of a fleet are merged. */
 export function renderStandardsSection({ datacenters, notNeeded }: Evidence): Markup | "" {
   const rows = [
     ...buildAssumedRpoRows(datacenters),

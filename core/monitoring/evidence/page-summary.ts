@@ -59,12 +59,13 @@ function buildFigureRows({ datacenters, people: holders, secrets, chain }: Evide
     sum(
       (datacenter) =>
         datacenter.restores.filter(
-          (it) => it.state === "succeeded" && (it.rollbackOf !== null) === isRollback,
+          (restore) => restore.state === "succeeded" && (restore.rollbackOf !== null) === isRollback,
         ).length,
     );
   const partial = sum(
     (datacenter) =>
-      datacenter.partialRestores.filter((it) => it.action === "apply" && it.outcome === "ok").length,
+      datacenter.partialRestores.filter(({ action, outcome }) => action === "apply" && outcome === "ok")
+        .length,
   );
   const passed = sum(({ drills }) => drills.filter(({ state }) => state === "passed").length);
   const formatHolderCounts = (accounts: Evidence["people"]) => {

@@ -177,14 +177,14 @@ function renderHoldersSection(
   note: string,
 ): Markup {
   const atEnd = to > madeAt ? "still active" : `after ${formatLastDay(to)}`;
-  const kindWords = { token: "API token", person: "user" };
+  const kindLabels = { token: "API token", person: "user" };
   return html`<h2>Who could ${action}</h2>
 <p class="n">From ${formatReportDay(from)} to ${formatLastDay(to)}. ${note}</p>
 ${renderHtmlTable(
   ["Name", "Type", "Role", "From", "Until"],
   rolesHeld.map(({ name, kind, role, ...held }) => [
     name,
-    kindWords[kind],
+    kindLabels[kind],
     role,
     held.from === null ? `before ${formatReportDay(from)}` : formatReportTime(held.from),
     held.until === null ? atEnd : formatReportTime(held.until),
@@ -194,6 +194,6 @@ ${renderHtmlTable(
 <p class="n">As of ${formatReportTime(madeAt)}.</p>
 ${renderHtmlTable(
   ["Name", "Type", "Roles"],
-  holders.map(({ name, kind, roles }) => [name, kindWords[kind], roles.join(", ")]),
+  holders.map(({ name, kind, roles }) => [name, kindLabels[kind], roles.join(", ")]),
 )}`;
 }

@@ -11,5 +11,5 @@ it.each([
   ["after", 0, march.until],
 ])("a partial restore %s the period has %i rows", (_, rows, at) => {
   const entries = [{ action: "recovery.apply", outcome: "intent", at } as LogEntry];
-  expect(listPartialRestores({ entries, plans: [], approvalOf: () => null }, march)).toHaveLength(rows);
+  expect(listPartialRestores({ entries, plans: [], findApproval: () => null }, march)).toHaveLength(rows);
 });

@@ -9,7 +9,7 @@ type Stored = Awaited<ReturnType<EvidenceStore["partialRestores"]>>;
 type Listed = Evidence["datacenters"][number]["partialRestores"][number];
 
 /** Lists partial restores from the audit log, the only record of who approved them, and who undid them and why. */
-export function listPartialRestores({ entries, plans, approvalOf }: Stored, { from, until }: Span) {
+export function listPartialRestores({ entries, plans, findApproval }: Stored, { from, until }: Span) {
   const plansById = new Map(plans.map((plan) => [plan.id, plan]));
   const byCorrelation = groupBy(entries, ({ correlationId }) => correlationId);
   return entries
@@ -19,7 +19,7 @@ export function listPartialRestores({ entries, plans, approvalOf }: Stored, { fr
       const { clusterId, datacenter, targetId, actorName, reason } = intent;
       const plan = plansById.get(targetId ?? "");
       const end = byCorrelation.get(intent.correlationId)?.find(({ outcome }) => outcome !== "intent");
-      const approval = approvalOf(intent);
+      const approval = findApproval(intent);
       const listed: Listed = {
         id: targetId ?? "",
         at: intent.at.toISOString(),

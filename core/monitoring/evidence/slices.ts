@@ -13,8 +13,8 @@ export type SliceEnd = (span: Span) => Promise<Date | undefined>;
 export async function* splitIntoSlices(span: Span, ...ends: readonly SliceEnd[]): AsyncGenerator<Span> {
   for (let { from } = span; from < span.until; ) {
     let untilMs = span.until.getTime();
-    for (const endOf of ends)
-      untilMs = (await endOf({ from, until: new Date(untilMs) }))?.getTime() ?? untilMs;
+    for (const findEnd of ends)
+      untilMs = (await findEnd({ from, until: new Date(untilMs) }))?.getTime() ?? untilMs;
     // Rows of the same millisecond can't be divided.
     const until = new Date(Math.max(untilMs, from.getTime() + 1));
     yield { from, until };

@@ -125,7 +125,7 @@ export function createEvidenceStore(db: Database) {
    * The entries of some rare actions, in the order of the log. On PostgreSQL, Prisma's times compare with the stored
    * texts by day, so the span must begin and end at midnight.
    */
-  async function entries(
+  async function listAuditEntries(
     actions: readonly string[],
     span: Span,
     outcomes: AuditOutcome[] = ["ok"],
@@ -142,9 +142,9 @@ export function createEvidenceStore(db: Database) {
 
   return {
     ends,
-    entries,
+    listAuditEntries,
     approvalsOf: approvals.ofEntries,
-    runs: createSliceReader<RunRow>("ScheduleRun", "dueAt", [
+    listRuns: createSliceReader<RunRow>("ScheduleRun", "dueAt", [
       '"clusterName"',
       '"state"',
       '"attempts"',
@@ -156,13 +156,13 @@ export function createEvidenceStore(db: Database) {
         (SELECT ${isGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
     ]),
     /** Good snapshots, also deleted ones, that were compared with the previous one. */
-    compared: createSliceReader<ComparedRow>(
+    listComparedSnapshots: createSliceReader<ComparedRow>(
       "SnapshotChange",
       "takenAt",
       [toJsonTimeSql("takenAt")],
       '"isTaken"',
     ),
-    snapshots: createSliceReader<SnapshotRow>(
+    listSnapshots: createSliceReader<SnapshotRow>(
       "Snapshot",
       "takenAt",
       [
@@ -174,7 +174,7 @@ export function createEvidenceStore(db: Database) {
       ],
       `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,
     ),
-    copies: createSliceReader<CopyRow>(
+    listCopies: createSliceReader<CopyRow>(
       "Copy",
       "takenAt",
       ['"destinationId"', '"state"', toJsonTimeSql("checkedAt")],
@@ -218,18 +218,18 @@ export function createEvidenceStore(db: Database) {
     schedules: () => prisma.schedule.findMany(),
     retentions: () => prisma.retention.findMany(),
     destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
-    drills: (slice: Span, scope: ScopeFilter) =>
+    listDrills: (slice: Span, scope: ScopeFilter) =>
       prisma.drill.findMany({
         where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
       }),
-    restores: (slice: Span, scope: ScopeFilter) =>
+    listRestores: (slice: Span, scope: ScopeFilter) =>
       prisma.restore.findMany({
         where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
       }),
     /** The alerts that began in a slice, oldest first. */
-    alerts: (slice: Span) =>
+    listAlerts: (slice: Span) =>
       prisma.alarm.findMany({
         where: { since: toTimeFilter(slice) },
         orderBy: { since: "asc" },
@@ -237,24 +237,24 @@ export function createEvidenceStore(db: Database) {
       }),
     /** With the days after the period, because an outcome follows its intent. */
     async partialRestores({ from, until }: Span, scope: ScopeFilter) {
-      const auditEntries = await entries(
+      const auditEntries = await listAuditEntries(
         ["recovery.apply", "recovery.undo"],
         { from, until: new Date(until.getTime() + outcomeWithinMs) },
         ["intent", "ok", "failed", "unknown"],
         scope,
       );
       const plans: ({ id: string; selectionJson: string } | null)[] = [];
-      for (const id of new Set(auditEntries.flatMap(({ targetId }) => targetId ?? [])))
+      for (const id of new Set(auditEntries.map(({ targetId }) => targetId).filter((id) => id !== null)))
         plans.push(
           await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),
         );
       return {
         entries: auditEntries,
         plans: plans.filter((plan) => plan !== null),
-        approvalOf: await approvals.ofEntries(auditEntries),
+        findApproval: await approvals.ofEntries(auditEntries),
       };
     },
-    /** Since when entries and runs are here. */
+    /** The times of the oldest audit entry and the oldest run. `entry` is null if no entries were archived. */
     async beginnings() {
       const entry = await prisma.auditEntry.findFirst({ orderBy: { entry: "asc" } });
       const run = await prisma.scheduleRun.findFirst({ orderBy: { dueAt: "asc" } });

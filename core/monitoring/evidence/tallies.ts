@@ -30,8 +30,8 @@ const causesShown = 10;
 const causesKept = 100;
 const newestShown = 10;
 
-/** @param changesOf when the RPO of a datacenter changed, by `toScopeKey` */
-export function createTallies(changesOf: (key: string) => number[] = () => []) {
+/** @param listRpoChanges when the RPO of a datacenter changed, by `toScopeKey` */
+export function createTallies(listRpoChanges: (key: string) => number[] = () => []) {
   const talliesByKey = new Map<string, Tally>();
   return {
     all: (): Tally[] => [...talliesByKey.values()],
@@ -41,7 +41,7 @@ export function createTallies(changesOf: (key: string) => number[] = () => []) {
     of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
       if (clusterId === null || datacenter === null) return null;
       const key = toScopeKey({ clusterId, datacenter });
-      const tally = talliesByKey.get(key) ?? newTally(clusterId, datacenter, changesOf(key));
+      const tally = talliesByKey.get(key) ?? newTally(clusterId, datacenter, listRpoChanges(key));
       tally.clusterName ??= clusterName;
       talliesByKey.set(key, tally);
       return tally;

@@ -9,7 +9,7 @@ import { evidence } from "./contract.ts";
 
 const startMs = (Math.floor(Date.now() / dayMs) - 200) * dayMs;
 const at = (hour: number, minutes = 0) => new Date(startMs + hour * hourMs + minutes * minuteMs);
-const dayOf = (day: number) =>
+const formatDay = (day: number) =>
   at(day * 24)
     .toISOString()
     .slice(0, 10);
@@ -91,7 +91,7 @@ afterAll(async () => {
 });
 
 async function report(from: number, to: number, datacenter?: string) {
-  const input = { from: dayOf(from), to: dayOf(to), format: "json", datacenter } as const;
+  const input = { from: formatDay(from), to: formatDay(to), format: "json", datacenter } as const;
   return evidence.parse(JSON.parse((await snapkeep.execute("evidence.report", input)).content));
 }
 
@@ -107,7 +107,7 @@ it("counts each run and each snapshot once, and finds the day without one", asyn
       snapshots: {
         good: 2_136,
         longestGapMinutes: 25 * 60,
-        daysWithout: [{ from: dayOf(50), to: dayOf(50) }],
+        daysWithout: [{ from: formatDay(50), to: formatDay(50) }],
       },
     },
   ]);

@@ -43,54 +43,54 @@ export type SnapkeepMetrics = {
 type Of = (figures: DatacenterMetrics) => number | boolean | null;
 
 /** Metrics per datacenter. Never rename them: alert rules and dashboards use the names. */
-export const datacenterMetrics: Record<string, { help: string; of: Of }> = {
+export const datacenterMetrics: Record<string, { help: string; getValue: Of }> = {
   snapkeep_snapshot_last_success_timestamp_seconds: {
     help: "Time of the latest verified snapshot",
-    of: ({ lastSuccess }) => lastSuccess,
+    getValue: ({ lastSuccess }) => lastSuccess,
   },
   snapkeep_snapshot_last_attempt_timestamp_seconds: {
     help: "Start time of the latest snapshot attempt",
-    of: ({ lastAttempt }) => lastAttempt,
+    getValue: ({ lastAttempt }) => lastAttempt,
   },
   snapkeep_snapshot_last_attempt_success: {
     help: "1 if the latest attempt produced a verified snapshot, else 0",
-    of: ({ lastAttemptGood }) => lastAttemptGood,
+    getValue: ({ lastAttemptGood }) => lastAttemptGood,
   },
   snapkeep_schedule_expected_interval_seconds: {
     help: "Longest interval between two scheduled runs",
-    of: ({ expectedIntervalSeconds }) => expectedIntervalSeconds,
+    getValue: ({ expectedIntervalSeconds }) => expectedIntervalSeconds,
   },
   snapkeep_schedule_next_run_timestamp_seconds: {
     help: "Time of the next scheduled snapshot",
-    of: ({ nextRun }) => nextRun,
+    getValue: ({ nextRun }) => nextRun,
   },
   snapkeep_snapshot_size_bytes: {
     help: "Size of the latest verified archive",
-    of: ({ sizeBytes }) => sizeBytes,
+    getValue: ({ sizeBytes }) => sizeBytes,
   },
   snapkeep_snapshot_duration_seconds: {
     help: "Duration of the latest verified snapshot",
-    of: ({ durationSeconds }) => durationSeconds,
+    getValue: ({ durationSeconds }) => durationSeconds,
   },
   snapkeep_snapshot_last_verified_timestamp_seconds: {
     help: "Time of the last full verification of the latest verified archive",
-    of: ({ lastVerified }) => lastVerified,
+    getValue: ({ lastVerified }) => lastVerified,
   },
   snapkeep_restore_last_proven_timestamp_seconds: {
     help: "Time of the last successful drill or restore",
-    of: ({ lastProven }) => lastProven,
+    getValue: ({ lastProven }) => lastProven,
   },
   snapkeep_restore_proven_duration_seconds: {
     help: "Duration of the last successful drill",
-    of: ({ provenDurationSeconds }) => provenDurationSeconds,
+    getValue: ({ provenDurationSeconds }) => provenDurationSeconds,
   },
   snapkeep_objective_seconds: {
     help: "Recovery point objective: maximum age of the latest verified snapshot",
-    of: ({ objectiveSeconds }) => objectiveSeconds,
+    getValue: ({ objectiveSeconds }) => objectiveSeconds,
   },
   snapkeep_recoverable: {
     help: "1 if there is a leader and the latest verified snapshot meets the RPO, else 0",
-    of: ({ isRecoverable }) => isRecoverable,
+    getValue: ({ isRecoverable }) => isRecoverable,
   },
 };
 
@@ -105,10 +105,10 @@ export async function renderMetrics(
   const registry = new Registry();
   const registers = [registry];
   const datacenterLabels = ["cluster", "datacenter"] as const;
-  for (const [name, { help, of }] of Object.entries(datacenterMetrics)) {
+  for (const [name, { help, getValue }] of Object.entries(datacenterMetrics)) {
     const gauge = new Gauge({ name, help, labelNames: datacenterLabels, registers });
     for (const figures of datacenters) {
-      const value = of(figures);
+      const value = getValue(figures);
       const { cluster, datacenter } = figures;
       if (value !== null) gauge.set({ cluster, datacenter }, Number(value));
     }
@@ -124,7 +124,7 @@ export async function renderMetrics(
   const addSingleGauge = (name: string, help: string, value: number | null) => {
     if (value !== null) new Gauge({ name, help, registers }).set(value);
   };
-  const by = (name: string, help: string, label: string, values: Record<string, number>) => {
+  const addLabelledGauge = (name: string, help: string, label: string, values: Record<string, number>) => {
     const gauge = new Gauge({ name, help, labelNames: [label], registers });
     for (const [key, value] of Object.entries(values)) gauge.set({ [label]: key }, value);
   };
@@ -135,9 +135,9 @@ export async function renderMetrics(
     registers,
   }).set({ version: snapkeepMetrics.version, commit: snapkeepMetrics.commit ?? "" }, 1);
   addActive(registry, 1);
-  by("snapkeep_jobs_running", "Running jobs", "kind", snapkeepMetrics.jobs);
+  addLabelledGauge("snapkeep_jobs_running", "Running jobs", "kind", snapkeepMetrics.jobs);
   // Without notices, because rules fire for any value above 0.
-  by("snapkeep_alarms", "Active alerts", "severity", snapkeepMetrics.alarms);
+  addLabelledGauge("snapkeep_alarms", "Active alerts", "severity", snapkeepMetrics.alarms);
   const conditions = new Gauge({
     name: "snapkeep_condition",
     help: "1 for each active alert or notice, by its name in the API",

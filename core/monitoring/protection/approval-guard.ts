@@ -56,15 +56,20 @@ export function createApprovalGuard(deps: {
   async function runOrHold(operation: AnyOperation, context: ActContext, input: object) {
     const guarded = await listClusterIdsNeedingApproval();
     if (guarded.length === 0) return operation.run(context, input);
-    const later: (() => unknown)[] = [];
-    const trying = { ...context, afterCommit: (work: () => unknown) => void later.push(work) };
+    const afterCommitWork: (() => unknown)[] = [];
+    const trialContext = {
+      ...context,
+      afterCommit: (work: () => unknown) => void afterCommitWork.push(work),
+    };
     return withSavepoint(context.tx, async (rollBack) => {
-      const { output, after, found, state } = await runAndCompareSettings(() => operation.run(trying, input));
+      const { output, after, found, state } = await runAndCompareSettings(() =>
+        operation.run(trialContext, input),
+      );
       const weaker = found.filter(({ clusterId }) => guarded.includes(clusterId));
       const approvalRequest =
         weaker.length === 0 ? null : { ...buildApprovalRequest(weaker, after), operation: operation.name };
       if (approvalRequest === null || !(await approvals.mustWait(approvalRequest, context.caller))) {
-        for (const work of later) context.afterCommit(work);
+        for (const work of afterCommitWork) context.afterCommit(work);
         return output;
       }
       await rollBack();

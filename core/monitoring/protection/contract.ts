@@ -29,7 +29,7 @@ export const fact = z.object({
   detail: z.string(),
   /** The time of the latest run, copy, drill or delivery that the title is about. */
   at: z.string().nullable(),
-  /** What closes the gap. null if there is no gap. */
+  /** What sets up the safeguard. null if it isn't missing. */
   action: factAction.nullable(),
   /** Only with the state `not_needed`. */
   notNeeded: notNeeded.nullable(),

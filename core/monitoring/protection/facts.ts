@@ -26,7 +26,7 @@ export type State = {
   lastDeliveries: ReadonlyMap<string, { hasFailed: boolean; at: Date }>;
 };
 
-/** With an action, it is a gap. */
+/** The safeguard is missing if it has an action. */
 type FactContent = {
   title: string;
   short: string;
@@ -41,7 +41,7 @@ const toSchedules = createLinkFactory("/schedules", "schedule.manage");
 const toDestinations = createLinkFactory("/destinations", "destination.manage");
 const toChannels = createLinkFactory("/alerts", "alert.manage");
 
-/** Reading a cron expression takes longer than all five facts, and a fleet has few different ones. */
+/** Reading a cron expression takes longer than all five safeguards, and a fleet has few different ones. */
 const knownWords = new Map<string, string>();
 function describeTimetable({ cron, timeZone }: { cron: string; timeZone: string }): string {
   const words = knownWords.get(cron) ?? describeCron(cron);
@@ -158,7 +158,7 @@ const formatChannelKinds = (channels: readonly ChannelSettings[], note = ""): st
 const getAll = (channels: readonly ChannelSettings[]): boolean =>
   criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
 
-/** Why the channels that a datacenter has don't close its gap. */
+/** Why the channels that a datacenter has don't count as a safeguard. */
 function explainMissingNotifications(channels: readonly ChannelSettings[]): string {
   if (channels.length === 0) return "";
   const alerting = channels.filter(({ kind }) => kind !== "heartbeat" && kind !== "consul");
@@ -212,7 +212,7 @@ const finders: Record<FactName, (protection: Protection, state: State) => FactCo
   notified: judgeNotificationSafeguard,
 };
 
-/** The five facts. A mark only changes the state of a gap, never its words. */
+/** The five safeguards. Marking one as not needed only changes its state, never its texts. */
 export function judgeSafeguards(
   protection: Protection,
   state: State,

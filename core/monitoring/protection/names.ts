@@ -1,10 +1,10 @@
 // Without zod, because the browser imports this file.
 
-/** The five facts about a datacenter's protection, in the order of its page. */
+/** The five safeguards of a datacenter, in the order of its page. */
 export const factNames = ["schedule", "copy", "retention", "drill", "notified"] as const;
 export type FactName = (typeof factNames)[number];
 
-/** `not_needed`: a gap that an administrator has accepted for the whole cluster. */
+/** `not_needed`: a missing safeguard that an administrator has accepted for the whole cluster. */
 export const factStates = ["ok", "gap", "not_needed"] as const;
 
 export const factLabels: Record<FactName, string> = {
@@ -15,6 +15,6 @@ export const factLabels: Record<FactName, string> = {
   notified: "Notifications",
 };
 
-/** The forms that close a gap on the page of its datacenter. */
+/** The forms that set up a missing safeguard on the page of its datacenter. */
 export const gapForms = ["schedule", "retention", "destination", "channel"] as const;
 export type GapForm = (typeof gapForms)[number];

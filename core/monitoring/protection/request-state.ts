@@ -4,7 +4,7 @@ import type { Settings, Stored } from "./protection.ts";
 
 const flattenSettingRows = (settings: Settings): Stored[] => Object.values(settings).flat();
 
-/** Another row or another version is another text. Never empty: only requests of old versions have an empty state. */
+/** The text changes with any row or version. It is never empty: only requests of old versions have an empty state. */
 export const encodeRowVersions = (rows: readonly Stored[]): string =>
   rows
     .map(({ id, updatedAt }) => `${id}@${updatedAt}`)

@@ -11,7 +11,7 @@ import type { ProtectionStore } from "./store.ts";
 export type ProtectionService = ReturnType<typeof createProtectionService>;
 type Status = Datacenter & Pick<State, "lastGood" | "lastProven" | "objectiveMinutes">;
 
-/** The five facts of datacenters, and the gaps that are not needed. */
+/** The five safeguards of datacenters, and the marks of those that aren't needed. */
 export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<Settings>;
@@ -52,7 +52,7 @@ export function createProtectionService(deps: {
 
   return {
     /**
-     * The five facts of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
+     * The five safeguards of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
      * datacenter whose cluster was just removed has none.
      */
     async readSafeguards(statuses: readonly Status[]): Promise<Fact[][]> {
@@ -79,7 +79,7 @@ export function createProtectionService(deps: {
       });
     },
 
-    /** @param by null: the gap counts again. @returns whether it was marked before. */
+    /** @param by null: the safeguard is needed again. @returns whether it was marked before. */
     async mark(
       { clusterId, fact }: { clusterId: string; fact: FactName },
       by: Omit<NotNeeded, "at"> | null,

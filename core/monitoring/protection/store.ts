@@ -17,7 +17,7 @@ const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiv
 const marksKey = "gaps-not-needed";
 const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
 const storedMarks = defineStoredJson("the protections that are marked as not needed", marks);
-/** The gaps that are not needed, by cluster ID. */
+/** The safeguards that are marked as not needed, by cluster ID. */
 export type Marks = z.infer<typeof marks>;
 
 export type LatestRun = { state: RunState; dueAt: Date };

@@ -38,7 +38,9 @@ export function findWeakenings(before: Settings, after: Settings, now: Date): We
   const remaining = new Set([...after.destinations, ...after.channels].map(({ id }) => id));
   return before.clusters.flatMap(({ id: clusterId }) => {
     const clusterRows = rows.filter((row) => (row.clusterId ?? clusterId) === clusterId);
-    return [...new Set(["", ...clusterRows.flatMap((row) => row.datacenter ?? [])])].flatMap((datacenter) => {
+    return [
+      ...new Set(["", ...clusterRows.map((row) => row.datacenter).filter((name) => name !== null)]),
+    ].flatMap((datacenter) => {
       const dc = { clusterId, datacenter };
       const textsByTopic = compare(
         resolveProtection(before, dc),
@@ -47,7 +49,7 @@ export function findWeakenings(before: Settings, after: Settings, now: Date): We
         now,
       );
       return (Object.keys(textsByTopic) as (keyof Protection)[]).flatMap((topic) =>
-        (textsByTopic[topic] ?? []).flatMap((text) => (text === false ? [] : [{ ...dc, topic, text }])),
+        (textsByTopic[topic] ?? []).filter((text) => text !== false).map((text) => ({ ...dc, topic, text })),
       );
     });
   });

@@ -12,7 +12,8 @@ export async function findAbandoned(
   const snapshot = await deps.store.taken(dc, snapshotId);
   if (snapshot === undefined) return null;
   const fall = (await deps.store.withFindings(dc))
-    .flatMap(({ proof }) => proof ?? [])
+    .map(({ proof }) => proof)
+    .filter((proof) => proof !== null)
     .find(
       ({ raftIndex, laterIndex, foundAt }) => laterIndex < raftIndex && new Date(foundAt) <= snapshot.takenAt,
     );

@@ -1,4 +1,4 @@
-// A snapshot shows an accident if it is a wreck, or if going back has returned records of a loss that it shows.
+// A snapshot shows an accident if it is depleted or has lost all keys, or if going back has returned records of a loss that it shows.
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   hasReturnedRecords,
@@ -17,7 +17,7 @@ export type AccidentDeps = IndexDeps &
     /** The warning and critical losses that nobody has marked as intended, and that hadn't ended before this time. */
     lossesSince: (at: Date, dc: Datacenter) => Promise<readonly LossOutline[]>;
   };
-type LaterSnapshot = TakenSnapshot & { isWreck: boolean };
+type LaterSnapshot = TakenSnapshot & { isDepleted: boolean };
 
 /** The snapshot from before the latest loss that this one shows, and whose records have returned in the later data. */
 async function findBeforeLoss(
@@ -60,12 +60,12 @@ export async function findBeforeAccident(
   const counts = (await deps.readRecordCounts(snapshot.id)) ?? {};
   const laterCounts = (await deps.readRecordCounts(later.id)) ?? {};
   // After a cleanup, both can be depleted, and the earlier one is then an ordinary snapshot.
-  const isAsDepleted = later.isWreck && counts.keys !== 0 && !isRefilled(counts, laterCounts);
+  const isAsDepleted = later.isDepleted && counts.keys !== 0 && !isRefilled(counts, laterCounts);
   return isAsDepleted ? null : findComplete(deps, dc, snapshot);
 }
 
 /**
- * Whether people may have written something during an accident, such as a hotfix or a revocation. A wreck that doesn't
+ * Whether people may have written something during an accident, such as a hotfix or a revocation. A depleted snapshot that doesn't
  * continue the earlier history, such as that of empty new servers, never counts.
  * @param until the time of the next snapshot that is judged
  */

@@ -41,7 +41,7 @@ export function judgeOutageEnding(
   const snapshotId = pickMostAdvancedSnapshot(snapshots)?.id ?? null;
   const hasNewerStale = pickNewerStaleSnapshot(snapshots) !== null;
   const nothing: Ending = { offer: null, snapshotId, forkIndex: null, mayHaveDropped: false };
-  // Without a newer stale snapshot, `rebuilt.ts` already offers the right one.
+  // Without a newer stale snapshot, `status/rebuilt.ts` already offers the right one.
   if (oldIds.length === 0) return hasNewerStale ? { ...nothing, offer: "new_servers" } : nothing;
   const returned = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
   const standing = judgeSurvivors(returned, snapshots);

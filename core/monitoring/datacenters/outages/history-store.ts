@@ -56,7 +56,7 @@ export function createHistoryStore({ prisma }: Database) {
       }));
   }
 
-  const restorable = async (outage: OutageKey, id: string): Promise<RaftSnapshot | null> =>
+  const findRestorableSnapshot = async (outage: OutageKey, id: string): Promise<RaftSnapshot | null> =>
     (await listRaftSnapshots(outage, { id }))[0] ?? null;
 
   async function findLatestGoodSnapshot(outage: OutageKey, side: "<=" | ">"): Promise<RaftSnapshot | null> {
@@ -67,7 +67,7 @@ export function createHistoryStore({ prisma }: Database) {
       outage.datacenter,
       outage.since,
     );
-    return row === undefined ? null : restorable(outage, row.id);
+    return row === undefined ? null : findRestorableSnapshot(outage, row.id);
   }
 
   async function listTakenSnapshots(
@@ -122,7 +122,7 @@ export function createHistoryStore({ prisma }: Database) {
         where: { appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
         select: { clusterId: true, datacenter: true, snapshotId: true, appliedAt: true },
       }),
-    restorable,
+    restorable: findRestorableSnapshot,
     goodAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
     async readOutageSnapshots(
       outage: OutageKey & { serverIds: readonly string[] },

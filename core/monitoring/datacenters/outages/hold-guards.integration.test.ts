@@ -101,7 +101,7 @@ it.each<[string, Story, string[]]>([
       });
     if (restoredId) await restore("r-1", restoredId, null);
     if (rollbackId) await restore("r-2", rollbackId, "r-1");
-    const holdOf = await withOutageHolds(async () => () => null, { store, clock })(dc1);
-    expect(Object.keys(rows).filter((id) => holdOf(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
+    const getHold = await withOutageHolds(async () => () => null, { store, clock })(dc1);
+    expect(Object.keys(rows).filter((id) => getHold(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
   },
 );

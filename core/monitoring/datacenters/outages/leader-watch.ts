@@ -27,7 +27,7 @@ const autopilotLagMs = 10_000;
 export function createLeaderWatch({ store, clock }: OfferDeps) {
   const watches = new Map<string, Watched>();
 
-  async function load(reading: LeaderReading): Promise<Watched> {
+  async function loadWatchState(reading: LeaderReading): Promise<Watched> {
     const before = watches.get(toScopeKey(reading));
     const snapshot = await store.endedBefore(reading, clock.seenMs());
     const isSame = before !== undefined && before.snapshot?.id === snapshot?.id;
@@ -51,7 +51,7 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
         indexAskedMs !== undefined && (raftIndex ?? 0) < Math.min(snapshot?.raftIndex ?? 0, soundIndex);
       const cachedWatch = watches.get(toScopeKey(reading));
       const watched =
-        cachedWatch?.sinceMs === sinceMs && !isLow(cachedWatch) ? cachedWatch : await load(reading);
+        cachedWatch?.sinceMs === sinceMs && !isLow(cachedWatch) ? cachedWatch : await loadWatchState(reading);
       const { snapshot, knownMs, lowChecks } = watched;
       if (snapshot === undefined || indexAskedMs === undefined || !isLow(watched)) {
         lowChecks.clear();

@@ -63,14 +63,14 @@ export async function listOutageSnapshotIds(
   scope?: Scope,
 ): Promise<Set<string | undefined>> {
   const outages = await deps.store.list(toDatacenter(scope));
-  const heldIds = new Set<string | undefined>(
+  const keptIds = new Set<string | undefined>(
     (await listOpenOffers(deps, outages)).map(({ snapshotId }) => snapshotId),
   );
   for (const outage of outages.filter(isOpen)) {
     const snapshots = await deps.store.readOutageSnapshots(outage);
-    heldIds.add(snapshots.good?.id).add(pickNewerStaleSnapshot(snapshots)?.id);
+    keptIds.add(snapshots.good?.id).add(pickNewerStaleSnapshot(snapshots)?.id);
   }
-  return heldIds;
+  return keptIds;
 }
 
 /**
@@ -83,12 +83,12 @@ export const keepsSnapshots = (proof: Proof | null | undefined): boolean => proo
 export const withOutageHolds =
   (readLossHolds: ReadHolds, deps: OfferDeps): ReadHolds =>
   async (scope) => {
-    const heldIds = await listOutageSnapshotIds(deps, scope);
+    const keptIds = await listOutageSnapshotIds(deps, scope);
     for (const { snapshotId, proof } of await listRecentlyOfferedOutages(deps, scope))
-      if (keepsSnapshots(proof)) heldIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
-    const lossHoldOf = await readLossHolds(scope);
+      if (keepsSnapshots(proof)) keptIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
+    const getLossHold = await readLossHolds(scope);
     return (dc, snapshot) => {
-      const hold = lossHoldOf(dc, snapshot);
-      return hold !== "loss" && heldIds.has(snapshot.id) ? "outage" : hold;
+      const hold = getLossHold(dc, snapshot);
+      return hold !== "loss" && keptIds.has(snapshot.id) ? "outage" : hold;
     };
   };

@@ -115,7 +115,7 @@ it("an outage that ended with all old IDs still gets an offer, of its newer stal
   ]);
 });
 
-it("the good snapshot of an outage doesn't replace an earlier one, because it can be a wreck", async () => {
+it("the good snapshot of an outage doesn't replace an earlier one, because it can be depleted", async () => {
   const { store, tracker, check, offeredIds } = await openScene();
   await check({ state: "no_leader" });
   await check({ state: "ok" });

@@ -61,21 +61,21 @@ export async function isExplained(
     return true;
   const until = later.lostBy?.takenAt ?? new Date(later.takenAt.getTime() + later.durationMs);
   if (await store.hasRestoreBetween(dc, snapshot, until)) return true;
-  // `rebuilt.ts` deals with new servers until they have data.
+  // `status/rebuilt.ts` deals with new servers until they have data.
   if (later.hasData || later.serverIds.length === 0) return false;
   return (await store.formerAmong(later.serverIds, { ...dc, since: snapshot.takenAt })).length === 0;
 }
 
 /** The offers that one sighting leads to count as one time. */
-const countRecentSightings = (findings: readonly Outage[], seenMs: number): number =>
-  findings.filter(
+const countRecentSightings = (earlierOutages: readonly Outage[], seenMs: number): number =>
+  earlierOutages.filter(
     ({ proof, endedSeenAt }) =>
       proof?.followsOutage === false &&
       proof.newestSnapshotId === undefined &&
       seenMs - (endedSeenAt?.getTime() ?? 0) < recurringWithinMs,
   ).length;
 
-/** A stale or uploaded snapshot from the outage has all writes of the contradicted one, and more. A good one can be a wreck. */
+/** A stale or uploaded snapshot from the outage has all writes of the contradicted one, and more. A good one can be depleted. */
 async function findSnapshotToOffer(
   { store }: OfferDeps,
   snapshot: TakenSnapshot,
@@ -94,15 +94,18 @@ export async function saveProof(
   later: Sighting,
 ): Promise<void> {
   const { store, db, audit, clock } = deps;
-  const findings = await store.withFindings(dc);
-  const newer = findings.find(({ proof }) => proof !== null && later.newerIds?.includes(proof.snapshotId));
+  const earlierOutages = await store.withFindings(dc);
+  const newer = earlierOutages.find(
+    ({ proof }) => proof !== null && later.newerIds?.includes(proof.snapshotId),
+  );
   const outages = (await store.between(dc, snapshot.takenAt, later.takenAt)).filter(
     (outage) => newer === undefined && outage.proof === null && !hasGoneBackFurther(outage, later),
   );
   const outage = outages.findLast(({ offer }) => offer !== null) ?? outages[0];
   const { followsOutage, isRecurring } = newer?.proof ?? {
     followsOutage: outage !== undefined,
-    isRecurring: outage === undefined && countRecentSightings(findings, clock.seenMs()) >= recurringAfter,
+    isRecurring:
+      outage === undefined && countRecentSightings(earlierOutages, clock.seenMs()) >= recurringAfter,
   };
   const proof: Proof = {
     snapshotId: snapshot.id,

@@ -40,7 +40,7 @@ export function createOutages(deps: Deps) {
   const { store, clusters, clock, log } = deps;
   const tracker = createOutageTracker(deps);
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
-  const asking = createOneJobPerKey();
+  const quorumRequests = createOneJobPerKey();
   let isStopped = false;
 
   function getCachedQuorum(health: Health, maxAgeMs = quorumKeptMs): Quorum | null {
@@ -50,7 +50,7 @@ export function createOutages(deps: Deps) {
       : null;
   }
 
-  async function ask(health: Health): Promise<void> {
+  async function readAndCacheQuorum(health: Health): Promise<void> {
     const quorum = await readQuorum(
       await clusters.client(health.clusterId),
       health.datacenter,
@@ -62,7 +62,7 @@ export function createOutages(deps: Deps) {
 
   /** Callers join a request that is running. */
   function askServers(health: Health): Promise<void> {
-    return asking.startUnlessBusy(toScopeKey(health), () => ask(health));
+    return quorumRequests.startUnlessBusy(toScopeKey(health), () => readAndCacheQuorum(health));
   }
 
   async function runRound(): Promise<void> {
@@ -175,7 +175,10 @@ export function createOutages(deps: Deps) {
       (live !== undefined && isAccidentVisibleLive(deps, dc, offeredId, live, clock.seenMs())),
     /** The time of the latest proof whose offer is still open. */
     async findWentBackTime(dc: Datacenter): Promise<Date | null> {
-      const times = (await store.list(dc)).flatMap(({ proof }) => (proof ? Date.parse(proof.foundAt) : []));
+      const times = (await store.list(dc))
+        .map(({ proof }) => proof)
+        .filter((proof) => proof !== null)
+        .map(({ foundAt }) => Date.parse(foundAt));
       return times.length === 0 ? null : new Date(Math.max(...times));
     },
     restoresFromOffers: (since: Date) => listRestoresFromOffers(deps, since),

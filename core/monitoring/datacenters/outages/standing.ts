@@ -35,10 +35,11 @@ const filterTakenFromAddress = (snapshots: readonly RaftSnapshot[], address: str
 /** One current survivor is enough, because raft prefers the longer log in an election. */
 export function judgeSurvivors(survivors: readonly Survivor[], snapshots: OutageSnapshots): Standing {
   const neededIndex = pickMostAdvancedSnapshot(snapshots)?.raftIndex ?? 0;
-  const indexes = survivors.flatMap(
-    ({ index, httpAddress }) =>
-      index ?? filterTakenFromAddress(snapshots.stale, httpAddress)[0]?.raftIndex ?? [],
-  );
+  const indexes = survivors
+    .map(
+      ({ index, httpAddress }) => index ?? filterTakenFromAddress(snapshots.stale, httpAddress)[0]?.raftIndex,
+    )
+    .filter((index) => index !== undefined);
   if (indexes.some((index) => index >= neededIndex)) return "current";
   return indexes.length > 0 && indexes.length === survivors.length ? "behind" : "unknown";
 }
@@ -48,9 +49,9 @@ export function judgeSurvivors(survivors: readonly Survivor[], snapshots: Outage
  * a fork that is too high, a later hotfix would look like an old value.
  */
 export function computeForkIndex(survivors: readonly Survivor[], { stale }: OutageSnapshots): number | null {
-  const indexes = survivors.flatMap(
-    ({ index, httpAddress }) => index ?? filterTakenFromAddress(stale, httpAddress).at(-1)?.raftIndex ?? [],
-  );
+  const indexes = survivors
+    .map(({ index, httpAddress }) => index ?? filterTakenFromAddress(stale, httpAddress).at(-1)?.raftIndex)
+    .filter((index) => index !== undefined);
   return indexes.length > 0 && indexes.length === survivors.length ? Math.max(...indexes) : null;
 }
 

@@ -37,13 +37,13 @@ export function createOutageTracker(deps: TrackerDeps) {
   const { store, health, clusters, clock } = deps;
   const leaders = createLeaderWatch(deps);
   /** The datacenters whose leader seems to be below their latest snapshot, until another check settles it. */
-  const doubtful = new Set<string>();
+  const doubtfulDatacenters = new Set<string>();
   /** While all is well, tracking needs no query. */
   let mayHaveRows = true;
   const { inTurn } = createTurns();
 
   /** Having been seen during the outage doesn't make a server old: new ones respond before their first election, too. */
-  async function settle(outage: Outage, reading: Reading): Promise<void> {
+  async function endOutage(outage: Outage, reading: Reading): Promise<void> {
     // Without operator:read, only the next good snapshot shows which servers have the leader.
     const ids = (await store.goodAfter(outage))?.serverIds ?? (reading.servers && reading.serverIds);
     if (ids === undefined) return;
@@ -54,7 +54,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     const oldIds = ids.filter((id) => formerIds.includes(id));
     const ending = judgeOutageEnding({ ...outage, serverIds }, oldIds, snapshots, reading.consulVersion);
     // An open outage keeps its snapshots.
-    if (ending.offer === null && doubtful.has(toScopeKey(outage))) return;
+    if (ending.offer === null && doubtfulDatacenters.has(toScopeKey(outage))) return;
     // After an earlier outage has gone back, the servers' indexes are from another history than the snapshot's.
     const earlier = await store.between(
       outage,
@@ -104,7 +104,7 @@ export function createOutageTracker(deps: TrackerDeps) {
       else if (isOpen(outage) && reading !== undefined) {
         const hasEnded =
           reading.state === "ok" || (await findGoodSnapshotSince(outage.since, reading)) !== null;
-        if (hasEnded) await settle(outage, reading);
+        if (hasEnded) await endOutage(outage, reading);
         else {
           openKeys.add(toScopeKey(outage));
           await noteLeaderless(outage, reading);
@@ -118,9 +118,9 @@ export function createOutageTracker(deps: TrackerDeps) {
     if (await isExplained(deps, dc, snapshot, later)) return;
     // The outage ends first, because only it knows the fork.
     const reading = health.lastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
-    doubtful.delete(toScopeKey(dc));
+    doubtfulDatacenters.delete(toScopeKey(dc));
     for (const outage of await store.between(dc, snapshot.takenAt, later.takenAt))
-      if (reading !== undefined && isOpen(outage)) await settle(outage, reading);
+      if (reading !== undefined && isOpen(outage)) await endOutage(outage, reading);
     mayHaveRows = true;
     await saveProof(deps, dc, snapshot, later);
     await store.removeEndedBefore(new Date(clock.seenMs() - keptMs));
@@ -135,8 +135,8 @@ export function createOutageTracker(deps: TrackerDeps) {
       takenAt: new Date(clock.nowMs()),
       durationMs: 0,
     };
-    if (below?.isCertain === false) doubtful.add(toScopeKey(reading));
-    else doubtful.delete(toScopeKey(reading));
+    if (below?.isCertain === false) doubtfulDatacenters.add(toScopeKey(reading));
+    else doubtfulDatacenters.delete(toScopeKey(reading));
     if (below?.isCertain && (await clusters.exists(reading.clusterId)))
       await recordProof(reading, below.snapshot, sighting);
   }
@@ -163,7 +163,7 @@ export function createOutageTracker(deps: TrackerDeps) {
       inTurn(() => recordProof(dc, snapshot, later)),
     onSnapshot: leaders.onSnapshot,
     isBackBelow: leaders.isBackBelow,
-    isInDoubt: (dc: Datacenter): boolean => doubtful.has(toScopeKey(dc)),
+    isInDoubt: (dc: Datacenter): boolean => doubtfulDatacenters.has(toScopeKey(dc)),
     addSurvivors: (dc: Datacenter, running: readonly Survivor[]): Promise<void> =>
       inTurn(() => addSurvivors(dc, running)),
   };

@@ -105,7 +105,7 @@ it.each<[string, State[], string[], string[]]>([
   },
 );
 
-it("the index of empty servers is no fork of the file that they got", async () => {
+it("the raft index of empty servers isn't used as the fork index of the file that was restored onto them", async () => {
   const outage = { ...dc1, since: daysAgo(5.5) };
   const { store } = await judgeInTurn([replay(complete), empty, restored(night)], allIds, {
     async afterFirst(scene) {

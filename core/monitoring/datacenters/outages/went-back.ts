@@ -9,7 +9,7 @@ import { findComplete, isRefilled } from "./wrecks.ts";
 type Prove = (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting) => Promise<void>;
 
 /**
- * Compares a new snapshot with the latest one that had ended before it began, and calls `prove` for each snapshot whose
+ * Compares a new snapshot with the latest one that had ended before it began, and calls `recordProof` for each snapshot whose
  * writes the datacenter has lost by going back, newest first.
  *
  * A repair goes back on purpose, and can lose the writes of several snapshots. A password is rotated at 01:00, a script
@@ -21,31 +21,31 @@ export async function judgeHistory(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshotId: string,
-  prove: Prove,
+  recordProof: Prove,
 ): Promise<void> {
   const { store } = deps;
   const taken = await store.taken(dc, snapshotId);
   const previous = taken && (await store.endedBefore(dc, taken.seenMs));
   if (taken === undefined || previous === undefined) return;
   const readCountsOrEmpty = async ({ id }: TakenSnapshot) => (await deps.readRecordCounts(id)) ?? {};
-  const now = await readCountsOrEmpty(taken);
+  const newCounts = await readCountsOrEmpty(taken);
   const direct = await compareSnapshots(deps, previous, taken);
-  // Finding a wreck reads the counts of a month, which an ordinary snapshot doesn't need.
-  if (!direct?.wentBack && !isRefilled(await readCountsOrEmpty(previous), now)) return;
+  // Checking for depletion reads the counts of a month, which an ordinary snapshot doesn't need.
+  if (!direct?.wentBack && !isRefilled(await readCountsOrEmpty(previous), newCounts)) return;
 
-  const isWreck = (await findComplete(deps, dc, taken)) !== null;
-  const later = { ...taken, isWreck, hasData: !isWreck && now.keys !== 0 };
+  const isDepleted = (await findComplete(deps, dc, taken)) !== null;
+  const later = { ...taken, isDepleted, hasData: !isDepleted && newCounts.keys !== 0 };
 
   /** @param newer the snapshots of the accidents after this snapshot, newest first */
-  async function judge(snapshot: TakenSnapshot, newer: readonly TakenSnapshot[]): Promise<void> {
+  async function judgeSnapshot(snapshot: TakenSnapshot, newer: readonly TakenSnapshot[]): Promise<void> {
     const comparison = snapshot === previous ? direct : await compareSnapshots(deps, snapshot, later);
     const sighting = { ...later, highestFork: comparison?.highestFork, newerIds: newer.map(({ id }) => id) };
     const { keys } = await readCountsOrEmpty(snapshot);
     const beforeId = await findBeforeAccident(deps, dc, snapshot, later);
     if (beforeId === null) {
       const isRepaired =
-        comparison !== null && newer.length > 0 && !isWreck && isFull(now.keys ?? 0, keys ?? 0);
-      if (comparison?.wentBack) await prove(dc, snapshot, sighting);
+        comparison !== null && newer.length > 0 && !isDepleted && isFull(newCounts.keys ?? 0, keys ?? 0);
+      if (comparison?.wentBack) await recordProof(dc, snapshot, sighting);
       else if (isRepaired) await store.withdraw(dc, snapshot.id);
       return;
     }
@@ -60,12 +60,12 @@ export async function judgeHistory(
       comparison?.wentBack && before && (await hasOwnWrites(deps, dc, { before, snapshot, until }));
     if (isOffered) {
       const lostBy = next && (await compareSnapshots(deps, snapshot, next))?.wentBack ? next : undefined;
-      await prove(dc, snapshot, { ...sighting, showsAccident: true, lostBy });
+      await recordProof(dc, snapshot, { ...sighting, showsAccident: true, lostBy });
     }
     // The complete snapshot is found by the wall clock, which may have been set back.
-    if (before && !newer.some(({ id }) => id === beforeId)) await judge(before, [...newer, snapshot]);
+    if (before && !newer.some(({ id }) => id === beforeId)) await judgeSnapshot(before, [...newer, snapshot]);
     // This comes last, so that an open alert always has an offer.
     if (!isOffered) await store.withdraw(dc, snapshot.id);
   }
-  await judge(previous, []);
+  await judgeSnapshot(previous, []);
 }

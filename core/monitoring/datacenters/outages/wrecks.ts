@@ -1,4 +1,4 @@
-// A wreck is a snapshot that is depleted, or that has lost all keys. Snapkeep takes one after each large loss.
+// Here, a snapshot that has lost all keys also counts as depleted. Snapkeep takes one after each large loss.
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { isLargeFall } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -16,12 +16,12 @@ export type WreckDeps = {
 /** A datacenter that only serves the catalog can have a year of snapshots without keys. */
 const keylessMax = 500;
 
-/** Whether the later counts have far more records, as after a restore over a wreck. */
+/** Whether the later counts have far more records, as after a restore over depleted data. */
 export const isRefilled = (earlier: RecordCounts, later: RecordCounts): boolean =>
   (earlier.keys === 0 && (later.keys ?? 0) > 0) ||
   ["keys", "acl", "config"].some((name) => isLargeFall(later[name] ?? 0, earlier[name] ?? 0));
 
-/** @returns the ID of the last complete snapshot before a wreck. null: this snapshot is no wreck. */
+/** @returns the ID of the last complete snapshot before a depleted one. null: this snapshot isn't depleted. */
 export async function findComplete(
   { store, findToRestore, readRecordCounts }: WreckDeps,
   dc: Datacenter,
