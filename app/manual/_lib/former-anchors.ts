@@ -40,6 +40,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/datacenters.md#the-selected-snapshot": ["the-picked-snapshot"],
   "docs/datacenters.md#lost-writes": ["after-an-outage"],
   "docs/datacenters.md#the-overview": ["the-fleet"],
+  "docs/dead-server.md#last-resort-an-archive-from-a-data-folder": ["an-archive-from-a-dead-server"],
   "docs/destinations.md#encryption": ["protect-copies-encryption-and-object-lock"],
   "docs/destinations.md#wrong-location": ["on-hold"],
   "docs/disaster-recovery.md#disaster-recovery": [
