@@ -1,6 +1,6 @@
 import { isCutValue } from "#core/engine/archive/contents-index/index.ts";
 import { decodeVirtualIp, formatServicePorts, type RecordKind } from "#core/engine/archive/contract.ts";
-import { type FieldValue, type RecordFields, toPlainJson } from "#core/engine/archive/index.ts";
+import { type FieldValue, isFields, type RecordFields, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { formatBytes } from "./numbers.ts";
 import type { Row } from "./table.ts";
@@ -52,13 +52,13 @@ export function toRecordRow(kind: RecordKind, { identity, fields }: ShownRecord)
 function getColumnValue(fields: FieldValue, path: string): FieldValue | undefined {
   const service = getNestedField(fields, ["Service"]);
   // For a service with several ports, the original field is 0.
-  if (path === "Service.Port" && isMap(service)) return formatServicePorts(service);
+  if (path === "Service.Port" && isFields(service)) return formatServicePorts(service);
   return getNestedField(fields, path.split("."));
 }
 
 function getNestedField(fields: FieldValue, path: readonly string[]): FieldValue | undefined {
   let value: FieldValue | undefined = fields;
-  for (const name of path) value = isMap(value) ? value[name] : undefined;
+  for (const name of path) value = isFields(value) ? value[name] : undefined;
   return value;
 }
 
@@ -75,15 +75,9 @@ function toText(value: FieldValue): string {
   if (typeof value === "string") return value;
   if (value instanceof Uint8Array) return decodeVirtualIp(value) ?? JSON.stringify(toPlainJson(value));
   if (Array.isArray(value) && value.length > 0) {
-    const items = value.map((item: FieldValue) => (isMap(item) ? (item.Name ?? item.ID) : item));
+    const items = value.map((item: FieldValue) => (isFields(item) ? (item.Name ?? item.ID) : item));
     if (items.every((item) => typeof item === "string")) return items.join(", ");
   }
   if (Array.isArray(value) && value.length === 0) return "-";
   return JSON.stringify(toPlainJson(value));
-}
-
-function isMap(value: FieldValue | undefined): value is { readonly [name: string]: FieldValue } {
-  return (
-    typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
-  );
 }

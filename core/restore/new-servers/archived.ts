@@ -1,4 +1,5 @@
 import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
+import { isFields } from "#core/engine/archive/index.ts";
 
 /** The record types that `addRecord` needs. */
 export const archivedKinds = ["node", "service", "session", "acl-policy", "acl-role", "acl-token"] as const;
@@ -75,6 +76,4 @@ function getIdentityDatacenters(fields: RecordFields): string[][] {
 
 const toText = (value: FieldValue | undefined): string => (typeof value === "string" ? value : "");
 const toList = (value: FieldValue | undefined): readonly FieldValue[] => (Array.isArray(value) ? value : []);
-const isMap = (value: FieldValue | undefined): value is RecordFields =>
-  typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-const toMap = (value: FieldValue | undefined): RecordFields => (isMap(value) ? value : {});
+const toMap = (value: FieldValue | undefined): RecordFields => (isFields(value) ? value : {});

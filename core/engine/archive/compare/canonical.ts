@@ -1,6 +1,8 @@
 // Gives all records with the same meaning the same text. Browser-safe.
+
+import { isFields } from "../records/msgpack-reader.ts";
 import { type FieldValue, type RecordFields, zeroTime } from "../records/visitor.ts";
-import { type FieldOwner, isDerivedField, isForeignField, isMap } from "./derived-fields.ts";
+import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
 import { classifyNestedNames, isOptionalBlock, type Names } from "./names.ts";
 
 export type CanonicalRecord = {
@@ -102,7 +104,7 @@ function serializeObject(writer: Writer, value: Exclude<FieldValue, null>, names
     }
     return hex;
   }
-  if (isMap(value)) {
+  if (isFields(value)) {
     let text = "{";
     for (const name of sortFieldNames(value)) {
       text += serializeField(writer, name, value[name] ?? null, names);
@@ -129,7 +131,7 @@ export function isPairs(value: FieldValue): boolean {
 }
 
 function isPair(key: FieldValue | undefined, value: FieldValue | undefined): boolean {
-  return isMap(key) || (isNumber(key) && !isNumber(value));
+  return isFields(key) || (isNumber(key) && !isNumber(value));
 }
 
 function isNumber(value: FieldValue | undefined): boolean {

@@ -1,3 +1,4 @@
+import { isFields } from "../records/msgpack-reader.ts";
 import type { FieldValue, RecordKind } from "../records/visitor.ts";
 import { type DerivedField, derivedFields, derivedRecords } from "./derived.ts";
 
@@ -74,14 +75,8 @@ export function isForeignField(
   fields: { readonly [name: string]: FieldValue },
 ): boolean {
   return (
-    ((owner.kind === "service" && isMap(fields.Service)) ||
-      (owner.kind === "check" && isMap(fields.Check))) &&
+    ((owner.kind === "service" && isFields(fields.Service)) ||
+      (owner.kind === "check" && isFields(fields.Check))) &&
     nodeFields.has(name)
-  );
-}
-
-export function isMap(value: FieldValue | undefined): value is { readonly [name: string]: FieldValue } {
-  return (
-    typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
   );
 }

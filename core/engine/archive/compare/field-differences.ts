@@ -1,10 +1,11 @@
 // Finds the fields of a record that differ. Browser-safe. Works on redacted and complete fields.
 import { diffArrays } from "diff";
+import { isFields } from "../records/msgpack-reader.ts";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
 import { isRedactedValue } from "../redaction/redacted-value.ts";
 import { type FieldPosition, isPairs, toCanonicalField } from "./canonical.ts";
 import type { FieldDifference } from "./contract.ts";
-import { type FieldOwner, isDerivedField, isForeignField, isMap } from "./derived-fields.ts";
+import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
 import { classifyNestedNames } from "./names.ts";
 
 /** Longer lists, and lists with more changed items, are reported as a whole. */
@@ -60,7 +61,7 @@ function diffValues(
   }
   const foundBefore = walk.found.length;
   const below = toInnerPosition(position);
-  if (isMap(before) && isMap(after) && !isRedactedValue(before) && !isRedactedValue(after)) {
+  if (isFields(before) && isFields(after) && !isRedactedValue(before) && !isRedactedValue(after)) {
     diffMaps(walk, below, before, after);
   } else if (isPlainList(before) && isPlainList(after)) {
     diffLists(walk, { ...below, names: below.names === "keys" ? "fields" : below.names }, before, after);

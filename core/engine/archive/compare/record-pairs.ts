@@ -2,10 +2,10 @@
 // new one exists.
 
 import { getListField, getMapField, getTextField } from "../records/identity.ts";
+import { isFields } from "../records/msgpack-reader.ts";
 import type { OtherRecord, RecordFields } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
 import { globalManagement, hasPolicy } from "./derived.ts";
-import { isMap } from "./derived-fields.ts";
 
 /** Records that exist on only one side. */
 export type Unpaired = {
@@ -82,7 +82,7 @@ function pairLegacyIntentions({ onlyBefore, onlyAfter }: Unpaired): ExplainedRec
   for (const entry of filterByKind(onlyAfter, "config-entry")) {
     if (getTextField(entry.fields, "Kind") !== "service-intentions") continue;
     const fields = getMapField(entry.fields, "Entry");
-    const sources = getListField(fields, "Sources").filter(isMap);
+    const sources = getListField(fields, "Sources").filter(isFields);
     const migratedIntentions = sources.flatMap((source) => {
       const intention = before.get(getTextField(source, "LegacyID"));
       return intention !== undefined && isSource(intention.fields, source, getTextField(fields, "Name"))

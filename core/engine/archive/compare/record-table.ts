@@ -1,10 +1,10 @@
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import { isFields } from "../records/msgpack-reader.ts";
 import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
 import { classifyKindChurn, type RecordSide } from "./contract.ts";
-import { isMap } from "./derived-fields.ts";
 import { hasSameBytes } from "./same-bytes.ts";
 import { findNodeVersion } from "./server-versions.ts";
 
@@ -181,7 +181,7 @@ function computeDigest(record: OtherRecord): string {
 /** Services, checks and config entries have their own indexes besides those of the outer record. */
 function findModifyIndex(fields: RecordFields): number | null {
   for (const part of [fields.Service, fields.Check, fields.Entry, fields.State, fields]) {
-    const index: FieldValue | undefined = isMap(part) ? part.ModifyIndex : undefined;
+    const index: FieldValue | undefined = isFields(part) ? part.ModifyIndex : undefined;
     if (typeof index === "number") {
       return index;
     }

@@ -1,8 +1,9 @@
 import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
+import { isFields } from "#core/engine/archive/index.ts";
 import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
-import { isMap, toTextOrEmpty } from "./snapshot-facts.ts";
+import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** How many records of a kind are searched. The rest is assumed to be similar. */
 const recordsMax = 20_000;
@@ -175,17 +176,17 @@ function toPathRoot(kind: RecordKind, fields: RecordFields): FieldValue {
 }
 
 function formatServiceInstance({ Service: service, Node: node }: RecordFields): string {
-  return `${isMap(service) ? toTextOrEmpty(service.ID) : ""} on ${toTextOrEmpty(node)}`;
+  return `${isFields(service) ? toTextOrEmpty(service.ID) : ""} on ${toTextOrEmpty(node)}`;
 }
 
 function isPathSet(value: FieldValue | undefined, path: readonly string[]): boolean {
   const [name, ...rest] = path;
   if (name === undefined) return isSet(value);
   if (Array.isArray(value)) return value.some((item) => isPathSet(item, path));
-  if (!isMap(value)) return false;
+  if (!isFields(value)) return false;
   if (name in value) return isPathSet(value[name], rest);
   // A map from users' names to similar items, such as the subsets of a resolver.
-  return Object.values(value).some((item) => isMap(item) && name in item && isPathSet(item[name], rest));
+  return Object.values(value).some((item) => isFields(item) && name in item && isPathSet(item[name], rest));
 }
 
 /** Go writes all fields, so a field with only empty values was never set. */
@@ -193,5 +194,5 @@ function isSet(value: FieldValue | undefined): boolean {
   if (value === undefined || value === null || value === "" || value === false) return false;
   if (value === 0 || value === 0n) return false;
   if (Array.isArray(value)) return value.length > 0;
-  return !isMap(value) || Object.values(value).some(isSet);
+  return !isFields(value) || Object.values(value).some(isSet);
 }

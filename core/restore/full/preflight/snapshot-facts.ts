@@ -93,12 +93,6 @@ export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: num
   return typeof expires === "string" && expires !== zeroTime && Date.parse(expires) <= nowMs;
 }
 
-export function isMap(value: FieldValue | undefined): value is RecordFields {
-  return (
-    typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
-  );
-}
-
 export function toTextOrEmpty(value: FieldValue | undefined): string {
   return typeof value === "string" ? value : "";
 }

@@ -2,9 +2,10 @@ import { z } from "zod";
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
+import { isFields } from "#core/engine/archive/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { hasExpired, isMap, toTextOrEmpty } from "./snapshot-facts.ts";
+import { hasExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** A number of tokens or instances, and the names of their services. */
 const affected = z.object({ count: z.number(), names: z.array(z.string()) });
@@ -82,7 +83,7 @@ function extractWorkloads({ records, instances, agentNodes }: Outline, nowMs: nu
 /** Each intention with its effect. Since Consul 1.9, one config entry has all intentions of a destination. */
 function toIntentionKeys({ kind, identity, fields }: Outline["records"][number]): string[] {
   if (kind === "intention") return [`${identity} ${toTextOrEmpty(fields.Action)}`];
-  const sources = isMap(fields.Entry) ? toMapList(fields.Entry.Sources) : [];
+  const sources = isFields(fields.Entry) ? toMapList(fields.Entry.Sources) : [];
   return sources.map(({ Peer, Name, Action }) => [identity, Peer, Name, Action].map(toTextOrEmpty).join(" "));
 }
 
@@ -98,11 +99,11 @@ function describeTokenHolder({
     ({ TemplateName }) => TemplateName === "builtin/service",
   )?.TemplateVariables;
   const service =
-    toTextOrEmpty(identity?.ServiceName) || (isMap(variables) ? toTextOrEmpty(variables.Name) : "");
+    toTextOrEmpty(identity?.ServiceName) || (isFields(variables) ? toTextOrEmpty(variables.Name) : "");
   if (service !== "") return service;
   if (toTextOrEmpty(AuthMethod) !== "") return `logins with ${toTextOrEmpty(AuthMethod)}`;
   return toTextOrEmpty(Description).startsWith("Vault") ? "tokens from Vault" : "tokens from Nomad";
 }
 
 const toMapList = (value: RecordFields[string] | undefined): RecordFields[] =>
-  Array.isArray(value) ? value.filter(isMap) : [];
+  Array.isArray(value) ? value.filter(isFields) : [];
