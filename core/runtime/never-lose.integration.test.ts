@@ -25,8 +25,8 @@ beforeAll(async () => {
 });
 afterAll(() => consul?.stop());
 
-const told = fc.sample(stories, { numRuns: 1, unbiased: true }).flat();
-type Story = (typeof told)[number];
+const sampledStories = fc.sample(stories, { numRuns: 1, unbiased: true }).flat();
+type Story = (typeof sampledStories)[number];
 type Failure = { begun: string[]; cause: unknown };
 
 async function play(steps: Story): Promise<Failure | null> {
@@ -67,7 +67,7 @@ async function shrink(story: Story, first: Failure): Promise<Failure> {
 }
 
 describe("in any order of actions and faults, no archive is lost, every problem is reported, and work resumes", () => {
-  it.each((playsAll ? told : told.slice(0, 1)).map((steps) => ({ steps })))(
+  it.each((playsAll ? sampledStories : sampledStories.slice(0, 1)).map((steps) => ({ steps })))(
     "story %$",
     async ({ steps }) => {
       const failure = await play(steps);

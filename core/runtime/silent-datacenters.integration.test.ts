@@ -22,8 +22,8 @@ async function openFleet(sites: number, takesAtOnce: number) {
     await proxy.stop();
     await front.stop();
   });
-  const phaseOf = async (id: string) => (await snapkeep.snapshotRow(id))?.progress?.phase;
-  return { front, proxy, snapkeep, phaseOf };
+  const readPhase = async (id: string) => (await snapkeep.snapshotRow(id))?.progress?.phase;
+  return { front, proxy, snapkeep, phaseOf: readPhase };
 }
 
 function createGate() {
@@ -62,8 +62,10 @@ it("a stalled transfer lets users, schedules and unreachable datacenters pass in
   await snapkeep.beginTake({ datacenter: "site-04" });
   await snapkeep.waitForSnapshot(last.id);
 
-  const asked = proxy.requests.flatMap(({ url }) => /snapshot\?dc=([^&]*)/.exec(url)?.[1] ?? []);
-  expect(asked).toEqual(["site-01", "site-04", "site-03", "site-02"]);
+  const requestedDatacenters = proxy.requests.flatMap(
+    ({ url }) => /snapshot\?dc=([^&]*)/.exec(url)?.[1] ?? [],
+  );
+  expect(requestedDatacenters).toEqual(["site-01", "site-04", "site-03", "site-02"]);
   expect(await phaseOf(stalled)).toBe("streaming");
   gate.open();
   expect(await snapkeep.waitForSnapshot(stalled)).toMatchObject({ state: "verified" });
@@ -73,10 +75,10 @@ it("a datacenter gets its deletion check while four others don't send their list
   const { front, proxy, snapkeep } = await openFleet(5, 2);
   const hold = { kind: "hold", at: "answer", onHeld: () => undefined, until: createGate().opened } as const;
   await proxy.use(hold, { path: /^\/v1\/kv\/.*dc=site-0[1-4]/ });
-  const held = () => proxy.requests.filter(({ faults }) => faults.includes("hold"));
+  const listHeldRequests = () => proxy.requests.filter(({ faults }) => faults.includes("hold"));
   for (const datacenter of front.names.slice(0, 4)) await snapkeep.take({ datacenter });
   await snapkeep.runtime.summarize();
-  await expect.poll(held).toHaveLength(4);
+  await expect.poll(listHeldRequests).toHaveLength(4);
 
   await snapkeep.take({ datacenter: "site-05" });
   await snapkeep.runtime.summarize();

@@ -25,7 +25,7 @@ type Described = {
 const matchEndpoint = (method: string, path: string) => snapkeep.runtime.matchEndpoint(method, path);
 const document = () => snapkeep.runtime.openApi() as { paths: Record<string, Record<string, Described>> };
 const describedAs = (method: string, path: string) => document().paths[path]?.[method.toLowerCase()];
-const inputOf = (name: OperationName) => {
+const getInputSchema = (name: OperationName) => {
   const schema = snapkeep.runtime.operations[name].input as z.ZodType & { shape?: Record<string, unknown> };
   return Object.keys(schema.shape ?? {});
 };
@@ -65,7 +65,7 @@ describe("the JSON API", () => {
   it("accepts only path parameters of the operation", () => {
     for (const { path, operation } of endpoints) {
       for (const [, name = ""] of path.matchAll(/\{(\w+)\}/g))
-        expect(inputOf(operation), path).toContain(name);
+        expect(getInputSchema(operation), path).toContain(name);
     }
   });
 
@@ -98,15 +98,15 @@ describe("the OpenAPI document", () => {
 
   it("lists each input field of an endpoint's operation once, and its permission", () => {
     for (const { method, path, operation, bytes, status } of endpoints) {
-      const found = describedAs(method, path);
-      const body = found?.requestBody?.content["application/json"]?.schema.properties ?? {};
-      const named = [...(found?.parameters ?? []).map(({ name }) => name), ...Object.keys(body)];
-      const wanted = inputOf(operation).filter(
+      const description = describedAs(method, path);
+      const body = description?.requestBody?.content["application/json"]?.schema.properties ?? {};
+      const fieldNames = [...(description?.parameters ?? []).map(({ name }) => name), ...Object.keys(body)];
+      const wanted = getInputSchema(operation).filter(
         (name) => !(bytes?.requestType !== undefined && name === "bytes"),
       );
-      expect(named.sort(), `${method} ${path}`).toEqual(wanted.sort());
-      expect(found?.["x-permission"]).toBe(snapkeep.runtime.operations[operation].permission);
-      expect(Object.keys(found?.responses ?? {}).sort()).toEqual([String(status), "default"].sort());
+      expect(fieldNames.sort(), `${method} ${path}`).toEqual(wanted.sort());
+      expect(description?.["x-permission"]).toBe(snapkeep.runtime.operations[operation].permission);
+      expect(Object.keys(description?.responses ?? {}).sort()).toEqual([String(status), "default"].sort());
     }
   });
 

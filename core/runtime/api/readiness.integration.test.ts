@@ -74,13 +74,13 @@ it("a database that can't be written needs no restart, but one that hangs for tw
       return letsGo;
     });
   });
-  const asked = readiness.ready();
+  const pendingFaults = readiness.ready();
   expect(await readiness.alive()).toEqual([]);
   pass(121_000);
   expect(await readiness.alive()).toEqual(["The database has not responded for two minutes."]);
   release();
   await held;
-  expect(await asked).toEqual([]);
+  expect(await pendingFaults).toEqual([]);
   pass(6_000);
   expect(await readiness.alive()).toEqual([]);
 });

@@ -37,8 +37,8 @@ beforeAll(async () => {
 });
 afterAll(() => snapkeep?.remove());
 
-const silenceOf = async (id: string) =>
-  (await snapkeep.execute("silences.list", {})).silences.find((one) => one.id === id);
+const findSilence = async (id: string) =>
+  (await snapkeep.execute("silences.list", {})).silences.find((silence) => silence.id === id);
 
 it.each([
   ["viewer", /^ok/],
@@ -55,9 +55,9 @@ it.each([
 ])(
   "the metrics hide %s of dc1 from viewers of dc2. Its own viewers get that: %s",
   async (_, isShown, line) => {
-    const isShownIn = async (scope: typeof dc1) =>
+    const isShownToViewer = async (scope: typeof dc1) =>
       line.test((await snapkeep.runtime.metrics(userWith("viewer", scope), {})).text);
-    expect([await isShownIn(dc1), await isShownIn(dc2)]).toEqual([isShown, false]);
+    expect([await isShownToViewer(dc1), await isShownToViewer(dc2)]).toEqual([isShown, false]);
   },
 );
 
@@ -81,7 +81,7 @@ it.each([
   const { alarms } = await snapkeep.execute("alerts.list", {});
   const alerts = alarms.filter(({ condition }) => condition === "restore").map(({ id }) => id);
   const { id } = await snapkeep.execute("silences.create", { alerts, ...anHour }, caller);
-  expect((await silenceOf(id))?.places.map(({ datacenter }) => datacenter).sort()).toEqual(silenced);
+  expect((await findSilence(id))?.places.map(({ datacenter }) => datacenter).sort()).toEqual(silenced);
 });
 
 it.each([
@@ -91,5 +91,5 @@ it.each([
 ])("%s gets %s for ending a silence of dc1", async (_, outcome, caller) => {
   const { id } = await snapkeep.execute("silences.create", { ...dc1, ...anHour });
   expect(await refusal(snapkeep.execute("silences.end", { id }, caller))).toMatch(new RegExp(`^${outcome}`));
-  expect((await silenceOf(id)) === undefined).toBe(outcome === "ok");
+  expect((await findSilence(id)) === undefined).toBe(outcome === "ok");
 });

@@ -47,7 +47,7 @@ async function start(options: Partial<TestRuntimeOptions>): Promise<TestRuntime>
   return snapkeep;
 }
 
-const idleIn = ({ logLines }: TestRuntime): string[] =>
+const listIdleWorkers = ({ logLines }: TestRuntime): string[] =>
   workerNames.filter((name) => !logLines.some((line) => line.includes(`"worker":"${name}"`)));
 
 it("every worker runs without being called, and none is left after the stop", async () => {
@@ -55,7 +55,7 @@ it("every worker runs without being called, and none is left after the stop", as
   const snapkeep = await start({ env: { SNAPKEEP_AUDIT_URL: `http://127.0.0.1:${port}` } });
   vi.advanceTimersByTime(hourMs);
   await snapkeep.stop();
-  expect(idleIn(snapkeep)).toEqual([]);
+  expect(listIdleWorkers(snapkeep)).toEqual([]);
   expect(vi.getTimerCount()).toBe(0);
 });
 
@@ -65,7 +65,7 @@ it("a rehearsal starts no worker that takes, deletes or sends anything", async (
   const snapkeep = await start({ dataFolder });
   vi.advanceTimersByTime(hourMs);
   await snapkeep.stop();
-  expect(idleIn(snapkeep)).toEqual([
+  expect(listIdleWorkers(snapkeep)).toEqual([
     "audit feed",
     "database backups",
     "drills",

@@ -33,8 +33,8 @@ it("setup, sign-in and sign-out are recorded, successful or not, and no password
   const request = testRequest("route");
   const first = (setup: string, username = "ada") =>
     sessions.createFirstAdmin({ setupToken: setup, username, password }, new Headers(), request);
-  const signIn = (username: string, given: string) =>
-    sessions.signIn({ username, password: given }, new Headers(), request);
+  const signIn = (username: string, typedPassword: string) =>
+    sessions.signIn({ username, password: typedPassword }, new Headers(), request);
 
   expect(await verdict(() => first("wrong-token"))).toBe("unauthenticated");
   keep(await first(token));

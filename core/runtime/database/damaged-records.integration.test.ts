@@ -47,11 +47,11 @@ it("damage in a table that the start doesn't read is logged, with a solution", a
   const { page, pageBytes } = readRootPage("Recovery");
   overwrite((page - 1) * pageBytes, pageBytes);
   const snapkeep = await start();
-  const said = await waitFor(
+  const logLine = await waitFor(
     "the log to say it",
     async () => snapkeep.logLines.find((line) => line.includes("is damaged")) ?? null,
   );
-  expect(said).toContain("snapkeep backup --restore");
+  expect(logLine).toContain("snapkeep backup --restore");
   await snapkeep.stop();
 });
 

@@ -8,18 +8,18 @@ import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtim
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { checkUp } from "../doctor/check-up.ts";
 
-const modeOf = (file: string): number => statSync(file).mode & 0o777;
+const readMode = (file: string): number => statSync(file).mode & 0o777;
 
 it("an existing data folder keeps its permissions, with a warning, and other users can read nothing in it", async () => {
   const dataFolder = newDataFolder();
   chmodSync(dataFolder, 0o755);
   const snapkeep = await startRuntime({ consulAddress: "http://127.0.0.1:1", dataFolder });
   await uploadArchive(snapkeep, writeArchive({}), { clusterId, datacenter: "dc1" });
-  expect(modeOf(dataFolder)).toBe(0o755);
+  expect(readMode(dataFolder)).toBe(0o755);
   const words = `Other users of this host can open the data folder ${dataFolder} (mode 755). Run: chmod o-rwx '${dataFolder}'`;
   expect(snapkeep.logLines.filter((line) => line.includes(words))).toHaveLength(1);
   const names = readdirSync(dataFolder, { recursive: true }).map(String);
-  expect(names.filter((name) => (modeOf(path.join(dataFolder, name)) & 0o077) !== 0)).toEqual([
+  expect(names.filter((name) => (readMode(path.join(dataFolder, name)) & 0o077) !== 0)).toEqual([
     // Empty, because it only serves as a lock.
     "instance.lock",
   ]);

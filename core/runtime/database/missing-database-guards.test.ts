@@ -20,8 +20,8 @@ async function start(dataFolder: string, variables: Record<string, string> = {})
   });
   await records.close();
 }
-const namesIn = (folder: string): string[] => readdirSync(folder, { recursive: true, encoding: "utf8" });
-const asked = { SNAPKEEP_NEW_DATABASE: "true" };
+const listFiles = (folder: string): string[] => readdirSync(folder, { recursive: true, encoding: "utf8" });
+const newDatabaseEnv = { SNAPKEEP_NEW_DATABASE: "true" };
 
 it.each<[string, Record<string, string>]>([
   ["before it had a database", { "instance.lock": "", "archives/s-1.snap": "" }],
@@ -39,16 +39,16 @@ it.each([
   ["postgresql.used", /Set SNAPKEEP_DATABASE_URL/],
 ])("a folder with %s and no database stays as it is", async (name, advice) => {
   const folder = folderWith({ [name]: "old" });
-  const namesBefore = namesIn(folder);
+  const namesBefore = listFiles(folder);
   await expect(start(folder)).rejects.toThrow(advice);
-  expect(namesIn(folder)).toEqual(namesBefore);
+  expect(listFiles(folder)).toEqual(namesBefore);
   expect(readFileSync(path.join(folder, name), "utf8")).toBe("old");
 });
 
 it("SNAPKEEP_NEW_DATABASE starts empty, and keeps the old write-ahead log", async () => {
   const folder = folderWith({ starts: "3", "snapkeep.db-wal": "old" });
-  await start(folder, asked);
-  const movedLogs = namesIn(folder).filter((name) => /^replaced-.*-wal$/.test(name));
+  await start(folder, newDatabaseEnv);
+  const movedLogs = listFiles(folder).filter((name) => /^replaced-.*-wal$/.test(name));
   expect(movedLogs.map((name) => readFileSync(path.join(folder, name), "utf8"))).toEqual(["old"]);
   expect(existsSync(path.join(folder, "snapkeep.db"))).toBe(true);
 });
@@ -56,6 +56,6 @@ it("SNAPKEEP_NEW_DATABASE starts empty, and keeps the old write-ahead log", asyn
 it("SNAPKEEP_NEW_DATABASE leaves the write-ahead log of an existing database in place", async () => {
   const folder = folderWith({ "snapkeep.db-wal": "" });
   layFreshRecords(path.join(folder, "snapkeep.db"));
-  await start(folder, asked);
-  expect(namesIn(folder).join()).not.toContain("replaced-");
+  await start(folder, newDatabaseEnv);
+  expect(listFiles(folder).join()).not.toContain("replaced-");
 });

@@ -34,17 +34,17 @@ async function move({ before, after, later }: Story) {
   await after?.(fixture);
   await fixture.snapkeep.stop();
   const moved = await fixture.startOther(copy);
-  const kept = () => moved.execute("retention.kept", {});
+  const listKept = () => moved.execute("retention.kept", {});
   await moved.runtime.watch();
   for (const ms of [hourMs, 29 * dayMs]) await work(fixture, ms, moved);
-  expect((await kept()).count).toBeGreaterThanOrEqual(2);
+  expect((await listKept()).count).toBeGreaterThanOrEqual(2);
   await later?.(fixture, moved);
   for (const ms of [dayMs, dayMs]) await work(fixture, ms, moved);
   await moved.runtime.watch();
   const { alarms } = await moved.execute("alerts.list", {});
   return {
     moved,
-    kept,
+    kept: listKept,
     alert: alarms.find(({ condition, endedAt }) => condition === "records" && endedAt === null),
   };
 }

@@ -237,10 +237,10 @@ describe("an installation on PostgreSQL", () => {
     warnings = "";
     proxy.refuse();
     aheadMs = hourMs;
-    const asked = snapkeep.listRows();
+    const request = snapkeep.listRows();
     await expect.poll(() => warnings).toContain("pauses until the database is back");
     proxy.mend();
-    await asked;
+    await request;
 
     const runs = async () => (await snapkeep.execute("schedules.runs", dc)).rows.map(({ state }) => state);
     await expect.poll(runs).toEqual(["verified"]);
@@ -252,8 +252,9 @@ describe("an installation on PostgreSQL", () => {
     const url = await postgres.createDatabase();
     const dataFolder = makeTempFolder("snapkeep-data-");
     const archive = await fetchArchive(consul.target());
-    const held = new EventEmitter();
-    const whenHeld = async () => void (await Promise.all([once(held, "active"), held.emit("asked")]));
+    const leaseEvents = new EventEmitter();
+    const whenHeld = async () =>
+      void (await Promise.all([once(leaseEvents, "active"), leaseEvents.emit("asked")]));
     const env = readEnv({
       CONSUL_HTTP_ADDR: consul.server.httpAddress,
       SNAPKEEP_DATABASE_URL: url,
@@ -272,10 +273,10 @@ describe("an installation on PostgreSQL", () => {
       before: string | null,
       after: string | null,
     ) {
-      const [asked, sent] = [once(held, "asked"), send()];
-      await asked;
+      const [request, sent] = [once(leaseEvents, "asked"), send()];
+      await request;
       expect(await readKey(consul.target(), "held")).toBe(before);
-      held.emit("active");
+      leaseEvents.emit("active");
       expect([(await sent).status, await readKey(consul.target(), "held")]).toEqual([200, after]);
     }
     await expectHeld(() => client.change("/v1/kv/held", { method: "PUT", body: "sent" }), null, "sent");

@@ -70,20 +70,20 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
   ["something newer is found during the check", false, { isDoubted: true }],
 ])("if %s, a copied database counts as moved: %s", async (...[, isMoved, first, second]) => {
   const fixture = await newFixture();
-  const seenOf = ({ id }: { id: string }) => ({ ...proof, ...(id === "a" ? first : second) });
-  const { enabled, afterMs, isDoubted } = seenOf({ id: "a" });
+  const getObservations = ({ id }: { id: string }) => ({ ...proof, ...(id === "a" ? first : second) });
+  const { enabled, afterMs, isDoubted } = getObservations({ id: "a" });
   await fixture.addDestinations({ a: { enabled }, b: {} });
   await fixture.oldDatabase.note("copied");
   fixture.pass(afterMs);
   const services = {
     ...fixture,
     copyStore: fixture.copies,
-    ownership: { isFresh: (one: { id: string }) => seenOf(one).isFresh },
-    listingTimes: { hasSucceeded: (one: { id: string }) => seenOf(one).isListed },
+    ownership: { isFresh: (destination: { id: string }) => getObservations(destination).isFresh },
+    listingTimes: { hasSucceeded: (destination: { id: string }) => getObservations(destination).isListed },
     backups: {
-      async readBackupStatus(one: { id: string }) {
-        if (isDoubted) await fixture.oldDatabase.doubtMove(one.id);
-        const { databaseUse, backupAt } = seenOf(one);
+      async readBackupStatus(destination: { id: string }) {
+        if (isDoubted) await fixture.oldDatabase.doubtMove(destination.id);
+        const { databaseUse, backupAt } = getObservations(destination);
         return { databaseUse, backup: { lastAt: backupAt.toISOString() } };
       },
     },

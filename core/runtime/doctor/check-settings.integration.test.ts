@@ -22,8 +22,8 @@ it.each([
   ["settings.json", { SNAPKEEP_SETTINGS: "<folder>/settings.json" }],
 ])("a start that fails on %s writes nothing and doesn't migrate the database", async (name, source) => {
   const dataFolder = makeTempFolder("snapkeep-untouched-");
-  const given = Object.entries(source).map(([variable, value]) => [variable, insertFolder(value)]);
-  const env = readEnv({ ...Object.fromEntries(given), SNAPKEEP_DATA: dataFolder });
+  const variables = Object.entries(source).map(([variable, value]) => [variable, insertFolder(value)]);
+  const env = readEnv({ ...Object.fromEntries(variables), SNAPKEEP_DATA: dataFolder });
   const log = createLogger("silent");
   await expect(buildRuntime({ env, log, migrationsFolder })).rejects.toThrow(name);
   expect(readdirSync(dataFolder)).toEqual([]);

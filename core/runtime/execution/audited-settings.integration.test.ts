@@ -103,7 +103,7 @@ function listSchemaFields(
   return [[at, first, second]];
 }
 
-function inputOf(values: readonly (readonly [string[], unknown, ...unknown[]])[]): Fields {
+function buildInput(values: readonly (readonly [string[], unknown, ...unknown[]])[]): Fields {
   const input: Fields = {};
   for (const [[name = "", inner], value] of values)
     input[name] = inner === undefined ? value : { ...(input[name] as Fields), [inner]: value };
@@ -143,19 +143,19 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
 it.each(settings)("the entry of %s %s has each changed field, and no secret", async (name, kind, choose) => {
   const schema = z.toJSONSchema(operations[name].input, { io: "input" }) as Schema;
   // `signIn` can't change without the key, so it has its own test.
-  const all = listSchemaFields(schema, kind).filter(([at]) => at.at(-1) !== "signIn");
-  const chosen = await choose(inputOf(all));
+  const schemaFields = listSchemaFields(schema, kind).filter(([at]) => at.at(-1) !== "signIn");
+  const chosen = await choose(buildInput(schemaFields));
   // `placeChanges` is another way to enter `config`.
-  const fields = all.filter(
+  const fields = schemaFields.filter(
     ([[first = "", inner]]) => !(first in chosen) && first !== "placeChanges" && inner !== "kind",
   );
-  await save(name, { ...inputOf(all), ...chosen });
-  const values = [...all];
+  await save(name, { ...buildInput(schemaFields), ...chosen });
+  const values = [...schemaFields];
   for (const field of fields) {
     const [at, first, second] = field;
     expect(second, `${at.join(".")} needs two values in this test`).toBeDefined();
-    values[all.indexOf(field)] = [at, second, second];
-    await save(name, { ...inputOf(values), ...chosen });
+    values[schemaFields.indexOf(field)] = [at, second, second];
+    await save(name, { ...buildInput(values), ...chosen });
     const edits = await latestEdits();
     if (String(first).includes("hush"))
       expect(edits, at.join(".")).toMatchObject([{ field: at.at(-1), before: null, after: "changed" }]);

@@ -76,8 +76,8 @@ const outcomes = (rows: Row[]) => rows.map((row) => row.outcome);
 describe("every operation", () => {
   it("is listed in the operation table, and the table lists no others", () => {
     const actual = Object.fromEntries(
-      Object.values(snapkeep.runtime.operations).map((one) => {
-        const { name, audit, auditAction, uses } = one as AnyOperation;
+      Object.values(snapkeep.runtime.operations).map((operation) => {
+        const { name, audit, auditAction, uses } = operation as AnyOperation;
         return [name, [audit, auditAction, uses]];
       }),
     );
@@ -215,8 +215,8 @@ describe("a long-running action", () => {
       `SELECT * FROM "AuditEntry" WHERE correlationId = ? ORDER BY entry`,
     );
     const both = await waitFor("the outcome row", async () => {
-      const found = correlated.all(rows[0]?.correlationId ?? "");
-      return found.length > 1 ? found : null;
+      const correlatedRows = correlated.all(rows[0]?.correlationId ?? "");
+      return correlatedRows.length > 1 ? correlatedRows : null;
     });
     expect(outcomes(both)).toEqual(["intent", "failed"]);
     expect(both[1]?.detail).toBe(`Can't connect to ${deadAddress}: connection refused.`);

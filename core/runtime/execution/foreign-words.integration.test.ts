@@ -100,8 +100,8 @@ beforeAll(async () => {
     token: aclToken,
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() },
   });
-  const all = [...Object.values(channels()), ...Object.values(destinations())];
-  secrets = all.flatMap((entry) => entry.secrets);
+  const configs = [...Object.values(channels()), ...Object.values(destinations())];
+  secrets = configs.flatMap((entry) => entry.secrets);
   for (const kind of destinationKinds)
     await snapkeep.execute("copies.saveDestination", {
       name: kind,
@@ -124,7 +124,7 @@ const findSecret = (text: string): string | undefined =>
       .split(" ")
       .some((form) => text.includes(form)),
   );
-const failureOf = async (work: Promise<unknown>): Promise<string> =>
+const catchFailureText = async (work: Promise<unknown>): Promise<string> =>
   work.then(
     () => "no failure",
     (error: unknown) => (error as { userMessage?: string }).userMessage ?? String(error),
@@ -138,9 +138,9 @@ it.each(channelKinds)("the %s channel shows the server's message, but none of it
       { kind: "answer-at-once", status: 403, text: `${echoWord} ${inAllForms(aclToken)}` },
       { path: /agent/ },
     );
-  const said = await failureOf(snapkeep.execute("alerts.test", { id }));
-  expect(said).toContain(echoWord);
-  expect(findSecret(said)).toBeUndefined();
+  const message = await catchFailureText(snapkeep.execute("alerts.test", { id }));
+  expect(message).toContain(echoWord);
+  expect(findSecret(message)).toBeUndefined();
   await snapkeep.execute("alerts.removeChannel", { id });
 });
 
@@ -148,11 +148,11 @@ it.each(destinationKinds)(
   "the %s destination says why to administrators, without its secrets",
   async (kind) => {
     const { destinations: all } = await snapkeep.execute("copies.destinations", {});
-    const { id = "", fault } = all.find((one) => one.kind === kind) ?? {};
-    const texts = [fault ?? "", await failureOf(snapkeep.execute("copies.test", { id }))];
-    for (const said of texts) {
-      expect(said).toContain(kind === "folder" ? "/proc/nowhere" : echoWord);
-      expect(findSecret(said)).toBeUndefined();
+    const { id = "", fault } = all.find((destination) => destination.kind === kind) ?? {};
+    const texts = [fault ?? "", await catchFailureText(snapkeep.execute("copies.test", { id }))];
+    for (const message of texts) {
+      expect(message).toContain(kind === "folder" ? "/proc/nowhere" : echoWord);
+      expect(findSecret(message)).toBeUndefined();
     }
   },
 );

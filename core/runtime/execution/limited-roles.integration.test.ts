@@ -52,8 +52,8 @@ describe("lists", () => {
     expect(clusters.clusters.map(({ id }) => id)).toEqual([clusterId]);
     expect(clusters.hasOthers).toBe(true);
     expect(restores.rows.map(({ id }) => id)).toEqual([world.own.restoreId]);
-    const all = await snapkeep.execute("snapshots.list", {}, administrator);
-    expect(all.total).toBe(4);
+    const fullList = await snapkeep.execute("snapshots.list", {}, administrator);
+    expect(fullList.total).toBe(4);
   });
 
   it("are empty for a token whose creator has moved to another cluster", async () => {
@@ -111,15 +111,15 @@ it("no response to a role in one cluster names anything of another one", async (
 
 it("only a role in its cluster sees who has deleted a snapshot", async () => {
   const user = { ...userWith("viewer"), grants: [inOwn("viewer")] };
-  const activityOf = (id: string) => snapkeep.execute("audit.custody", { id }, user);
+  const readActivity = (id: string) => snapkeep.execute("audit.custody", { id }, user);
   // A loss keeps its snapshots.
   await askRecords(snapkeep.dataFolder, 'DELETE FROM "Loss"');
   for (const { snapshotId: id } of [world.own, world.foreign])
     await snapkeep.execute("snapshots.delete", { id });
-  const { events } = await activityOf(world.own.snapshotId);
+  const { events } = await readActivity(world.own.snapshotId);
   expect(events[0]).toMatchObject({ action: "snapshot.delete", outcome: "ok", actorName: "ada" });
   for (const id of [world.foreign.snapshotId, "s-000000000000"])
-    await expect(activityOf(id)).rejects.toMatchObject({
+    await expect(readActivity(id)).rejects.toMatchObject({
       code: "not_found",
       userMessage: "This snapshot doesn't exist.",
     });

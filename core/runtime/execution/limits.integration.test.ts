@@ -49,8 +49,8 @@ afterAll(async () => {
   release?.();
 });
 
-const loadOf = (name: OperationName): Load | undefined => operationTable[name][4];
-const limited = operationNames.filter((name) => loadOf(name) !== undefined);
+const getLimitedResource = (name: OperationName): Load | undefined => operationTable[name][4];
+const limited = operationNames.filter((name) => getLimitedResource(name) !== undefined);
 const bob = { ...administrator, userId: "u-bob", name: "bob" };
 
 /** Keeps a number of requests of one type running during `work`. */
@@ -71,7 +71,7 @@ const ask = (name: OperationName, caller = administrator) =>
   );
 
 it.each(limited)("%s is refused while its user, or all users, have enough of it going on", async (name) => {
-  const load = loadOf(name) ?? "answer";
+  const load = getLimitedResource(name) ?? "answer";
   const { each, all, words } = limits[load];
   const own = Array.from({ length: each }, () => administrator.userId);
   const refusal = { code: "rate_limited", retryable: true, retryAfterS: 5 };
@@ -99,7 +99,9 @@ it("jobs count until their end, not until their response: of forty comparisons, 
   const begun = answers.filter((answer) => answer.status === "fulfilled").map(({ value }) => value);
   expect(begun.length).toBe(limits.comparison.each);
   await waitFor("them to end", async () => {
-    const states = await Promise.all(begun.map((one) => snapkeep.execute("comparisons.get", one)));
+    const states = await Promise.all(
+      begun.map((comparison) => snapkeep.execute("comparisons.get", comparison)),
+    );
     return states.every(({ state }) => state === "ready") ? true : null;
   });
   const [last = ["", ""] as const] = pairs.slice(-1);
@@ -147,12 +149,12 @@ it("thirty calls of a read that grows with the number of datacenters cost no mor
   const growing: OperationName[] = [];
   const unbounded: OperationName[] = [];
   for (const name of reads) {
-    const one = await queriesOf(name, 1);
-    if (one - (before.get(name) ?? 0) < added) continue;
+    const singleCallQueries = await queriesOf(name, 1);
+    if (singleCallQueries - (before.get(name) ?? 0) < added) continue;
     growing.push(name);
     const { uses, sharesRun } = operations[name];
     const runs = sharesRun || uses === undefined ? 2 : limits[uses].each;
-    if ((await queriesOf(name, 30)) > (runs + 1) * one) unbounded.push(name);
+    if ((await queriesOf(name, 30)) > (runs + 1) * singleCallQueries) unbounded.push(name);
   }
   expect(growing).toEqual(expect.arrayContaining(["retention.outlook", "snapshots.summary"]));
   expect(unbounded).toEqual([]);
@@ -170,11 +172,14 @@ it("an operation without a limit reads no archive, directly or in a job", async 
   await ask("contents.value");
   expect(readers).toContain("contents.value");
   await uploadAnother();
-  const unlimited = operationNames.filter((name) => loadOf(name) === undefined);
+  const unlimited = operationNames.filter((name) => getLimitedResource(name) === undefined);
   const isLast = (name: string): boolean => /\.(remove|delete)/.test(name);
-  for (const name of [...unlimited.filter((one) => !isLast(one)), ...unlimited.filter(isLast)])
+  for (const name of [
+    ...unlimited.filter((operationName) => !isLast(operationName)),
+    ...unlimited.filter(isLast),
+  ])
     await ask(name);
-  expect([...readers].filter((name) => loadOf(name) === undefined)).toEqual([]);
+  expect([...readers].filter((name) => getLimitedResource(name) === undefined)).toEqual([]);
 });
 
 it("the manual lists the right limits", () => {

@@ -88,7 +88,7 @@ function wanted(name: OperationName, role: string, side: "own" | "foreign"): "ru
   return mayRole(role, name) && scope === "target" && side === "own" ? "runs" : "refused";
 }
 
-const everywhereOf = (role: string): Grant => ({ role, clusterId: null, datacenter: null });
+const grantEverywhere = (role: string): Grant => ({ role, clusterId: null, datacenter: null });
 const token = (grants: Grant[], within?: Grant[]): TicketOwner => ({
   kind: "token",
   tokenId: "k-test",
@@ -102,8 +102,11 @@ const token = (grants: Grant[], within?: Grant[]): TicketOwner => ({
 const holders: [string, (role: string) => TicketOwner][] = [
   ["a person", (role) => ({ ...userWith(role), grants: [inOwn(role)] })],
   ["a token of the command line", (role) => token([inOwn(role)])],
-  ["a token whose maker holds more", (role) => token([inOwn(role)], [everywhereOf("administrator")])],
-  ["a token that holds more than its maker", (role) => token([everywhereOf("administrator")], [inOwn(role)])],
+  ["a token whose maker holds more", (role) => token([inOwn(role)], [grantEverywhere("administrator")])],
+  [
+    "a token that holds more than its maker",
+    (role) => token([grantEverywhere("administrator")], [inOwn(role)]),
+  ],
 ];
 /** Missing tokens and entries are reported only after the permission check. */
 const runs = /^runs$|^not_found: This (token|entry|channel|request|destination|copy) doesn't exist/;
@@ -113,10 +116,10 @@ describe.each(holders)("a role for one cluster, held by %s", (_who, holderOf) =>
     for (const side of ["own", "foreign"] as const) {
       const input = inputsFor(world[side], userId)[name];
       for (const role of roles) {
-        const found = await verdict(name, holderOf(role), input);
+        const result = await verdict(name, holderOf(role), input);
         const about = `${role}, ${side}`;
-        if (wanted(name, role, side) === "runs") expect(found, about).toMatch(runs);
-        else expect(found, about).toMatch(/^forbidden|^not_found/);
+        if (wanted(name, role, side) === "runs") expect(result, about).toMatch(runs);
+        else expect(result, about).toMatch(/^forbidden|^not_found/);
       }
     }
   });
@@ -134,16 +137,16 @@ describe("a role for one cluster", () => {
     operationNames.filter((name) => name.startsWith("people.") && operationTable[name][3] === "everywhere"),
   )("%s: existing and unknown users get the same response", async (name) => {
     const caller: TicketOwner = { ...userWith("administrator"), grants: [inOwn("administrator")] };
-    const found = await verdict(name, caller, inputsFor(world.own, userId)[name]);
-    expect(found).toBe(await verdict(name, caller, inputsFor(world.own)[name]));
-    expect(found).toMatch(/^forbidden|^not_found/);
+    const result = await verdict(name, caller, inputsFor(world.own, userId)[name]);
+    expect(result).toBe(await verdict(name, caller, inputsFor(world.own)[name]));
+    expect(result).toMatch(/^forbidden|^not_found/);
   });
 
   it.each(operationNames.filter((name) => operationTable[name][3] === "target"))(
     "%s: an object in another cluster gets the same response as a missing one",
     async (name) => {
       // A user with the permission in one scope, for an object in another scope and for a missing one.
-      const role = roles.find((one) => mayRole(one, name)) ?? "administrator";
+      const role = roles.find((candidateRole) => mayRole(candidateRole, name)) ?? "administrator";
       const user: TicketOwner = { ...userWith(role), grants: [inOwn(role)] };
       const nothing: ClusterWorld = {
         clusterId: "c-nothing",
@@ -175,8 +178,8 @@ it.each(operationNames.filter((name) => operationTable[name][3] === "target"))(
     await verdict(name, { ...userWith("viewer"), grants: [] }, input);
     // The world has no request for approval and no copy, so these belong to no cluster.
     const exists = (await verdict(name, userWith("administrator"), input)) === "runs";
-    const named = new Set(written.map(({ target }) => target.scopes?.[0]?.clusterId));
-    expect([...named]).toEqual([exists ? world.own.clusterId : undefined]);
+    const clusterIds = new Set(written.map(({ target }) => target.scopes?.[0]?.clusterId));
+    expect([...clusterIds]).toEqual([exists ? world.own.clusterId : undefined]);
   },
 );
 
@@ -184,9 +187,9 @@ describe("a role for all clusters", () => {
   it.each(operationNames)("%s: everywhere", async (name) => {
     for (const role of roles) {
       for (const side of ["own", "foreign"] as const) {
-        const found = await verdict(name, userWith(role), inputsFor(world[side], userId)[name]);
-        if (mayRole(role, name)) expect(found, role).toMatch(runs);
-        else expect(found, role).toMatch(/^forbidden/);
+        const result = await verdict(name, userWith(role), inputsFor(world[side], userId)[name]);
+        if (mayRole(role, name)) expect(result, role).toMatch(runs);
+        else expect(result, role).toMatch(/^forbidden/);
       }
     }
   });

@@ -65,7 +65,7 @@ describe.each(["removals.confirm", "losses.markIntended"] as const)("%s", (opera
   const lost = (...names: string[]) => JSON.stringify(names.map((name) => ({ name, usual: 100, left: 0 })));
   const state = async () => (await snapkeep.execute("removals.list", {})).rows[0]?.state;
 
-  async function confirmIn(name: ClusterName) {
+  async function confirmRemoval(name: ClusterName) {
     await sql(
       `INSERT INTO "Loss" ("id", "clusterId", "clusterName", "datacenter", "level", "isSeenTwice", "startedAt", "grewAt", "seenAt", "fallsJson")
         VALUES ('m-1', ?, ?, 'dc1', 'critical', true, ?, ?, ?, ?)`,
@@ -78,19 +78,19 @@ describe.each(["removals.confirm", "losses.markIntended"] as const)("%s", (opera
   }
 
   it("ends the hold at once in a cluster that requires no approval", async () => {
-    await confirmIn("lab");
+    await confirmRemoval("lab");
     expect(await state()).toBe("confirmed");
   });
 
   it("ends the hold after an approval in a cluster that requires one", async () => {
-    const { id } = await confirmIn("prod");
+    const { id } = await confirmRemoval("prod");
     expect(await state()).toBe("open");
     await approve(id);
     expect(await state()).toBe("confirmed");
   });
 
   it("can't be approved if other records were removed since the request", async () => {
-    const { id } = await confirmIn("prod");
+    const { id } = await confirmRemoval("prod");
     await sql(`UPDATE "Loss" SET "fallsJson" = ?`, lost("keys", "acl"));
     expect(await refusal(approve(id))).toMatch(/^conflict/);
     expect(await state()).toBe("open");

@@ -104,19 +104,19 @@ it("a copy that finds another instance in a destination stops its heartbeats", a
     SNAPKEEP_SECRET: env.SNAPKEEP_SECRET ?? "",
     SNAPKEEP_NEW_ARCHIVES: "true",
   });
-  const pingsOf = async (instance: TestRuntime) => {
+  const collectPings = async (instance: TestRuntime) => {
     received.length = 0;
     await instance.runtime.watch();
     return received.filter((url) => url === "/ping").length;
   };
   // As after a real loss of the host.
   await pass(minuteMs, copy);
-  expect(await pingsOf(copy)).toBeGreaterThan(0);
+  expect(await collectPings(copy)).toBeGreaterThan(0);
   production = await start("production");
   for (let look = 0; look < 3; look += 1) await pass(11 * minuteMs, production, copy);
-  expect(await pingsOf(production)).toBeGreaterThan(0);
+  expect(await collectPings(production)).toBeGreaterThan(0);
   await production.stop();
-  expect(await pingsOf(copy)).toBe(0);
+  expect(await collectPings(copy)).toBe(0);
   await copy.stop();
   production = await start("production");
 });

@@ -29,10 +29,10 @@ async function addUser(name: string, role: "viewer" | "operator" | "administrato
     testRequest(),
   );
   if (signedIn.caller === null) throw new Error(`${name} is asked for more than a password.`);
-  return { id: made.id, headers: new Headers({ cookie: cookieOf(signedIn) }) };
+  return { id: made.id, headers: new Headers({ cookie: toCookieHeader(signedIn) }) };
 }
 
-const cookieOf = ({ setCookies }: Pick<SignedIn, "setCookies">) =>
+const toCookieHeader = ({ setCookies }: Pick<SignedIn, "setCookies">) =>
   setCookies.map((line) => line.split(";")[0]).join("; ");
 
 /** The result of a request: "ok", or the error code. */
@@ -93,7 +93,7 @@ it("tokens of a removed user never work again", async () => {
     "unauthenticated",
   ]);
   const { tokens } = await snapkeep.execute("tokens.list", {});
-  expect(tokens.find((one) => one.id === token.id)?.state).toMatch(/^(revoked|maker gone)$/);
+  expect(tokens.find((listedToken) => listedToken.id === token.id)?.state).toMatch(/^(revoked|maker gone)$/);
 });
 
 it("ended sessions are refused", async () => {
@@ -158,13 +158,13 @@ it("a ticket stops working if its user loses the role", async () => {
   await snapkeep.execute("people.setGrants", { id, grants: [{ role: "viewer" }] });
   const now = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
   if (now === null) throw new Error("The session ended.");
-  const ticketOf = ({ url }: { url: string }) => url.split("/").at(-1) ?? "";
+  const parseTicket = ({ url }: { url: string }) => url.split("/").at(-1) ?? "";
   const { streams } = snapkeep.runtime;
   const source = Readable.from([Buffer.from("abc")]);
-  await expect(streams.upload(ticketOf(upload), now, testRequest(), source, 3)).rejects.toMatchObject({
+  await expect(streams.upload(parseTicket(upload), now, testRequest(), source, 3)).rejects.toMatchObject({
     code: "forbidden",
   });
-  await expect(streams.exportAudit(ticketOf(log), now, testRequest())).rejects.toMatchObject({
+  await expect(streams.exportAudit(parseTicket(log), now, testRequest())).rejects.toMatchObject({
     code: "forbidden",
   });
   const { rows } = await snapkeep.execute("audit.list", { action: "snapshot.upload" });

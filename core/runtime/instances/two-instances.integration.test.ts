@@ -165,7 +165,7 @@ describe("a second instance takes over all work", () => {
       return latest?.state === "verified" ? latest : null;
     });
 
-    const kept = async (): Promise<string[]> =>
+    const listKeptIds = async (): Promise<string[]> =>
       (await second.listRows()).filter(({ state }) => state === "verified").map(({ id }) => id);
     const comparedId = await waitFor("the snapshot of the restored data", async () => {
       const { log } = await second.execute("restores.get", { id: work.restoreId });
@@ -178,7 +178,7 @@ describe("a second instance takes over all work", () => {
       run.snapshotId,
       comparedId,
     ].sort();
-    expect((await kept()).sort()).toEqual(expected);
+    expect((await listKeptIds()).sort()).toEqual(expected);
     await expect.poll(second.archiveFiles).toEqual(expected.map((id) => `${id}.snap`));
 
     // The copy of the deleted snapshot stays for a month.
@@ -188,7 +188,7 @@ describe("a second instance takes over all work", () => {
     if (how === "suspended") process.kill(first.pid, "SIGCONT");
     toDatabase.mend();
     await waitFor("the first instance to end", async () => (isGone(first.pid) ? true : null));
-    expect((await kept()).sort()).toEqual(expected);
+    expect((await listKeptIds()).sort()).toEqual(expected);
     await expect.poll(second.archiveFiles).toEqual(expected.map((id) => `${id}.snap`));
     expect(await second.execute("audit.verify", {})).toMatchObject({ state: "intact", broken: null });
     expectIntentsAndOutcomes(await second.auditRows());

@@ -64,8 +64,14 @@ async function backUpAround(name: string, before: Variables, after: Variables, i
   /** @returns the output, and whether the restored database is from after the rotation. */
   async function restore(to: string, its: Variables, args: string[] = []) {
     const folder = path.join(fixture, `${name}-${to}`);
-    const all = ["backup", "--restore", disk, ...(isEncrypted ? ["--recovery-key", kit] : []), ...args];
-    const { code, out, errors } = await runInProcess(folder, all, its);
+    const commandArgs = [
+      "backup",
+      "--restore",
+      disk,
+      ...(isEncrypted ? ["--recovery-key", kit] : []),
+      ...args,
+    ];
+    const { code, out, errors } = await runInProcess(folder, commandArgs, its);
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     const restored = await start(folder, its);
     try {
@@ -93,9 +99,9 @@ it("with SNAPKEEP_SECRET, a rotation begins a new series, and each key restores 
 
 it("with secret.key, the same recovery kit restores both series, each with its key", async () => {
   const { restore, rotation, second } = await backUpAround("encrypted", {}, {}, true);
-  const keyIn = (folder: string) => readFileSync(path.join(folder, "secret.key"), "utf8");
+  const readKeyFile = (folder: string) => readFileSync(path.join(folder, "secret.key"), "utf8");
   const [next, old] = [await restore("new", {}), await restore("old", {}, ["--at", second])];
   expect([next.isRotated, old.isRotated]).toEqual([true, false]);
-  expect(keyIn(next.folder)).toBe(readFileSync(rotation.keyFile ?? "", "utf8"));
-  expect(keyIn(old.folder)).toBe(readFileSync(rotation.oldKeys[0]?.file ?? "", "utf8"));
+  expect(readKeyFile(next.folder)).toBe(readFileSync(rotation.keyFile ?? "", "utf8"));
+  expect(readKeyFile(old.folder)).toBe(readFileSync(rotation.oldKeys[0]?.file ?? "", "utf8"));
 });

@@ -10,8 +10,8 @@ import { openTestDatabase } from "#testing/test-records.ts";
 import { assertCurrent, createKeyring, readKeyring, replaceKeyring } from "./keyring.ts";
 import { assertKeyMatchesMark, keyOfCommand, loadServerKeyring } from "./master-key.ts";
 
-const keyOf = (name: string) => name.padEnd(40, "-");
-const [ownKey, otherKey] = [keyOf("own"), keyOf("other")];
+const buildKey = (name: string) => name.padEnd(40, "-");
+const [ownKey, otherKey] = [buildKey("own"), buildKey("other")];
 
 let db: Database;
 beforeAll(async () => {
@@ -68,7 +68,7 @@ it.each([
 
 it.each<[string, RegExp, () => Promise<unknown>]>([
   ["nothing else", /^ok$/, async () => undefined],
-  ["the rotation of a key that replaced it as lost", /^ok$/, () => rotate(otherKey, keyOf("fourth"))],
+  ["the rotation of a key that replaced it as lost", /^ok$/, () => rotate(otherKey, buildKey("fourth"))],
   [
     "a change of its row",
     /Restore the database/,
@@ -76,9 +76,9 @@ it.each<[string, RegExp, () => Promise<unknown>]>([
   ],
 ])("after two rotations and %s, a keyring opens the first secret: %s", async (_, result, change) => {
   const encrypted = createKeyring(ownKey).encrypt("a secret", "test");
-  await rotate(ownKey, keyOf("second"));
-  await rotate(keyOf("second"), keyOf("third"));
+  await rotate(ownKey, buildKey("second"));
+  await rotate(buildKey("second"), buildKey("third"));
   await change();
-  const opening = readKeyring(db, keyOf("third")).then((keyring) => keyring.decrypt(encrypted, "test"));
+  const opening = readKeyring(db, buildKey("third")).then((keyring) => keyring.decrypt(encrypted, "test"));
   expect(await refusal(opening)).toMatch(result);
 });

@@ -19,8 +19,8 @@ import { refusal } from "#testing/refusal.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import { rotateKey } from "./rotate.ts";
 
-const keyOf = (name: string) => name.padEnd(40, "-");
-const [oldKey, nextKey] = [keyOf("old"), keyOf("next")];
+const buildKey = (name: string) => name.padEnd(40, "-");
+const [oldKey, nextKey] = [buildKey("old"), buildKey("next")];
 const fromTo = (from: string, to: string) => ({ SNAPKEEP_SECRET: from, SNAPKEEP_NEW_SECRET: to });
 
 /** A stopped installation on SQLite with a key file and one secret. */
@@ -70,7 +70,7 @@ const rotateOnce: Preparation = ({ rotate }) => rotate(fromTo(oldKey, nextKey));
 
 it.each([
   ["the old key", true, oldKey],
-  ["a lost key", false, keyOf("lost")],
+  ["a lost key", false, buildKey("lost")],
 ])("a rotation replaces the key, and overwrites a secret of %s: %s", async (_, isOverwritten, key) => {
   const { rotate, stored } = await install(key);
   const before = await stored();
@@ -86,7 +86,7 @@ it.each<[string, RegExp, Preparation, Record<string, string>]>([
   ["a backup is running", /A backup is running/, lock("backup.lock"), {}],
   ["the new key can't be saved", /secret\.key\.next/, blockKeyFile, {}],
   ["the keyring can't be saved", /^fault/, refuseKeyring, {}],
-  ["the old key is wrong", /another key/, nothing, fromTo(keyOf("wrong"), nextKey)],
+  ["the old key is wrong", /another key/, nothing, fromTo(buildKey("wrong"), nextKey)],
   ["only the old key is supplied", /set SNAPKEEP_NEW_SECRET/, nothing, { SNAPKEEP_SECRET: oldKey }],
   ["the new key is the current one", /Use a new key/, nothing, fromTo(oldKey, oldKey)],
   ["the new key is an earlier one", /Use a new key/, rotateOnce, fromTo(nextKey, oldKey)],
@@ -109,6 +109,6 @@ it("a supplied key is written to no file", async () => {
 it("the keyring of a lost key doesn't make a rotation to that key count as done", async () => {
   const { db, rotate } = await install();
   await rotate(fromTo(oldKey, nextKey));
-  await writeKeyMark(db, markOfKey(keyOf("substitute")));
+  await writeKeyMark(db, markOfKey(buildKey("substitute")));
   expect(await refusal(rotate(fromTo(oldKey, nextKey)))).toMatch("another key");
 });

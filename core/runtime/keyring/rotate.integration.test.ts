@@ -84,7 +84,7 @@ async function identitiesOfDisk(): Promise<string[]> {
     .findFirstOrThrow({ where: { name: "disk" } })
     .finally(db.close);
   return readKeys(box.decrypt(sealedKeys ?? "", encryptedColumns.Destination.sealedKeys(id))).used.map(
-    (one) => one.identity,
+    (usedKey) => usedKey.identity,
   );
 }
 

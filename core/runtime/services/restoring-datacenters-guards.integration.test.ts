@@ -19,7 +19,7 @@ prepareApprovalFixture((opened) => {
 });
 
 // Each state has a datacenter of the same name.
-const datacentersOf = (...states: string[]) =>
+const toDatacenterKeys = (...states: string[]) =>
   new Set(states.map((datacenter) => toScopeKey({ ...dc1, datacenter })));
 const restoring = () =>
   findRestoringDatacenters({
@@ -30,11 +30,11 @@ const restoring = () =>
 it("a restore counts while it runs, and after an interruption until its outcome is known", async () => {
   for (const state of restoreStates)
     await fixture.prisma.restore.create({ data: restoreRow(state, { state, datacenter: state }) });
-  expect(await restoring()).toEqual(datacentersOf("running", "interrupted"));
+  expect(await restoring()).toEqual(toDatacenterKeys("running", "interrupted"));
 });
 
 it("a partial restore counts while it is applied or undone", async () => {
   for (const state of partialRestoreStates)
     await fixture.prisma.recovery.create({ data: partialRestoreRow(state, { state, datacenter: state }) });
-  expect(await restoring()).toEqual(datacentersOf("applying", "undoing"));
+  expect(await restoring()).toEqual(toDatacenterKeys("applying", "undoing"));
 });

@@ -75,7 +75,9 @@ it.each([
 ])("an empty file %s", (_, address, token) => {
   const empty = read(withToken, "\n");
   const saved = [{ name: "a", addresses: [address] }];
-  expect(empty.settings.clusters.map((one) => withoutEmptyFiles(one, empty, saved).token)).toEqual([token]);
+  expect(
+    empty.settings.clusters.map((clusterEntry) => withoutEmptyFiles(clusterEntry, empty, saved).token),
+  ).toEqual([token]);
 });
 
 it.each([

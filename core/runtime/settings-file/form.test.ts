@@ -23,7 +23,7 @@ it("a secret is read from its file, but a CA file is kept as a path", () => {
   });
 });
 
-function doubtsOf(text: string): string[] {
+function readDoubts(text: string): string[] {
   const file = path.join(folder, "settings.json");
   writeFileSync(path.join(folder, "json"), '{"SecretID":"hunter2"}');
   writeFileSync(file, text.replaceAll("FOLDER", folder));
@@ -59,9 +59,9 @@ it.each([
     "clusters.0.httpAuthFile and httpAuth set the same value",
   ],
 ])("nothing is dropped silently from %j", (text, doubt) => {
-  expect(doubtsOf(text)).toEqual([doubt]);
+  expect(readDoubts(text)).toEqual([doubt]);
 });
 
 it("an HCL file is refused with an error that says it is HCL", () => {
-  expect(() => doubtsOf('# nightly\nsnapshot_agent {\n  token = "hunter2"\n}')).toThrow(/: it is HCL, /);
+  expect(() => readDoubts('# nightly\nsnapshot_agent {\n  token = "hunter2"\n}')).toThrow(/: it is HCL, /);
 });

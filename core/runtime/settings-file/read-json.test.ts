@@ -11,7 +11,7 @@ beforeAll(() => {
 });
 afterAll(() => removeTempFolder(folder));
 
-const messageOf = (work: () => unknown): string => {
+const catchMessage = (work: () => unknown): string => {
   try {
     work();
   } catch (error) {
@@ -35,7 +35,7 @@ it.each([
     const file = path.join(folder, "settings.json");
     writeFileSync(file, text);
     for (const read of [() => readSettings(file), () => readAgentFile(file, "prod")]) {
-      const message = messageOf(read);
+      const message = catchMessage(read);
       expect(message).toContain(`not valid JSON at ${position}`);
       expect(message).not.toMatch(/hunt|ter2/);
     }
@@ -56,7 +56,7 @@ it("an invalid value isn't repeated in the error", () => {
     { destinations: [destination] },
   ]) {
     writeFileSync(file, JSON.stringify(settings));
-    const message = messageOf(() => readSettings(file));
+    const message = catchMessage(() => readSettings(file));
     expect(message).toContain("Invalid settings in");
     expect(message).not.toContain("hunter2");
   }

@@ -188,8 +188,11 @@ it("a renewed secret keeps missed runs due, and doesn't delay retention again", 
     const { rows } = await again.execute("schedules.runs", {});
     return rows.length === 2 ? rows : null;
   });
-  const dueAt = (hours: number) => new Date(beginMs - 60_000 + hours * hourMs).toISOString();
-  expect(runs).toMatchObject([{ dueAt: dueAt(3) }, { dueAt: dueAt(2), state: "missed", times: 2 }]);
+  const formatDueTime = (hours: number) => new Date(beginMs - 60_000 + hours * hourMs).toISOString();
+  expect(runs).toMatchObject([
+    { dueAt: formatDueTime(3) },
+    { dueAt: formatDueTime(2), state: "missed", times: 2 },
+  ]);
   const [retention] = (await again.execute("retention.list", {})).retentions;
   expect(retention?.updatedAt).toBe(before);
   // Time without a running Snapkeep doesn't count, but earlier time does.
