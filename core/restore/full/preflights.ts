@@ -7,24 +7,16 @@ import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { pluralize } from "#core/kernel/words.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import {
-  createJobs,
-  type Job,
-  type JobEnd,
-  type Prepared,
-  type StartedBy,
-} from "#core/platform/jobs/index.ts";
+import { createJobs, type Job, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
 import { redactHiddenOrigin, redactHiddenSourceWarnings, storedLabelOf } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import {
   type Impact,
   impact as impactSchema,
   type Preflight,
-  type PreflightLine,
   preflightLine,
   preflightValidMs,
   type startPreflightInput,
@@ -32,12 +24,12 @@ import {
 } from "./contract.ts";
 import { describeCopyWarning, foldForCopy } from "./copy/lines.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
-import type { PreflightFindings } from "./preflight/deps.ts";
 import { type CheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/line.ts";
 import { findOriginInChecks } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
+import { buildPreflightEnd } from "./preflight-end.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
 
@@ -70,31 +62,6 @@ export function createPreflights(deps: PreflightsDeps) {
   const readTargetFacts = createTargetFacts(deps);
   const jobs = createJobs<Progress>({ audit, db, log, noun: "preflight" });
 
-  function buildPreflightEnd(
-    row: PreflightRecord,
-    data: Partial<PreflightFindings> & { failureText?: string },
-    subject: AuditSubject,
-  ): JobEnd {
-    const { lines = [], impact = null, liveIndex = null, comparisonId = null, failureText = null } = data;
-    const ended = {
-      state: failureText === null ? "ready" : "failed",
-      finishedAt: new Date(clock.nowMs()),
-      serversJson: JSON.stringify(data.servers ?? []),
-      linesJson: JSON.stringify(lines),
-      impactJson: impact === null ? null : JSON.stringify(impact),
-      liveIndex: liveIndex === null ? null : BigInt(liveIndex),
-      comparisonId,
-      failureText,
-      runner: null,
-    } as const;
-    return {
-      subject,
-      outcome: failureText === null ? "ok" : "failed",
-      text: failureText ?? formatPreflightSummary(lines),
-      row: (tx) => store.updatePreflight(row.id, ended, tx),
-    };
-  }
-
   async function run(
     row: PreflightRecord,
     { progress, signal, end }: Job<Progress>,
@@ -126,7 +93,7 @@ export function createPreflights(deps: PreflightsDeps) {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");
         return { failureText: toAppError(error).userMessage };
       });
-    await end(buildPreflightEnd(row, findings, subject));
+    await end(buildPreflightEnd(deps, row, findings, subject));
   }
 
   async function row(id: string): Promise<PreflightRecord> {
@@ -238,7 +205,7 @@ export function createPreflights(deps: PreflightsDeps) {
       for (const preflight of interrupted) {
         const failureText = "Snapkeep stopped during the preflight. Run the checks again.";
         const subject = createRestoreSubject(preflight, { action: "restore.preflight", by: "restart" });
-        await jobs.saveEnd(buildPreflightEnd(preflight, { failureText }, subject));
+        await jobs.saveEnd(buildPreflightEnd(deps, preflight, { failureText }, subject));
       }
       return interrupted.length;
     },
@@ -255,10 +222,4 @@ function parsePreflightImpact(row: PreflightRecord): Impact | null {
 
 function computePreflightExpiry(finishedAt: Date): string {
   return new Date(finishedAt.getTime() + preflightValidMs).toISOString();
-}
-
-function formatPreflightSummary(lines: readonly PreflightLine[]): string {
-  const countByResult = (result: PreflightLine["result"]) =>
-    lines.filter((line) => line.result === result).length;
-  return `${countByResult("pass")} passed, ${pluralize(countByResult("warning"), "warning")}, ${pluralize(countByResult("block"), "blocker")}`;
 }
