@@ -44,7 +44,7 @@ export type Lesson = { [part in (typeof lessonParts)[number]]?: ByGroup | undefi
 
 export type AgeFacts = {
   atMs: number;
-  /** Of the snapshots within `learnedMs`. */
+  /** Of the snapshots of the past 30 days. */
   lessons: readonly (Lesson & { atMs: number })[];
   /** The records that are new since the snapshot before. */
   added: Batches<Named>;
