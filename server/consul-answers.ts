@@ -51,7 +51,7 @@ const consulPrefixes: Partial<Record<ErrorCode, string>> = {
 };
 
 /** Responds to an error like Consul: with a status and plain text. */
-export function sendFailure(res: ServerResponse, failure: AppError, requestId: string): void {
+export function sendConsulStyleError(res: ServerResponse, failure: AppError, requestId: string): void {
   const text = `${consulPrefixes[failure.code] ?? ""}${toPublicError(failure, requestId).message}`;
   const { retryAfterS } = failure;
   const headers: Record<string, string> =
@@ -60,7 +60,7 @@ export function sendFailure(res: ServerResponse, failure: AppError, requestId: s
 }
 
 /** Passes Consul's JSON on, with the status and headers that its clients read. */
-export function sendAnswer(res: ServerResponse, answer: AgentAnswer, isPretty: boolean): void {
+export function sendAgentResponse(res: ServerResponse, answer: AgentAnswer, isPretty: boolean): void {
   const { json, index, knownLeader, lastContactMs } = answer;
   const headers = { Index: index, KnownLeader: knownLeader, LastContact: lastContactMs };
   for (const [name, value] of Object.entries(headers))

@@ -7,8 +7,8 @@ import {
   type ConsulExchange,
   describeRefusedRestore,
   describeUnservedRequest,
-  sendAnswer,
-  sendFailure,
+  sendAgentResponse,
+  sendConsulStyleError,
   sendText,
 } from "./consul-answers.ts";
 import { sendSnapshot } from "./consul-snapshot.ts";
@@ -42,7 +42,7 @@ export async function answerConsulClient(
     const { requestId } = context;
     const failure = runtime.logFailure(error, { requestId }, "request for Consul rejected or failed");
     if (res.headersSent) res.destroy();
-    else sendFailure(res, failure, requestId);
+    else sendConsulStyleError(res, failure, requestId);
   }
 }
 
@@ -72,7 +72,7 @@ async function routeRequest(exchange: ConsulExchange, request: ConsulRequest): P
   // Dropping an unsupported parameter, such as a filter, would return other data than the client asked for.
   if (query === undefined) return refuseUnserved(exchange, request, `GET /v1/${path} with these parameters`);
   const caller = await authenticateCaller(exchange, request.token);
-  sendAnswer(
+  sendAgentResponse(
     res,
     await runtime.consulApi.agent(caller, { cluster, datacenter, path, query }, context),
     isPretty,

@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { ConsulExchange } from "./consul-answers.ts";
 import { createBufferFreeingWriter } from "./download.ts";
-import { isClosed, onResponseClosed } from "./when-closed.ts";
+import { isResponseClosed, onResponseClosed } from "./when-closed.ts";
 
 type SnapshotRequest = { cluster: string | null; datacenter: string | null; isStale: boolean };
 
@@ -21,7 +21,7 @@ export async function sendSnapshot(
   request: SnapshotRequest,
 ): Promise<void> {
   const { delivery, begun, finished } = await runtime.consulApi.save(caller, request, context);
-  if (isClosed(res)) return delivery.close();
+  if (isResponseClosed(res)) return delivery.close();
   onResponseClosed(res, () => void delivery.close());
   const pieces = delivery.pieces();
   // The response starts with the first bytes. Before that, an error can have its own response.

@@ -6,7 +6,7 @@ import { normalizeRequestTarget } from "./request-target.ts";
 export const forwardedHeader = "x-snapkeep-forwarded";
 
 /** Signs with a key that only the instances of this installation know. */
-export type Sign = (text: string) => string;
+export type InstanceSigner = (text: string) => string;
 
 type RequestLine = Pick<IncomingMessage, "method" | "url">;
 
@@ -14,11 +14,11 @@ type RequestLine = Pick<IncomingMessage, "method" | "url">;
 const buildTextToSign = ({ method, url }: RequestLine, address: string): string =>
   `${address} ${method} ${normalizeRequestTarget(url ?? "/")}`;
 
-export const writeForwarded = (sign: Sign, req: RequestLine, address: string): string =>
+export const buildForwardedHeader = (sign: InstanceSigner, req: RequestLine, address: string): string =>
   `${address} ${sign(buildTextToSign(req, address))}`;
 
 /** The client's address from another instance. Null without a valid signature. */
-export function readForwarded(sign: Sign, req: IncomingMessage): string | null {
+export function readForwardedAddress(sign: InstanceSigner, req: IncomingMessage): string | null {
   const [address = "", signature = ""] = String(req.headers[forwardedHeader] ?? "").split(" ");
   const actual = Buffer.from(signature);
   const expected = Buffer.from(sign(buildTextToSign(req, address)));

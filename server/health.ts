@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 
-export type Health = {
+export type HealthSource = {
   version: string;
   /** Each check returns its problems as sentences. */
   readiness: { alive(): Promise<string[]>; ready(): Promise<string[]>; serving(): Promise<string[]> };
@@ -14,7 +14,7 @@ export type Health = {
  * @returns whether the request was one of these.
  */
 export function answerHealth(
-  { version, readiness }: Health,
+  { version, readiness }: HealthSource,
   req: IncomingMessage,
   res: ServerResponse,
   readyText = "ok",

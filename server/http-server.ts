@@ -17,12 +17,12 @@ import { buildHttpProblem } from "#core/kernel/problem.ts";
 import { type Runtime, toClientNetwork } from "#core/runtime/index.ts";
 import { answerConsulClient, isForConsul } from "./consul-api.ts";
 import { answerHealth } from "./health.ts";
-import { countAnswer, metricsPath, sendMetrics } from "./metrics.ts";
+import { countResponseStatus, metricsPath, sendMetrics } from "./metrics.ts";
 import { assertSameOrigin } from "./origin.ts";
-import { isAction, lingerMs, sendProblem } from "./problem.ts";
-import { hostHeader, type Identified, identify } from "./request-context.ts";
+import { isServerAction, lingerMs, sendProblem } from "./problem.ts";
+import { hostHeader, type IdentifiedRequest, identifyRequest } from "./request-context.ts";
 import { normalizeRequestTarget } from "./request-target.ts";
-import { handleStream, isStream } from "./streams.ts";
+import { handleStream, isStreamRequest } from "./streams.ts";
 import { renameStyleAttributes } from "./style-attributes.ts";
 import { createHopCounter } from "./trusted-proxies.ts";
 import { onResponseClosed } from "./when-closed.ts";
@@ -70,7 +70,7 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
   async function serve(
     req: IncomingMessage,
     res: ServerResponse,
-    { context, isFollowUp }: Identified,
+    { context, isFollowUp }: IdentifiedRequest,
   ): Promise<void> {
     if (!isFollowUp) await rateLimit.count(req, context.address);
     assertSameOrigin(req, ownOrigin);
@@ -78,14 +78,14 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     if (ownOrigin !== null) req.headers[hostHeader] = new URL(ownOrigin).host;
     if (req.method === "GET" && req.url?.split("?")[0] === metricsPath)
       return sendMetrics(runtime, req, res, context);
-    if (isAction(req) && Number(req.headers["content-length"]) > actionBytesMax)
+    if (isServerAction(req) && Number(req.headers["content-length"]) > actionBytesMax)
       throw createActionTooLargeError();
-    if (isStream(req)) return handleStream(runtime, req, res, context);
+    if (isStreamRequest(req)) return handleStream(runtime, req, res, context);
     limitBodyTime(req, res, options.bodyMs ?? bodyMsMax);
     compress(req as never, res as never, () => undefined);
     if (!options.dev) renameStyleAttributes(res);
     // nginx would otherwise hold back the progress that some server actions send.
-    if (isAction(req)) res.setHeader("X-Accel-Buffering", "no");
+    if (isServerAction(req)) res.setHeader("X-Accel-Buffering", "no");
     await pages(req, res);
   }
 
@@ -94,10 +94,10 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     const target = normalizeRequestTarget(req.url ?? "/");
     req.url = target ?? "/";
     const isForwarded = req.headers["x-forwarded-for"] !== undefined;
-    const identified = identify(req, countProxyHops(req), signForwarded);
+    const identified = identifyRequest(req, countProxyHops(req), signForwarded);
     const { context, isFollowUp } = identified;
     if (isForwarded && !isFollowUp) runtime.web.noteProxy();
-    countAnswer(res);
+    countResponseStatus(res);
     setSecurityHeaders(req, res, { https, hsts, dev: options.dev });
     if (answerHealth(runtime, req, res)) return;
     res.setHeader("X-Request-Id", context.requestId);

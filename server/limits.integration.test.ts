@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { type Load, limits } from "#core/kernel/limits.ts";
+import { type LimitedResource, concurrencyLimits } from "#core/kernel/limits.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
@@ -32,7 +32,7 @@ afterAll(async () => {
   await snapkeep?.remove();
 });
 
-type Connection = [method: string, path: string, load: Load, by: "cookie" | "token"];
+type Connection = [method: string, path: string, load: LimitedResource, by: "cookie" | "token"];
 /** Each type of long connection: with a ticket from browsers, and with a token from programs. */
 const connections: Connection[] = [
   ["GET", changesPath, "events", "cookie"],
@@ -53,8 +53,8 @@ it.each(connections)(
   "%s %s is answered with 429 when its user has reached the limit",
   async (method, path, load, by) => {
     const userId = server.user.kind === "person" ? server.user.userId : "";
-    const { each, words } = limits[load];
-    const shares = Array.from({ length: each }, () => snapkeep.runtime.limits.take(load, userId));
+    const { each, words } = concurrencyLimits[load];
+    const shares = Array.from({ length: each }, () => snapkeep.runtime.limits.acquireSlot(load, userId));
     const headers: Record<string, string> =
       by === "cookie"
         ? { cookie: server.cookie, origin: server.origin }
@@ -103,7 +103,7 @@ it("a user gets ten of three hundred event streams, and closing one frees a slot
   const statuses = (await Promise.all(Array.from({ length: 300 }, () => open(stop.signal)))).map(
     ({ status }) => status,
   );
-  expect(statuses.filter((status) => status === 200).length).toBe(limits.events.each);
+  expect(statuses.filter((status) => status === 200).length).toBe(concurrencyLimits.events.each);
   expect(new Set(statuses)).toEqual(new Set([200, 429]));
   stop.abort();
   const last = new AbortController();

@@ -116,7 +116,7 @@ async function main(): Promise<void> {
   const pages = await (preloadedPages ?? preparePages(env, dev));
   const listener = createListener(runtime, pages.handler, { dev });
   const server = standby?.server ?? createConfiguredServer(listener);
-  const getDatabaseFault = () => lease?.fault() ?? null;
+  const getDatabaseFault = () => lease?.getFault() ?? null;
   getActiveRuntime = () => (getDatabaseFault() === null ? runtime : null);
   try {
     metrics ??= await openMetrics();

@@ -11,7 +11,7 @@ export const metricsPath = "/metrics";
 /** The number of responses by the first digit of their status. */
 const responseCounts: Record<string, number> = { "2xx": 0, "3xx": 0, "4xx": 0, "5xx": 0 };
 
-export function countAnswer(res: ServerResponse): void {
+export function countResponseStatus(res: ServerResponse): void {
   res.once("finish", () => {
     const kind = `${Math.floor(res.statusCode / 100)}xx`;
     responseCounts[kind] = (responseCounts[kind] ?? 0) + 1;

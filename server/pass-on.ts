@@ -2,10 +2,10 @@ import http, { type Agent, type ClientRequest, type IncomingMessage, type Server
 import https from "node:https";
 import { loadSecureContext } from "#core/kernel/trust.ts";
 import { tunnelMarks } from "#core/runtime/index.ts";
-import { forwardedHeader, type Sign } from "./forwarded.ts";
+import { forwardedHeader, type InstanceSigner } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
-import { isClosed, onResponseClosed } from "./when-closed.ts";
+import { isResponseClosed, onResponseClosed } from "./when-closed.ts";
 
 /** Timeout for the connection to another instance. Its response has no timeout, because a download can take hours. */
 const connectMs = 3_000;
@@ -25,13 +25,13 @@ const hopByHopHeaders = [
 ];
 
 /** Another instance and the open connections to it. */
-export type Peer = { address: URL; agent: Agent };
+export type PeerInstance = { address: URL; agent: Agent };
 
 /**
  * @param address from the database, so that an attacker on the network can't turn off a required tunnel
  * @param onPlain called if a preferred tunnel is refused
  */
-export function createPeer(address: string, sign: Sign, onPlain: () => void): Peer {
+export function createPeer(address: string, sign: InstanceSigner, onPlain: () => void): PeerInstance {
   const url = new URL(address);
   if (url.hash === tunnelMarks.required) return { address: url, agent: createTunnelAgent(sign, connectMs) };
   if (url.hash === tunnelMarks.preferred)
@@ -45,7 +45,7 @@ export function createPeer(address: string, sign: Sign, onPlain: () => void): Pe
  * - `not-active`: the other instance is unreachable or not active. It didn't execute the request.
  * - `broken`: the connection ended before the response. The other instance may have executed the request.
  */
-export type Outcome = "answered" | "not-active" | "broken";
+export type ForwardOutcome = "answered" | "not-active" | "broken";
 
 const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers["content-length"] !== undefined || headers["transfer-encoding"] !== undefined;
@@ -57,7 +57,7 @@ function removeHeaders(raw: readonly string[], names: readonly string[]): string
 
 type RequestLine = Pick<IncomingMessage, "method" | "url">;
 
-function openRequest(peer: Peer, { method, url }: RequestLine, headers: string[]): ClientRequest {
+function openRequest(peer: PeerInstance, { method, url }: RequestLine, headers: string[]): ClientRequest {
   const { protocol, hostname, port } = peer.address;
   const { request } = protocol === "https:" ? https : http;
   const host = hostname.replace(/^\[|\]$/g, "");
@@ -71,7 +71,7 @@ function openRequest(peer: Peer, { method, url }: RequestLine, headers: string[]
 }
 
 /** @returns null if the other instance responds and is active, else why not. */
-export function probePeerFault(peer: Peer): Promise<string | null> {
+export function probePeerFault(peer: PeerInstance): Promise<string | null> {
   const peerRequest = openRequest(peer, { method: "GET", url: "/healthz" }, [
     "Host",
     peer.address.host,
@@ -95,14 +95,14 @@ export function probePeerFault(peer: Peer): Promise<string | null> {
  *
  * @param forwarded the value of {@link forwardedHeader}
  */
-export function passOn(
-  peer: Peer,
+export function forwardRequest(
+  peer: PeerInstance,
   req: IncomingMessage,
   res: ServerResponse,
   forwarded: string,
-): Promise<Outcome> {
+): Promise<ForwardOutcome> {
   // A repeated request can come after its client has left. Nothing would close it then.
-  if (isClosed(res)) return Promise.resolve("broken");
+  if (isResponseClosed(res)) return Promise.resolve("broken");
   const headers = removeHeaders(req.rawHeaders, [...hopByHopHeaders, forwardedHeader]);
   headers.push(forwardedHeader, forwarded);
   if (!hasBody(req) && req.method !== "GET" && req.method !== "HEAD") headers.push("Content-Length", "0");
@@ -110,7 +110,7 @@ export function passOn(
   return new Promise((resolve) => {
     let wasConnected = false;
     const stopWaiting = onResponseClosed(res, () => peerRequest.destroy());
-    const settle = (outcome: Outcome) => {
+    const settle = (outcome: ForwardOutcome) => {
       if (outcome !== "answered") stopWaiting();
       resolve(outcome);
     };

@@ -1,12 +1,12 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { toAppError } from "#core/kernel/errors.ts";
-import { toProblem } from "#core/kernel/problem.ts";
+import { toHttpProblem } from "#core/kernel/problem.ts";
 
 /** How long a client can continue to send after its request was refused. */
 export const lingerMs = 5_000;
 
 /** Whether a page calls a server action. */
-export const isAction = ({ headers }: IncomingMessage): boolean => headers["next-action"] !== undefined;
+export const isServerAction = ({ headers }: IncomingMessage): boolean => headers["next-action"] !== undefined;
 
 /** Sends an error as application/problem+json. If the headers were already sent, it can only close the connection. */
 export function sendProblem(res: ServerResponse, thrown: unknown, requestId: string): void {
@@ -14,12 +14,12 @@ export function sendProblem(res: ServerResponse, thrown: unknown, requestId: str
     res.destroy();
     return;
   }
-  const { status, headers, body } = toProblem(toAppError(thrown), requestId);
+  const { status, headers, body } = toHttpProblem(toAppError(thrown), requestId);
   // A refused upload still has data in transit, so the connection can't be used again.
   res.writeHead(status, {
     ...headers,
     // Next's client hands the body of a refused action to the page only with exactly this type.
-    ...(isAction(res.req) && { "content-type": "text/plain" }),
+    ...(isServerAction(res.req) && { "content-type": "text/plain" }),
     "content-length": Buffer.byteLength(body),
     connection: "close",
   });

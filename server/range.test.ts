@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
-import { isLaterPart, parseRange } from "./range.ts";
+import { isResumedRange, parseRangeHeader } from "./range.ts";
 
 describe("a range of a 1,000-byte archive", () => {
   it.each([
@@ -14,13 +14,13 @@ describe("a range of a 1,000-byte archive", () => {
     ["bytes=-5000", 0, 999],
     [" bytes=1-2 ", 1, 2],
   ])("%j is bytes %i to %i", (header, start, end) => {
-    expect(parseRange(header, 1_000)).toEqual({ start, end });
+    expect(parseRangeHeader(header, 1_000)).toEqual({ start, end });
   });
 
   it.each([undefined, "", "bytes=-", "bytes=0-1,5-6", "lines=0-1", "bytes=a-b", "bytes 0-1", "bytes=0x1-2"])(
     "%j is ignored: the whole archive is the answer",
     (header) => {
-      expect(parseRange(header, 1_000)).toBeNull();
+      expect(parseRangeHeader(header, 1_000)).toBeNull();
     },
   );
 
@@ -28,7 +28,7 @@ describe("a range of a 1,000-byte archive", () => {
     "%j is out of range and rejected",
     (header) => {
       try {
-        parseRange(header, 1_000);
+        parseRangeHeader(header, 1_000);
       } catch (error) {
         expect(isAppError(error) && error.code).toBe("range_invalid");
         return;
@@ -40,7 +40,7 @@ describe("a range of a 1,000-byte archive", () => {
 
 it("a range that doesn't start at the first byte is requested after an interruption", () => {
   for (const later of ["bytes=1-", "bytes=100-", "bytes=0100-200"])
-    expect(isLaterPart(later), later).toBe(true);
+    expect(isResumedRange(later), later).toBe(true);
   for (const other of [undefined, "bytes=0-", "bytes=000-5", "bytes=-5", "bytes=5-6,0-1", "bytes=x"])
-    expect(isLaterPart(other), String(other)).toBe(false);
+    expect(isResumedRange(other), String(other)).toBe(false);
 });

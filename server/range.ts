@@ -1,4 +1,4 @@
-import type { ByteRange } from "#core/engine/storage/contract.ts";
+import type { ArchiveByteRange } from "#core/engine/storage/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /**
@@ -7,7 +7,7 @@ import { AppError } from "#core/kernel/errors.ts";
  * @returns null for the whole archive.
  * @throws AppError `range_invalid` if the range is outside of the archive.
  */
-export function parseRange(header: string | undefined, bytes: number): ByteRange | null {
+export function parseRangeHeader(header: string | undefined, bytes: number): ArchiveByteRange | null {
   const match = /^bytes=(\d*)-(\d*)$/.exec(header?.trim() ?? "");
   const [, from = "", to = ""] = match ?? [];
   if (match === null || (from === "" && to === "")) return null;
@@ -23,6 +23,6 @@ export function parseRange(header: string | undefined, bytes: number): ByteRange
 }
 
 /** Whether a browser resumes a download from a later byte on. */
-export function isLaterPart(header: string | undefined): boolean {
+export function isResumedRange(header: string | undefined): boolean {
   return /^bytes=0*[1-9]\d*-\d*$/.test(header?.trim() ?? "");
 }

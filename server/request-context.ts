@@ -3,11 +3,11 @@ import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { newRequestId } from "#core/kernel/ids.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
-import { forwardedHeader, readForwarded, type Sign } from "./forwarded.ts";
+import { forwardedHeader, readForwardedAddress, type InstanceSigner } from "./forwarded.ts";
 
 /** Headers with which the server passes data to Next. Values from clients are replaced. */
 export const requestIdHeader = "x-request-id";
-export const addressHeader = "x-snapkeep-address";
+export const clientAddressHeader = "x-snapkeep-address";
 
 /** The first place where Next looks for the requested host. */
 export const hostHeader = "x-forwarded-host";
@@ -33,20 +33,20 @@ const forwardedHeaders = [
   "x-real-ip",
 ];
 
-export type Identified = { context: RequestContext; isFollowUp: boolean };
+export type IdentifiedRequest = { context: RequestContext; isFollowUp: boolean };
 
 /**
  * Assigns an ID and the client's address to a request, and writes both into headers for Next.
  * @param trustedHops the number of our own proxies in front.
  * @param signForwarded the signature of instances that pass requests on. Null: there are no other instances.
  */
-export function identify(
+export function identifyRequest(
   req: IncomingMessage,
   trustedHops: number,
-  signForwarded: Sign | null = null,
-): Identified {
+  signForwarded: InstanceSigner | null = null,
+): IdentifiedRequest {
   const originalRequest = parseSignedValues(req);
-  const addressFromInstance = signForwarded === null ? null : readForwarded(signForwarded, req);
+  const addressFromInstance = signForwarded === null ? null : readForwardedAddress(signForwarded, req);
   const { requestId, address } = originalRequest ?? {
     requestId: newRequestId(),
     address: addressFromInstance ?? resolveClientAddress(req, trustedHops),
@@ -55,7 +55,7 @@ export function identify(
   // Also with proxies: Next and the sign-in library would believe the first entry, which the client wrote.
   for (const name of forwardedHeaders) delete req.headers[name];
   req.headers[requestIdHeader] = requestId;
-  req.headers[addressHeader] = address;
+  req.headers[clientAddressHeader] = address;
   req.headers[sealHeader] = signRequestValues(requestId, address);
   req.headers[pathHeader] = req.url ?? "/";
   const userAgent = req.headers["user-agent"]?.slice(0, 300) ?? null;
@@ -68,7 +68,7 @@ function signRequestValues(requestId: string, address: string): string {
 
 /** The values that this server wrote into an earlier request, or null if the seal is invalid. */
 function parseSignedValues({ headers }: IncomingMessage): { requestId: string; address: string } | null {
-  const [requestId, address, seal] = [requestIdHeader, addressHeader, sealHeader].map(
+  const [requestId, address, seal] = [requestIdHeader, clientAddressHeader, sealHeader].map(
     (name) => headers[name],
   );
   if (typeof requestId !== "string" || typeof address !== "string" || typeof seal !== "string") return null;

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { expect, it } from "vitest";
-import { forwardedHeader, writeForwarded } from "./forwarded.ts";
+import { forwardedHeader, buildForwardedHeader } from "./forwarded.ts";
 import { assertSameOrigin } from "./origin.ts";
-import { addressHeader, identify } from "./request-context.ts";
+import { clientAddressHeader, identifyRequest } from "./request-context.ts";
 import { createHopCounter } from "./trusted-proxies.ts";
 
 const own = "https://snapkeep.example";
@@ -44,7 +44,7 @@ it.each<[string, boolean, IncomingMessage, null?]>([
 
 const sign = (text: string) => createHash("sha256").update(text).digest("hex");
 const passedOn = (more: object = {}) => ({
-  [forwardedHeader]: writeForwarded(sign, request({}, more), client),
+  [forwardedHeader]: buildForwardedHeader(sign, request({}, more), client),
 });
 const proxied = { "x-forwarded-for": `203.0.113.1, ${client}` };
 
@@ -59,21 +59,21 @@ it.each<[string, string, object, string[]]>([
   ["an instance that signed nothing", peer, { [forwardedHeader]: client }, []],
 ])("a request through %s comes from %s", (_, address, headers, proxyAddresses) => {
   const req = request(headers);
-  expect(identify(req, createHopCounter({ trustedHops: 1, proxyAddresses })(req), sign).context.address).toBe(
-    address,
-  );
+  expect(
+    identifyRequest(req, createHopCounter({ trustedHops: 1, proxyAddresses })(req), sign).context.address,
+  ).toBe(address);
   expect(req.headers).not.toHaveProperty("x-forwarded-for");
 });
 
 it.each([
   ["the same headers", true, {}],
-  ["another address", false, { [addressHeader]: client }],
+  ["another address", false, { [clientAddressHeader]: client }],
   ["a short seal", false, { "x-snapkeep-seal": "a" }],
   ["no seal", false, { "x-snapkeep-seal": undefined }],
 ])("a request with %s counts as a part of an earlier one: %s", (_, isFollowUp, change) => {
   const first = request({});
-  identify(first, 0);
-  expect(identify(request({ ...first.headers, ...change }), 0)).toMatchObject({
+  identifyRequest(first, 0);
+  expect(identifyRequest(request({ ...first.headers, ...change }), 0)).toMatchObject({
     isFollowUp,
     context: { address: peer },
   });

@@ -20,9 +20,9 @@ import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { changesPath } from "./changes.ts";
-import { forwardedHeader, writeForwarded } from "./forwarded.ts";
+import { forwardedHeader, buildForwardedHeader } from "./forwarded.ts";
 import { createConfiguredServer, createListener, type PageHandler } from "./http-server.ts";
-import { addressHeader } from "./request-context.ts";
+import { clientAddressHeader } from "./request-context.ts";
 import { createStandby, type Standby } from "./standby.ts";
 import { acceptTunnels } from "./tunnel.ts";
 
@@ -37,7 +37,8 @@ let http: TestServer;
 let activeServer: Server;
 let active: string;
 /** A page that shows the address of its client. */
-const pages: PageHandler = async (req, res) => void res.end(`${req.url} for ${req.headers[addressHeader]}`);
+const pages: PageHandler = async (req, res) =>
+  void res.end(`${req.url} for ${req.headers[clientAddressHeader]}`);
 
 const listen = async (server: Server): Promise<string> => {
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -143,7 +144,7 @@ it("the active instance sees the client's own address, and trusts no other serve
   const forged = { [forwardedHeader]: `10.0.0.1 ${"0".repeat(64)}`, "X-Forwarded-For": "10.0.0.1" };
   expect(await ask(`${active}/page`, forged)).toEqual([200, "/page for 127.0.0.9"]);
   // A signature is valid for only one request.
-  const other = writeForwarded(sign, { method: "GET", url: "/other" }, "10.0.0.1");
+  const other = buildForwardedHeader(sign, { method: "GET", url: "/other" }, "10.0.0.1");
   expect(await ask(`${active}/page`, { [forwardedHeader]: other })).toEqual([200, "/page for 127.0.0.9"]);
 });
 

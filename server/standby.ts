@@ -4,10 +4,17 @@ import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
-import type { Seen } from "#core/runtime/index.ts";
-import { forwardedHeader, type Sign, writeForwarded } from "./forwarded.ts";
+import type { ActiveInstanceStatus } from "#core/runtime/index.ts";
+import { forwardedHeader, type InstanceSigner, buildForwardedHeader } from "./forwarded.ts";
 import { answerHealth } from "./health.ts";
-import { createPeer, notActiveStatus, type Outcome, type Peer, passOn, probePeerFault } from "./pass-on.ts";
+import {
+  createPeer,
+  notActiveStatus,
+  type ForwardOutcome,
+  type PeerInstance,
+  forwardRequest,
+  probePeerFault,
+} from "./pass-on.ts";
 import { sendProblem } from "./problem.ts";
 import { resolveClientAddress } from "./request-context.ts";
 import { createHopCounter, type ProxySettings } from "./trusted-proxies.ts";
@@ -42,27 +49,27 @@ function sendWaitingPage(res: ServerResponse, reason: string): void {
 
 export type StandbyOptions = ProxySettings & {
   /** Null until the first instance has created the key. */
-  signature: () => Sign | null;
+  signature: () => InstanceSigner | null;
   log: Logger;
 };
 
 /** Answers requests while this instance waits, by passing them on to the active one, and while it has no database. */
 export function createStandby({ signature: getSigner, log, ...proxies }: StandbyOptions) {
   const countProxyHops = createHopCounter(proxies);
-  let activeStatus: Seen = { active: null, fault: null };
-  let peer: Peer | null = null;
+  let activeStatus: ActiveInstanceStatus = { active: null, fault: null };
+  let peer: PeerInstance | null = null;
   let activeHere: { listener: RequestListener; fault: () => string | null } | null = null;
   const getWorkingListener = () => (activeHere?.fault() === null ? activeHere.listener : null);
   const getDatabaseFault = () => activeHere?.fault() ?? activeStatus.fault;
 
-  function getOrCreateActivePeer(): Peer | null {
+  function getOrCreateActivePeer(): PeerInstance | null {
     const sign = getSigner();
     if (activeStatus.active !== null && sign !== null)
       peer ??= createPeer(activeStatus.active, sign, warnAboutPlainHttp);
     return peer;
   }
 
-  let peerWarnedAsPlain: Peer | null = null;
+  let peerWarnedAsPlain: PeerInstance | null = null;
   function warnAboutPlainHttp(): void {
     if (peerWarnedAsPlain === peer) return;
     peerWarnedAsPlain = peer;
@@ -72,8 +79,8 @@ export function createStandby({ signature: getSigner, log, ...proxies }: Standby
     );
   }
 
-  let peerWarnedAsUnreachable: Peer | null = null;
-  function warnUnreachableOnce(unreachable: Peer, reason?: string): void {
+  let peerWarnedAsUnreachable: PeerInstance | null = null;
+  function warnUnreachableOnce(unreachable: PeerInstance, reason?: string): void {
     if (peerWarnedAsUnreachable === unreachable) return;
     peerWarnedAsUnreachable = unreachable;
     log.warn(
@@ -82,16 +89,16 @@ export function createStandby({ signature: getSigner, log, ...proxies }: Standby
     );
   }
 
-  async function tryForward(req: IncomingMessage, res: ServerResponse): Promise<Outcome> {
+  async function tryForward(req: IncomingMessage, res: ServerResponse): Promise<ForwardOutcome> {
     const sign = getSigner();
     const target = getOrCreateActivePeer();
     if (target === null || sign === null) return "not-active";
-    const forwarded = writeForwarded(sign, req, resolveClientAddress(req, countProxyHops(req)));
-    const outcome = await passOn(target, req, res, forwarded);
+    const forwarded = buildForwardedHeader(sign, req, resolveClientAddress(req, countProxyHops(req)));
+    const outcome = await forwardRequest(target, req, res, forwarded);
     if (outcome === "not-active") warnUnreachableOnce(target);
     // The active instance may have closed an idle connection in the moment in which this request used it.
     const isWorthRetrying = outcome === "broken" && isReadRequest(req) && target === peer;
-    return isWorthRetrying ? passOn(target, req, res, forwarded) : outcome;
+    return isWorthRetrying ? forwardRequest(target, req, res, forwarded) : outcome;
   }
 
   async function forwardToActive(req: IncomingMessage, res: ServerResponse): Promise<void> {
@@ -132,7 +139,7 @@ export function createStandby({ signature: getSigner, log, ...proxies }: Standby
 
   return {
     /** Updates which instance is active. */
-    follow(next: Seen): void {
+    follow(next: ActiveInstanceStatus): void {
       if (next.active !== activeStatus.active) {
         // Open requests to a host that disappeared would never end.
         peer?.agent.destroy();

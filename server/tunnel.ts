@@ -4,7 +4,7 @@ import { Agent, request, type Server } from "node:http";
 import { connect as connectPlain, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type ConnectionOptions, connect, createServer } from "node:tls";
-import type { Sign } from "./forwarded.ts";
+import type { InstanceSigner } from "./forwarded.ts";
 
 /** In TLS 1.3, a server could use a certificate instead of the key. This cipher has a new key for each connection. */
 const onlyWithKey = {
@@ -15,10 +15,10 @@ const onlyWithKey = {
 const handshakeMs = 10_000;
 
 /** The signed texts of `forwarded.ts` contain spaces, so none of them reveals this one. */
-const deriveTunnelKey = (sign: Sign): Buffer => Buffer.from(sign("tunnel"), "hex");
+const deriveTunnelKey = (sign: InstanceSigner): Buffer => Buffer.from(sign("tunnel"), "hex");
 
 /** Lets a server accept tunnels, and answer the requests in them like all others. */
-export function acceptTunnels(server: Server, getSigner: () => Sign | null): void {
+export function acceptTunnels(server: Server, getSigner: () => InstanceSigner | null): void {
   const tls = createServer({
     ...onlyWithKey,
     handshakeTimeout: handshakeMs,
@@ -49,7 +49,7 @@ class ConnectRefusedError extends Error {}
  *
  * @param onPlain allows plain HTTP while CONNECT is refused and has never worked, and is called for each such connection
  */
-export function createTunnelAgent(sign: Sign, connectMs: number, onPlain?: () => void): Agent {
+export function createTunnelAgent(sign: InstanceSigner, connectMs: number, onPlain?: () => void): Agent {
   let hasWorked = false;
   function createConnection({ host, port }: Target, done: Done): undefined {
     openTunnel({ host, port }, { sign, connectMs }, (error, secure) => {
@@ -64,7 +64,7 @@ export function createTunnelAgent(sign: Sign, connectMs: number, onPlain?: () =>
 
 function openTunnel(
   target: Target,
-  { sign, connectMs }: { sign: Sign; connectMs: number },
+  { sign, connectMs }: { sign: InstanceSigner; connectMs: number },
   done: Done,
 ): void {
   const opening = request({ ...target, method: "CONNECT", path: "snapkeep:0", agent: false });

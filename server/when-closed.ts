@@ -2,7 +2,7 @@ import type { EventEmitter } from "node:events";
 import type { ServerResponse } from "node:http";
 
 /** Whether the response has ended, or its client has left. */
-export const isClosed = (res: ServerResponse): boolean => res.destroyed || res.req.socket.destroyed;
+export const isResponseClosed = (res: ServerResponse): boolean => res.destroyed || res.req.socket.destroyed;
 
 /**
  * Calls `release` once, when the response is closed. A listener for `close` isn't enough: the client can have left
@@ -20,7 +20,7 @@ export function onResponseClosed(res: ServerResponse, release: () => void): () =
     cancel();
     release();
   }
-  if (isClosed(res)) onClose();
+  if (isResponseClosed(res)) onClose();
   else for (const emitter of emitters) emitter.on("close", onClose);
   return cancel;
 }

@@ -1,12 +1,12 @@
-import { type Limits, type Load, limits } from "#core/kernel/limits.ts";
+import { type ConcurrencyLimiter, type LimitedResource, concurrencyLimits } from "#core/kernel/limits.ts";
 
 /** The limits that have a slot in use. */
-export function usedLimits(counter: Limits): Load[] {
-  return (Object.keys(limits) as Load[]).filter((load) => {
+export function usedLimits(counter: ConcurrencyLimiter): LimitedResource[] {
+  return (Object.keys(concurrencyLimits) as LimitedResource[]).filter((load) => {
     const releases: (() => void)[] = [];
     try {
-      while (releases.length < limits[load].all)
-        releases.push(counter.take(load, `probe-${releases.length}`));
+      while (releases.length < concurrencyLimits[load].all)
+        releases.push(counter.acquireSlot(load, `probe-${releases.length}`));
       return false;
     } catch {
       return true;

@@ -1,6 +1,6 @@
-import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 
-type LabelStore = { labelOf?: LabelOf; lastNames?: Map<string | null | undefined, string> };
+type LabelStore = { labelOf?: DatacenterLabeler; lastNames?: Map<string | null | undefined, string> };
 const inThisBrowser: LabelStore = {};
 
 /**
@@ -33,4 +33,5 @@ export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): v
 }
 
 /** `production/dc1` if there is more than one cluster, and otherwise `dc1`. */
-export const formatDatacenterLabel: LabelOf = (dc) => getLabelStore().labelOf?.(dc) ?? dc.datacenter;
+export const formatDatacenterLabel: DatacenterLabeler = (dc) =>
+  getLabelStore().labelOf?.(dc) ?? dc.datacenter;

@@ -1,14 +1,14 @@
 import { MutationObserver, onlineManager } from "@tanstack/react-query";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
-import { toProblem } from "#core/kernel/problem.ts";
+import { toHttpProblem } from "#core/kernel/problem.ts";
 import { createQueryClient } from "./query-client.ts";
 import { awaitActionResponse } from "./sending.ts";
 
 const mutate = (mutationFn: () => Promise<unknown>) =>
   new MutationObserver(createQueryClient(), { mutationFn }).mutate();
 const refused = (code: ErrorCode) =>
-  new Error(toProblem(new AppError({ code, userMessage: "The reason." }), "q-1").body);
+  new Error(toHttpProblem(new AppError({ code, userMessage: "The reason." }), "q-1").body);
 const goTo = (pathname: string) => vi.stubGlobal("location", { pathname });
 
 beforeEach(() => {

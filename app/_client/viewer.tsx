@@ -1,6 +1,6 @@
 "use client";
 import { createContext, type ReactNode, useCallback, useContext } from "react";
-import { covers, type Permission } from "#core/kernel/permission.ts";
+import { isRoleValidInScope, type Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision, Viewer } from "#core/platform/access/contract.ts";
 
@@ -68,7 +68,7 @@ function describeMissingScope({ reach }: Right, scope: Scope | undefined): strin
 
 function isAllowedInScope({ reach }: Right, scope: Scope | undefined): boolean {
   if (reach === null) return true;
-  return scope === undefined ? reach.length > 0 : reach.some((grant) => covers(grant, scope));
+  return scope === undefined ? reach.length > 0 : reach.some((grant) => isRoleValidInScope(grant, scope));
 }
 
 function useValue(): Value {

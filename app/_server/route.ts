@@ -1,7 +1,7 @@
 import "server-only";
 import { timeHeader } from "#app/_client/server-clock.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
-import { type Problem, toProblem } from "#core/kernel/problem.ts";
+import { type HttpProblem, toHttpProblem } from "#core/kernel/problem.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 
@@ -17,11 +17,11 @@ export async function handleApiRequest(
   } catch (thrown) {
     const { requestId } = context;
     const error = getRuntime().logFailure(thrown, { requestId }, "request rejected or failed");
-    return toProblemResponse(toProblem(error, requestId));
+    return toProblemResponse(toHttpProblem(error, requestId));
   }
 }
 
-export function toProblemResponse({ status, headers, body }: Problem): Response {
+export function toProblemResponse({ status, headers, body }: HttpProblem): Response {
   return new Response(body, { status, headers });
 }
 

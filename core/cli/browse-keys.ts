@@ -2,7 +2,7 @@ import type {
   ContentsIndex,
   KvChild,
   KvChildrenPage,
-  KvEntry,
+  IndexedKvEntry,
 } from "#core/engine/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
@@ -30,7 +30,7 @@ export async function listChildren(
   io: CommandIo,
 ): Promise<ExitCode> {
   return await withIndex(archive, io, async (index) => {
-    const firstPage = await index.kv.children(prefix, { limit: pageItems });
+    const firstPage = await index.kv.listChildren(prefix, { limit: pageItems });
     const { totals } = firstPage;
     const pages = readChildPages(index, prefix, firstPage);
     if (format === "json") {
@@ -58,7 +58,7 @@ async function* readChildPages(
   while (true) {
     yield page.items;
     if (page.next === null) return;
-    page = await index.kv.children(prefix, { limit: pageItems, after: page.next });
+    page = await index.kv.listChildren(prefix, { limit: pageItems, after: page.next });
   }
 }
 
@@ -91,12 +91,15 @@ export async function listMatches(
 }
 
 /** The partition and namespace of a key in Enterprise, unless they are the default. */
-function formatNamespaceSuffix(entry: KvEntry | undefined): string {
+function formatNamespaceSuffix(entry: IndexedKvEntry | undefined): string {
   if (entry === undefined || !(isElsewhere(entry) || isOneOfSeveral(entry.keyId))) return "";
   return `  (${escapeForTerminal(formatNamespace(entry))})`;
 }
 
-async function* readMatchPages(index: ContentsIndex, pattern: string): AsyncGenerator<readonly KvEntry[]> {
+async function* readMatchPages(
+  index: ContentsIndex,
+  pattern: string,
+): AsyncGenerator<readonly IndexedKvEntry[]> {
   let after: string | undefined;
   do {
     const page = await index.kv.search({ pattern, limit: pageItems, budgetMs: 60_000, after });
@@ -145,6 +148,6 @@ function toJsonChild({ name, path, isFolder, keys, valueBytes, entry }: KvChild)
 }
 
 /** `closed` is the name pattern that makes Snapkeep redact this key's value on its pages. */
-function toJsonEntry({ keyId, text, flags, offset: _, bytes: __, ...rest }: KvEntry): object {
+function toJsonEntry({ keyId, text, flags, offset: _, bytes: __, ...rest }: IndexedKvEntry): object {
   return { key: text, keyId, ...rest, flags: String(flags), closed: findCredentialRule(text) };
 }

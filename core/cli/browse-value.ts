@@ -1,9 +1,9 @@
 import {
   isSameNamespace,
   toNamespacedKeyId,
-  type WantedKey,
+  type ParsedKeyId,
 } from "#core/engine/archive/contents-index/index.ts";
-import { verifyArchive } from "#core/engine/archive/index.ts";
+import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
@@ -26,11 +26,11 @@ type KeyMatch = {
  */
 export async function writeValue(
   archive: ArchiveFile,
-  wantedKey: WantedKey,
+  wantedKey: ParsedKeyId,
   io: CommandIo,
 ): Promise<ExitCode> {
   const namespaces = new Map<string, KeyMatch>();
-  const report = await verifyArchive(archive.open(), {
+  const report = await verifySnapshotArchive(archive.open(), {
     values: true,
     visitor: {
       kv: ({ key, value, valueBytes, partition, namespace }) => {

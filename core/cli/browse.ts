@@ -1,4 +1,4 @@
-import { parseKeyId, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
+import { parseKeyId, type ParsedKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { toUnreadableFileError } from "./archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
 import { browse } from "./commands/files.ts";
@@ -47,7 +47,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** Accepts the key's text or the `keyId` from the JSON output. */
-function parseWantedKey(text: string | undefined, id: string | undefined): WantedKey | undefined {
+function parseWantedKey(text: string | undefined, id: string | undefined): ParsedKeyId | undefined {
   if (text !== undefined) return { key: Buffer.from(text), ns: null };
   if (id === undefined) return undefined;
   try {

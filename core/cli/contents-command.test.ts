@@ -4,7 +4,7 @@ import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-w
 import { recordSamples } from "#testing/data/record-samples.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { createContentsIndexWriter } from "../engine/archive/contents-index/index.ts";
-import { verifyArchive } from "../engine/archive/index.ts";
+import { verifySnapshotArchive } from "../engine/archive/index.ts";
 
 const slow = { timeout: 60_000 };
 let fixture: CommandFixture;
@@ -321,12 +321,12 @@ async function makeIndex(archive: Buffer): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (chunk) => chunks.push(chunk),
-    fingerprintOf: computeFingerprint,
+    computeFingerprint: computeFingerprint,
   });
   async function* source() {
     yield archive;
   }
-  const { digests, lastIndex, stateBytes } = await verifyArchive(source(), { visitor: writer });
+  const { digests, lastIndex, stateBytes } = await verifySnapshotArchive(source(), { visitor: writer });
   writer.finish({ stateSha256: digests.stateSha256 ?? "", lastIndex: lastIndex ?? 0, stateBytes });
   return Buffer.concat(chunks);
 }

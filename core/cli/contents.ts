@@ -5,7 +5,11 @@ import {
   type IndexSource,
   openContentsIndex,
 } from "#core/engine/archive/contents-index/index.ts";
-import { createArchiveVerifier, type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
+import {
+  createArchiveVerifier,
+  type VerifyReport,
+  verifySnapshotArchive,
+} from "#core/engine/archive/index.ts";
 import { createIndexing } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { runKey } from "./fingerprinter.ts";
@@ -84,7 +88,7 @@ async function isIndexForArchive(index: ContentsIndex, archive: ArchiveFile): Pr
 export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenContents> {
   const chunks: Uint8Array[] = [];
   const indexing = createIndexing(runKey, { put: (chunk) => chunks.push(chunk), flush: () => undefined });
-  const report = await verifyArchive(archive.open(), { visitor: indexing.visitor });
+  const report = await verifySnapshotArchive(archive.open(), { visitor: indexing.visitor });
   const close = async () => undefined;
   if (!report.ok) return { index: null, report, close };
   const { indexFault } = indexing.finish(report);

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import {
   type Difference,
-  describeValue,
+  classifyValueBytes,
   diffTexts,
-  type FieldDifference,
-  type TextDiff,
+  type ArchiveFieldDifference,
+  type TextDiffResult,
 } from "#core/engine/archive/compare/index.ts";
 import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
@@ -26,7 +26,7 @@ export function toTextValues(difference: Difference, values: DifferenceValues): 
 }
 
 /** For a record on only one side, there is nothing to compare its fields with. */
-function formatFieldLine({ path, before, after }: FieldDifference, { change }: Difference): string {
+function formatFieldLine({ path, before, after }: ArchiveFieldDifference, { change }: Difference): string {
   const text = {
     added: () => formatFieldValue(after, withoutEmpty),
     removed: () => formatFieldValue(before, withoutEmpty),
@@ -37,7 +37,7 @@ function formatFieldLine({ path, before, after }: FieldDifference, { change }: D
 }
 
 /** `Service.Port`, `Policies[0].ID` */
-export function toPath(path: FieldDifference["path"]): string {
+export function toPath(path: ArchiveFieldDifference["path"]): string {
   return escapeForTerminal(
     path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`)).join(""),
   ).slice(1);
@@ -60,7 +60,7 @@ function isEmpty(value: unknown): boolean {
 }
 
 function formatFieldValue(
-  value: FieldDifference["before"],
+  value: ArchiveFieldDifference["before"],
   filterJson: (json: unknown) => unknown = (json) => json,
 ): string {
   if (value === undefined) return "none";
@@ -73,7 +73,7 @@ function formatFieldValue(
 
 function toValueLines(before: ShownValue | null, after: ShownValue | null): string[] {
   const isText = (side: ShownValue | null) =>
-    side === null || (side.state === "open" && describeValue(side.bytes) !== "binary");
+    side === null || (side.state === "open" && classifyValueBytes(side.bytes) !== "binary");
   const valueSummary = [before, after]
     .filter((side) => side !== null)
     .map(summarizeValue)
@@ -91,7 +91,7 @@ function toValueLines(before: ShownValue | null, after: ShownValue | null): stri
 
 const marks = { same: " ", removed: "-", added: "+" } as const;
 
-function toDiffLines({ hunks }: Extract<TextDiff, { kind: "lines" }>): string[] {
+function toDiffLines({ hunks }: Extract<TextDiffResult, { kind: "lines" }>): string[] {
   return hunks.flatMap((hunk) => [
     `@@ -${hunk.beforeStart},${hunk.beforeLines} +${hunk.afterStart},${hunk.afterLines} @@`,
     ...hunk.lines.map(({ kind, parts }) => {
@@ -108,7 +108,7 @@ function summarizeValue(value: ShownValue): string {
   }
   const { bytes } = value;
   const digest = createHash("sha256").update(bytes).digest("hex");
-  const kind = describeValue(bytes) === "binary" ? "binary" : "text";
+  const kind = classifyValueBytes(bytes) === "binary" ? "binary" : "text";
   return `${kind}, ${formatBytes(bytes.length)}, SHA-256 ${digest.slice(0, 16)}…`;
 }
 
@@ -129,7 +129,7 @@ export function toJsonValues(values: DifferenceValues): object {
 
 function toJsonValue(value: ShownValue | null): object | null {
   if (value?.state !== "open") return value;
-  const form = describeValue(value.bytes);
+  const form = classifyValueBytes(value.bytes);
   const content =
     form === "binary" ? { base64: value.bytes.toString("base64") } : { text: value.bytes.toString("utf8") };
   return { state: "open", form, bytes: value.bytes.length, ...content };

@@ -1,4 +1,8 @@
-import { type Difference, diffFields, type FieldDifference } from "#core/engine/archive/compare/index.ts";
+import {
+  type Difference,
+  diffRecordFields,
+  type ArchiveFieldDifference,
+} from "#core/engine/archive/compare/index.ts";
 import {
   type Fingerprinter,
   findCredentialRule,
@@ -17,7 +21,7 @@ export type ShownValue =
 
 export type DifferenceValues =
   | { readonly of: "key"; readonly before: ShownValue | null; readonly after: ShownValue | null }
-  | { readonly of: "record"; readonly fields: readonly FieldDifference[] };
+  | { readonly of: "record"; readonly fields: readonly ArchiveFieldDifference[] };
 
 /**
  * Reads both archives again and yields each difference with its values. A comparison doesn't store values, so this
@@ -80,7 +84,7 @@ function toValues(
     const recordFields = record?.of === "record" ? record.fields : {};
     return reveal ? recordFields : redactFields(kind, recordFields, fingerprint);
   };
-  const differingFields = diffFields(toShownFields(before), toShownFields(after), { kind, identity });
+  const differingFields = diffRecordFields(toShownFields(before), toShownFields(after), { kind, identity });
   return { of: "record", fields: differingFields.filter(({ churn }) => includeChurn || !churn) };
 }
 

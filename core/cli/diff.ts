@@ -1,5 +1,5 @@
 import {
-  type ArchiveSource,
+  type ArchiveToCompare,
   type CompareResult,
   compareArchives,
   type Difference,
@@ -120,7 +120,7 @@ function compare(
   { includeChurn }: DiffQuestion,
   { onDifference, onRestart }: Listeners,
 ): Promise<CompareResult> {
-  const toArchiveSource = (archive: ArchiveFile): ArchiveSource =>
+  const toArchiveSource = (archive: ArchiveFile): ArchiveToCompare =>
     archive.canReopen ? archive.open : archive.open();
   return compareArchives(toArchiveSource(a), toArchiveSource(b), {
     includeChurn,

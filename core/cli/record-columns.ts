@@ -1,6 +1,11 @@
 import { isCutValue } from "#core/engine/archive/contents-index/index.ts";
 import { decodeVirtualIp, formatServicePorts, type RecordKind } from "#core/engine/archive/contract.ts";
-import { type FieldValue, isFields, type RecordFields, toPlainJson } from "#core/engine/archive/index.ts";
+import {
+  type DecodedFieldValue,
+  isRecordFields,
+  type RecordFields,
+  toPlainJson,
+} from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { formatBytes } from "./numbers.ts";
 import type { Row } from "./table.ts";
@@ -49,20 +54,20 @@ export function toRecordRow(kind: RecordKind, { identity, fields }: ShownRecord)
   return [escapeForTerminal(identity), ...cells];
 }
 
-function getColumnValue(fields: FieldValue, path: string): FieldValue | undefined {
+function getColumnValue(fields: DecodedFieldValue, path: string): DecodedFieldValue | undefined {
   const service = getNestedField(fields, ["Service"]);
   // For a service with several ports, the original field is 0.
-  if (path === "Service.Port" && isFields(service)) return formatServicePorts(service);
+  if (path === "Service.Port" && isRecordFields(service)) return formatServicePorts(service);
   return getNestedField(fields, path.split("."));
 }
 
-function getNestedField(fields: FieldValue, path: readonly string[]): FieldValue | undefined {
-  let value: FieldValue | undefined = fields;
-  for (const name of path) value = isFields(value) ? value[name] : undefined;
+function getNestedField(fields: DecodedFieldValue, path: readonly string[]): DecodedFieldValue | undefined {
+  let value: DecodedFieldValue | undefined = fields;
+  for (const name of path) value = isRecordFields(value) ? value[name] : undefined;
   return value;
 }
 
-function toCell(value: FieldValue | undefined, charsMax = cellCharsMax): string {
+function toCell(value: DecodedFieldValue | undefined, charsMax = cellCharsMax): string {
   if (value === undefined || value === null || value === "") return "-";
   if (isRedactedValue(value)) return `redacted ${value.fingerprint}`;
   if (isCutValue(value)) return `(${formatBytes(value.bytes)})`;
@@ -71,11 +76,13 @@ function toCell(value: FieldValue | undefined, charsMax = cellCharsMax): string 
 }
 
 /** Lists of policies and tags as their names. */
-function toText(value: FieldValue): string {
+function toText(value: DecodedFieldValue): string {
   if (typeof value === "string") return value;
   if (value instanceof Uint8Array) return decodeVirtualIp(value) ?? JSON.stringify(toPlainJson(value));
   if (Array.isArray(value) && value.length > 0) {
-    const items = value.map((item: FieldValue) => (isFields(item) ? (item.Name ?? item.ID) : item));
+    const items = value.map((item: DecodedFieldValue) =>
+      isRecordFields(item) ? (item.Name ?? item.ID) : item,
+    );
     if (items.every((item) => typeof item === "string")) return items.join(", ");
   }
   if (Array.isArray(value) && value.length === 0) return "-";

@@ -16,7 +16,7 @@ function readSavedFolder(env: Env): string | undefined {
 }
 
 /** Tells commands the server's SNAPKEEP_ARCHIVES. A shell or a cron job usually has only SNAPKEEP_DATA. */
-export function noteArchivesFolder(env: Env): void {
+export function saveArchivesFolderPath(env: Env): void {
   const folder = resolveArchivesFolder(env);
   if (folder === path.resolve(env.SNAPKEEP_DATA, "archives")) rmSync(resolvePathFile(env), { force: true });
   else if (folder !== readSavedFolder(env))
@@ -24,10 +24,10 @@ export function noteArchivesFolder(env: Env): void {
 }
 
 /** Without SNAPKEEP_ARCHIVES, a command uses the archive folder of the server's last start. */
-export const withNotedArchives = (env: Env): Env => ({
+export const applySavedArchivesFolder = (env: Env): Env => ({
   ...env,
   SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? readSavedFolder(env),
 });
 
 /** The settings of a command. */
-export const readCommandEnv = (): Env => withNotedArchives(readEnv());
+export const readCommandEnv = (): Env => applySavedArchivesFolder(readEnv());

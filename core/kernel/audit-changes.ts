@@ -1,14 +1,18 @@
 /** The audited fields of a row before and after a change. null if the row didn't exist before or was deleted. */
-export type Changes = { before: Record<string, unknown> | null; after: Record<string, unknown> | null };
+export type AuditChanges = { before: Record<string, unknown> | null; after: Record<string, unknown> | null };
 
 /** The audit log records this text instead of a secret's value. */
-export const changedSecret = "changed";
+export const changedSecretText = "changed";
 
 const extractSecrets = (setting: object): Map<string, unknown> =>
   new Map(Object.entries(("secrets" in setting && setting.secrets) || {}));
 
 /** Picks the named fields. Of the field `secrets`, it only marks those that an edit has set, replaced or removed. */
-export function toChanges(fields: readonly string[], before: object | null, after: object | null): Changes {
+export function toAuditChanges(
+  fields: readonly string[],
+  before: object | null,
+  after: object | null,
+): AuditChanges {
   const pick = (from: object | null) =>
     from === null
       ? null
@@ -20,6 +24,6 @@ export function toChanges(fields: readonly string[], before: object | null, afte
   const newSecrets = extractSecrets(after);
   const changedEntries = [...oldSecrets.keys(), ...newSecrets.keys()]
     .filter((name) => (oldSecrets.get(name) || "") !== (newSecrets.get(name) || ""))
-    .map((name) => [name, changedSecret]);
+    .map((name) => [name, changedSecretText]);
   return { before: pick(before), after: { ...pick(after), ...Object.fromEntries(changedEntries) } };
 }

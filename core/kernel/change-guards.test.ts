@@ -10,11 +10,11 @@ it.each([
 ])("a change %s", async (_, reasons, outcome) => {
   const guards = createChangeGuards();
   for (const reason of reasons) guards.addChangeGuard(async (id) => reason && `${id} is ${reason}`);
-  expect(await refusal(guards.assertFree("s-1"))).toBe(outcome);
+  expect(await refusal(guards.assertChangeAllowed("s-1"))).toBe(outcome);
 });
 
 it("a change is refused if a guard fails", async () => {
   const guards = createChangeGuards();
   guards.addChangeGuard(() => Promise.reject(new Error("no database")));
-  expect(await refusal(guards.assertFree("s-1"))).toBe("fault: Error: no database");
+  expect(await refusal(guards.assertChangeAllowed("s-1"))).toBe("fault: Error: no database");
 });

@@ -11,7 +11,7 @@ export function createChangeGuards() {
       guards.push(guard);
     },
     /** @throws AppError `conflict` with the first reason found. */
-    async assertFree(id: string): Promise<void> {
+    async assertChangeAllowed(id: string): Promise<void> {
       for (const guard of guards) {
         const reason = await guard(id);
         if (reason !== null) throw createConflictError(reason);

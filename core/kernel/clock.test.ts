@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hasCome } from "./clock.ts";
+import { isPlannedTimeDue } from "./clock.ts";
 
 it.each([
   [null, true],
@@ -11,5 +11,5 @@ it.each([
 ])("a time %s minutes ahead is due: %s, if the longest plausible wait is an hour", (minutes, has) => {
   const now = new Date("2027-03-01T12:00Z");
   const at = minutes === null ? null : new Date(now.getTime() + minutes * 60_000);
-  expect(hasCome(at, now, 3_600_000)).toBe(has);
+  expect(isPlannedTimeDue(at, now, 3_600_000)).toBe(has);
 });

@@ -22,7 +22,7 @@ export const getExpiryCutoff = (clock: SeenClock, ageMs: number): Date =>
  * Whether a planned time is due. A time further away than the longest wait was planned before the clock was
  * set back, so it counts as due.
  */
-export const hasCome = (at: Date | null, now: Date, longestWaitMs: number): boolean =>
+export const isPlannedTimeDue = (at: Date | null, now: Date, longestWaitMs: number): boolean =>
   at === null || at <= now || at.getTime() - now.getTime() > longestWaitMs;
 
 export const systemClock: Clock = {

@@ -4,25 +4,25 @@
 
 import { z } from "zod";
 
-export const serverList = z.array(z.object({ id: z.string(), address: z.string() })).readonly();
-export type Servers = z.infer<typeof serverList>;
-export type ServerIds = readonly string[];
+export const raftServerList = z.array(z.object({ id: z.string(), address: z.string() })).readonly();
+export type RaftServers = z.infer<typeof raftServerList>;
+export type RaftServerIds = readonly string[];
 
 /** The servers of an archive's meta.json. Before raft protocol 3, an ID is only the address, which other servers can have, too. */
-export const extractServers = (meta: { servers: Servers } | null): Servers =>
+export const extractServers = (meta: { servers: RaftServers } | null): RaftServers =>
   meta?.servers.map(({ id, address }) => ({ id: id === address ? "" : id, address })) ?? [];
 
-export const toServerIds = (servers: Servers = []): ServerIds =>
+export const toServerIds = (servers: RaftServers = []): RaftServerIds =>
   servers.map(({ id }) => id).filter((id) => id !== "");
 
-export const extractServerIds = (meta: { servers: Servers } | null): ServerIds =>
+export const extractServerIds = (meta: { servers: RaftServers } | null): RaftServerIds =>
   toServerIds(extractServers(meta));
 
-export const hasCommonServerId = (first: ServerIds, second: ServerIds): boolean =>
+export const hasCommonServerId = (first: RaftServerIds, second: RaftServerIds): boolean =>
   first.some((id) => second.includes(id));
 
 /** Whether both lists are known and have no ID in common. */
-export const areOtherServers = (before: ServerIds = [], now: ServerIds = []): boolean =>
+export const areDisjointServerIds = (before: RaftServerIds = [], now: RaftServerIds = []): boolean =>
   before.length > 0 && now.length > 0 && !hasCommonServerId(before, now);
 
 const areEqual = (first: string, second: string): boolean => first !== "" && first === second;
@@ -30,11 +30,11 @@ const areKnownToDiffer = (first: string, second: string): boolean =>
   first !== "" && second !== "" && first !== second;
 
 /** Whether both lists are known to have a server with the same ID and raft address. */
-export const haveSameServer = (first: Servers, second: Servers): boolean =>
+export const haveSameServer = (first: RaftServers, second: RaftServers): boolean =>
   first.some((a) => second.some((b) => areEqual(a.id, b.id) && areEqual(a.address, b.address)));
 
 /** Whether both lists are known to have no such server. With too little known, neither this nor `haveSameServer` is true. */
-export const areApart = (first: Servers, second: Servers): boolean =>
+export const areKnownToShareNoServer = (first: RaftServers, second: RaftServers): boolean =>
   first.length > 0 &&
   second.length > 0 &&
   first.every((a) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
-  assertTimetable,
+  assertCronSchedule,
   assertUnambiguousZone,
   countRunsBetween,
   describeCron,
@@ -47,7 +47,7 @@ it.each([
   "0 0 31 2 *",
   "0 4 * * 1 2026",
 ])("%j is refused, with the field and a sentence", (cron) => {
-  expect(() => assertTimetable(utc(cron), at("2026-11-23T04:00:00.000Z"))).toThrow(
+  expect(() => assertCronSchedule(utc(cron), at("2026-11-23T04:00:00.000Z"))).toThrow(
     expect.objectContaining({
       code: "invalid_input",
       field: "cron",
@@ -83,7 +83,7 @@ it("an ambiguous zone is refused, but a stored schedule keeps it and runs", () =
 
 it("an unknown time zone is refused with the field's name", () => {
   expect(() =>
-    assertTimetable({ cron: "0 4 * * *", timeZone: "Berlin" }, at("2026-11-23T04:00:00Z")),
+    assertCronSchedule({ cron: "0 4 * * *", timeZone: "Berlin" }, at("2026-11-23T04:00:00Z")),
   ).toThrow(expect.objectContaining({ field: "timeZone" }));
 });
 

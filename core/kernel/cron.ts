@@ -4,7 +4,7 @@ import { dayMs } from "./durations.ts";
 import { AppError } from "./errors.ts";
 
 /** A schedule: five cron fields, read in a time zone. */
-export type Timetable = { cron: string; timeZone: string };
+export type CronSchedule = { cron: string; timeZone: string };
 
 const help =
   "Use five fields: minute, hour, day of month, month, day of week, e.g. 0 4 * * 1, or @hourly or @daily.";
@@ -32,7 +32,7 @@ function splitCronFields(cron: string): string[] {
 }
 
 /** @throws AppError `invalid_input` with the reason. */
-function parseCron({ cron, timeZone }: Timetable): Cron {
+function parseCron({ cron, timeZone }: CronSchedule): Cron {
   const refuse = (text: string) =>
     new AppError({ code: "invalid_input", field: "cron", userMessage: `${text} ${help}` });
   assertTimeZone(timeZone);
@@ -108,20 +108,20 @@ export function assertUnambiguousZone(name: string, stored: string | undefined):
 }
 
 /** @throws AppError `invalid_input` if the schedule is invalid or never runs (31 February). */
-export function assertTimetable(schedule: Timetable, now: Date): void {
+export function assertCronSchedule(schedule: CronSchedule, now: Date): void {
   if (parseCron(schedule).nextRun(now) !== null) return;
   throw new AppError({ code: "invalid_input", field: "cron", userMessage: `${schedule.cron} never runs.` });
 }
 
 /** The next times in ascending order. */
-export const listNextRunTimes = (schedule: Timetable, after: Date, count: number): Date[] =>
+export const listNextRunTimes = (schedule: CronSchedule, after: Date, count: number): Date[] =>
   parseCron(schedule).nextRuns(count, after);
 
-export const findNextRunTime = (schedule: Timetable, now: Date): Date | null =>
+export const findNextRunTime = (schedule: CronSchedule, now: Date): Date | null =>
   parseCron(schedule).nextRun(now);
 
 /** The minutes of the day at which a schedule runs. */
-function listRunMinutes(schedule: Timetable): number[] {
+function listRunMinutes(schedule: CronSchedule): number[] {
   const [minutes = "", hours = ""] = splitCronFields(schedule.cron);
   const listFieldValues = (field: string, last: number): number[] =>
     [...new Set(expandField(field, last).split(",").flatMap(expandRange))].sort((a, b) => a - b);
@@ -139,7 +139,7 @@ function expandRange(part: string): number[] {
  * schedule's time zone. Matching each date takes croner a tenth of the time of finding the next run.
  */
 export function listRunsOfPastYear(
-  schedule: Timetable,
+  schedule: CronSchedule,
   date: number,
 ): { dates: number[]; minutes: number[] } {
   parseCron(schedule);
@@ -154,7 +154,7 @@ export function listRunsOfPastYear(
  * because a schedule can pause for months. The times within a day come from the fields, because Croner is
  * slow.
  */
-export function measureYearlyRuns(schedule: Timetable, now: Date): { longestGapMs: number; runs: number } {
+export function measureYearlyRuns(schedule: CronSchedule, now: Date): { longestGapMs: number; runs: number } {
   parseCron(schedule);
   const minutes = listRunMinutes(schedule);
   const [, , ...fields] = splitCronFields(schedule.cron);
@@ -176,7 +176,7 @@ export function measureYearlyRuns(schedule: Timetable, now: Date): { longestGapM
 }
 
 /** The times after `after`, up to `until`. */
-export function listRunTimesUntil(schedule: Timetable, after: Date, until: Date): Date[] {
+export function listRunTimesUntil(schedule: CronSchedule, after: Date, until: Date): Date[] {
   const cron = parseCron(schedule);
   const times: Date[] = [];
   for (let next = cron.nextRun(after); next !== null && next <= until; next = cron.nextRun(next))
@@ -185,7 +185,7 @@ export function listRunTimesUntil(schedule: Timetable, after: Date, until: Date)
 }
 
 /** The latest time that is due: at or before now. */
-export function findLatestDueTime(schedule: Timetable, now: Date): Date | null {
+export function findLatestDueTime(schedule: CronSchedule, now: Date): Date | null {
   // Croner returns times before its reference, which it rounds down to whole seconds.
   const reference = new Date(Math.floor(now.getTime() / 1_000) * 1_000 + 1_000);
   return parseCron(schedule).previousRuns(1, reference)[0] ?? null;
@@ -194,7 +194,7 @@ export function findLatestDueTime(schedule: Timetable, now: Date): Date | null {
 /**
  * The times strictly between `after` and `before`: the latest one, and their number, counted up to `most`.
  */
-export function countRunsBetween(schedule: Timetable, after: Date, before: Date, most: number) {
+export function countRunsBetween(schedule: CronSchedule, after: Date, before: Date, most: number) {
   const cron = parseCron(schedule);
   const [newest = null] = cron.previousRuns(1, before);
   if (newest === null || newest <= after) return { count: 0, newest: null };

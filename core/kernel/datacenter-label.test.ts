@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createDatacenterLabeler, withLabel } from "./datacenter-label.ts";
+import { createDatacenterLabeler, insertDatacenterLabel } from "./datacenter-label.ts";
 
 const prod = { clusterId: "c-1", clusterName: "prod" };
 const stage = { clusterId: "c-2", clusterName: "stage" };
@@ -24,7 +24,7 @@ it("names the cluster for a user who can't see the others", () => {
 });
 
 it("puts the label into a stored text", () => {
-  expect(withLabel("dc1 in prod from s-1", { ...prod, datacenter: "dc1" }, "prod/dc1")).toBe(
+  expect(insertDatacenterLabel("dc1 in prod from s-1", { ...prod, datacenter: "dc1" }, "prod/dc1")).toBe(
     "prod/dc1 from s-1",
   );
 });

@@ -1,8 +1,11 @@
 // The browser imports this file.
 
 type Cluster = { clusterId: string | null; clusterName?: string };
-export type Labelled = { datacenter: string } & (Cluster | { clusterId?: undefined; clusterName: string });
-export type LabelOf = (dc: Labelled) => string;
+export type DatacenterToLabel = { datacenter: string } & (
+  | Cluster
+  | { clusterId?: undefined; clusterName: string }
+);
+export type DatacenterLabeler = (dc: DatacenterToLabel) => string;
 
 /**
  * Labels a datacenter `production/dc1` if there is more than one cluster, and otherwise `dc1`.
@@ -13,7 +16,7 @@ export type LabelOf = (dc: Labelled) => string;
  * @param clusters rows of all clusters, such as their datacenters. A cluster can repeat.
  * @param hasOthers whether there are further clusters, which the reader isn't allowed to see
  */
-export function createDatacenterLabeler(clusters: readonly Cluster[], hasOthers = false): LabelOf {
+export function createDatacenterLabeler(clusters: readonly Cluster[], hasOthers = false): DatacenterLabeler {
   const names = new Map<string, string | undefined>();
   for (const { clusterId, clusterName } of clusters)
     if (clusterId !== null) names.set(clusterId, clusterName);
@@ -27,11 +30,13 @@ export function createDatacenterLabeler(clusters: readonly Cluster[], hasOthers 
 }
 
 /** The same for a list of the clusters themselves. */
-export const createLabelerForClusters = (clusters: readonly { id: string; name: string }[]): LabelOf =>
+export const createLabelerForClusters = (
+  clusters: readonly { id: string; name: string }[],
+): DatacenterLabeler =>
   createDatacenterLabeler(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
 
 /** Stored texts, such as the targets of audit entries, say `dc1 in production`. This puts the label there. */
-export function withLabel(
+export function insertDatacenterLabel(
   storedText: string,
   { clusterName, datacenter }: { clusterName: string; datacenter: string | null },
   label: string,

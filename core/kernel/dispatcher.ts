@@ -1,12 +1,12 @@
 import { Agent, buildConnector, EnvHttpProxyAgent, setGlobalDispatcher } from "undici";
 import type { Env } from "./env.ts";
 import { readNonConsulProxies } from "./proxies.ts";
-import { openTunnel, type Route } from "./proxy-tunnel.ts";
+import { openTunnel, type TunnelRoute } from "./proxy-tunnel.ts";
 import { loadSecureContext } from "./trust.ts";
 
 /** The connections of undici and `fetch`, through a proxy where one applies. */
 export function createDispatcher(
-  route: Route,
+  route: TunnelRoute,
   { ca, ...limits }: { timeout?: number; ca?: string | undefined } = {},
 ): Agent {
   const options = { ...limits, ...(route.lookup && { lookup: route.lookup }) };

@@ -1,4 +1,4 @@
-import { type Changes, changedSecret } from "./audit-changes.ts";
+import { type AuditChanges, changedSecretText } from "./audit-changes.ts";
 import { isRecord } from "./is-record.ts";
 
 type Edit = { field: string; label: string; before: string | null; after: string };
@@ -33,7 +33,7 @@ const labels = new Map([
 ]);
 
 /** The fields that were changed, with old and new values in words. Empty if their object was added or removed. */
-export function listFieldEdits({ changes }: { changes: Changes | null }): Edit[] {
+export function listFieldEdits({ changes }: { changes: AuditChanges | null }): Edit[] {
   if (changes?.before == null || changes.after === null) return [];
   const before = new Map(flatten(changes.before, []));
   const after = new Map(flatten(changes.after, []));
@@ -41,8 +41,8 @@ export function listFieldEdits({ changes }: { changes: Changes | null }): Edit[]
     const oldValue = before.get(field);
     const newValue = after.get(field);
     const label = field.split(".").map(toFieldLabel).join(" ").trim();
-    if (oldValue === undefined && newValue === changedSecret)
-      return [{ field, label, before: null, after: changedSecret }];
+    if (oldValue === undefined && newValue === changedSecretText)
+      return [{ field, label, before: null, after: changedSecretText }];
     const isSame = JSON.stringify(oldValue ?? "") === JSON.stringify(newValue ?? "");
     return isSame ? [] : [{ field, label, before: formatValue(oldValue), after: formatValue(newValue) }];
   });

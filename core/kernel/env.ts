@@ -3,7 +3,7 @@ import path from "node:path";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
 import { takeProxyVariables } from "./proxy-variables.ts";
-import { ignoredInRehearsal, rehearsalName } from "./rehearsal.ts";
+import { ignoredInRehearsal, rehearsalFileName } from "./rehearsal.ts";
 import { readSecretFile } from "./secret-file.ts";
 import { isOddPath, normalizeSettingValue } from "./setting-text.ts";
 
@@ -329,7 +329,7 @@ export function listUnknownVariables(source: Variables = process.env): string[] 
 
 const hasRehearsal = (source: Variables): boolean =>
   existsSync(
-    path.join(schema.shape.SNAPKEEP_DATA.parse(normalizeVariables(source).SNAPKEEP_DATA), rehearsalName),
+    path.join(schema.shape.SNAPKEEP_DATA.parse(normalizeVariables(source).SNAPKEEP_DATA), rehearsalFileName),
   );
 
 /**

@@ -1,4 +1,7 @@
 import { z } from "zod";
 
 /** A boolean input. In the query of an address, it arrives as a text. */
-export const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]);
+export const booleanInput = z.union([
+  z.boolean(),
+  z.enum(["true", "false"]).transform((text) => text === "true"),
+]);

@@ -7,7 +7,7 @@ export type FollowedFiles<Value> = {
   /** Returns the current value, and the same object as long as nothing changes. */
   read: () => Value;
   /** Why a renewed file isn't used and the previous one still is, or null. */
-  problem: () => string | null;
+  getProblem: () => string | null;
 };
 
 /** A new file may be incomplete for a moment, and the previous credentials still work for a while. */
@@ -53,7 +53,7 @@ export function followFiles<Value>(source: {
       }
       return value;
     },
-    problem: () => problem,
+    getProblem: () => problem,
   };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatFullMessage, revealServerMessage } from "./errors.ts";
-import { createForeignError, extractUrlSecrets, withoutSecrets } from "./foreign-text.ts";
+import { createForeignError, extractUrlSecrets, redactSentSecrets } from "./foreign-text.ts";
 
 const secret = "a+b/c=d&e f<'é\"";
 const base64 = (text: string) => Buffer.from(text).toString("base64");
@@ -26,27 +26,27 @@ describe("a secret that another server repeats is removed", () => {
         .replaceAll("'", "&#x27;"),
     ],
   ])("%s", (_words, text) => {
-    expect(withoutSecrets(`wrong key ${text}.`, [secret])).toBe("wrong key [redacted].");
+    expect(redactSentSecrets(`wrong key ${text}.`, [secret])).toBe("wrong key [redacted].");
   });
 
   it.each(["", "u:", "us:", "use:", "user:"])("in the Base64 behind %j", (before) => {
     const password = "correct horse battery";
-    const said = withoutSecrets(`refused ${base64(`${before}${password}`)}`, [password]);
+    const said = redactSentSecrets(`refused ${base64(`${before}${password}`)}`, [password]);
     expect(said).toContain("[redacted]");
     expect(Buffer.from(said.split(" ")[1] ?? "", "base64").toString()).not.toMatch(/horse|batt/);
   });
 
   it("and the longer one first, if one contains another", () => {
-    expect(withoutSecrets("sv=1&sig=abcdef", ["abcdef", "sv=1&sig=abcdef"])).toBe("[redacted]");
+    expect(redactSentSecrets("sv=1&sig=abcdef", ["abcdef", "sv=1&sig=abcdef"])).toBe("[redacted]");
   });
 
   it("only as a separate word, if it is very short", () => {
-    expect(withoutSecrets("a bad password: a", ["a"])).toBe("[redacted] bad password: [redacted]");
+    expect(redactSentSecrets("a bad password: a", ["a"])).toBe("[redacted] bad password: [redacted]");
   });
 
   it("by the name of its header or parameter, if Snapkeep doesn't know its value", () => {
     const said = '{"x-amz-security-token":"IQoJb3","Authorization":"Bearer tk_1"} ?sig=Ab%2B&x=1';
-    expect(withoutSecrets(said, [])).toBe(
+    expect(redactSentSecrets(said, [])).toBe(
       '{"x-amz-security-token":"[redacted]","Authorization":"[redacted]"} ?sig=[redacted]&x=1',
     );
   });
@@ -58,7 +58,7 @@ describe("a secret that another server repeats is removed", () => {
     ["?sig=word", "?sig=[redacted]"],
     ['{"What":"key \\"a?sig=1\\" is gone"}', '{"What":"key \\"a?sig=[redacted]\\" is gone"}'],
   ])("by its name in %s", (said, redacted) => {
-    expect(withoutSecrets(said, [])).toBe(redacted);
+    expect(redactSentSecrets(said, [])).toBe(redacted);
   });
 
   it.each([
@@ -66,7 +66,7 @@ describe("a secret that another server repeats is removed", () => {
     "requests that require authorization: ACL not found",
     "error validating signature: failed to verify id token",
   ])("but ordinary text about tokens and signatures stays: %s", (said) => {
-    expect(withoutSecrets(said, ["", " ", null, undefined, "hunter2"])).toBe(said);
+    expect(redactSentSecrets(said, ["", " ", null, undefined, "hunter2"])).toBe(said);
   });
 
   it.each([
@@ -74,7 +74,7 @@ describe("a secret that another server repeats is removed", () => {
     ["leader 7", "No cluster leader 7", "No cluster [redacted]"],
     ["7 No cluster leader", "7 No cluster leader", "[redacted]"],
   ])("unless %j is within a recognized phrase", (password, said, redacted) => {
-    expect(withoutSecrets(said, [password], ["No cluster leader"])).toBe(redacted);
+    expect(redactSentSecrets(said, [password], ["No cluster leader"])).toBe(redacted);
   });
 });
 
@@ -82,7 +82,7 @@ it("all of an address but its host is secret", () => {
   const secrets = extractUrlSecrets(
     "https://user:pass%40word@hooks.example/services/T0%2B1/xyzXYZ123?key=aaaabbbb",
   );
-  const said = withoutSecrets(
+  const said = redactSentSecrets(
     "hooks.example: no /services/T0%2B1/xyzXYZ123 for user with pass@word; xyzXYZ123, aaaabbbb",
     secrets,
   );

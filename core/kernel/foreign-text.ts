@@ -20,7 +20,7 @@ const namedCredential =
 /** No library generates such a credential, but sentences go on like this: "error validating signature: invalid key". */
 const plainWord = /^(?:[A-Z]?[a-z]{1,14}|[A-Z]{2,4})[.:]?$/;
 
-export type Secrets = readonly (string | null | undefined)[];
+export type SecretsToRedact = readonly (string | null | undefined)[];
 
 /**
  * Returns another server's text without the secrets that Snapkeep sent to it: in plain text, percent-encoded,
@@ -29,7 +29,11 @@ export type Secrets = readonly (string | null | undefined)[];
  * @param phrases the server's own words that were recognized in the text. They stay whole: "No cluster leader" doesn't
  * repeat the password "leader", and "No cluster [redacted]" would give it away.
  */
-export function withoutSecrets(text: string, secrets: Secrets, phrases: readonly string[] = []): string {
+export function redactSentSecrets(
+  text: string,
+  secrets: SecretsToRedact,
+  phrases: readonly string[] = [],
+): string {
   const values = secrets.filter((secret): secret is string => Boolean(secret?.trim()));
   const longestFirst = values.flatMap((secret) => [secret, ...listBase64Forms(secret)]);
   const patterns = longestFirst.sort((a, b) => b.length - a.length).map(toPattern);
@@ -111,9 +115,9 @@ export function extractUrlSecrets(address: string): string[] {
  */
 export function createForeignError(
   errorInit: Pick<AppErrorInit, "code" | "userMessage" | "retryable">,
-  foreign: { said: string; secrets: Secrets; cause?: unknown },
+  foreign: { said: string; secrets: SecretsToRedact; cause?: unknown },
 ): AppError {
-  const redact = (text: string) => withoutSecrets(text, foreign.secrets);
+  const redact = (text: string) => redactSentSecrets(text, foreign.secrets);
   const { cause } = foreign;
   return new AppError({
     ...errorInit,

@@ -56,7 +56,7 @@ function describeIssue(issue: Issue): string {
 export type InputFault = { path: string[]; words: string };
 
 /** Parses input of users, and describes its first fault in Snapkeep's words. */
-export function readInput<Schema extends z.ZodType>(
+export function tryParseInput<Schema extends z.ZodType>(
   schema: Schema,
   raw: unknown,
 ): { data: z.output<Schema>; fault: null } | { fault: InputFault } {
@@ -73,7 +73,7 @@ export function describeInputFault({ path, words }: InputFault): string {
 
 /** @throws AppError `invalid_input` with the field. */
 export function parseInput<Schema extends z.ZodType>(schema: Schema, raw: unknown): z.output<Schema> {
-  const read = readInput(schema, raw);
+  const read = tryParseInput(schema, raw);
   if (read.fault === null) return read.data;
   const field = read.fault.path.join(".");
   throw new AppError({

@@ -7,7 +7,7 @@ type Limit = { each: number; all: number; words: string };
  * The shared resources that operations use while they run. Restores have their own limit, so that read-only
  * users can't exhaust it.
  */
-export const limits = {
+export const concurrencyLimits = {
   /** Reads the contents of a snapshot. If its index is missing, this reads the whole archive. */
   contents: { each: 20, all: 100, words: "requests for snapshot contents" },
   /** Reads two whole archives. */
@@ -28,14 +28,14 @@ export const limits = {
   answer: { each: 10, all: 40, words: "requests that wait for another server" },
   auditLog: { each: 2, all: 4, words: "audit log checks" },
 } satisfies Record<string, Limit>;
-export type Load = keyof typeof limits;
+export type LimitedResource = keyof typeof concurrencyLimits;
 
 const retryAfterS = 5;
 
-export type Limits = ReturnType<typeof createLimits>;
+export type ConcurrencyLimiter = ReturnType<typeof createConcurrencyLimiter>;
 
 /** Counts the operations in progress and rejects those above the limit. */
-export function createLimits() {
+export function createConcurrencyLimiter() {
   const counts = new Map<string, number>();
   const add = (key: string, more: number): void => {
     const now = (counts.get(key) ?? 0) + more;
@@ -49,9 +49,9 @@ export function createLimits() {
      * @returns a function that releases the slot. Further calls do nothing.
      * @throws AppError `rate_limited` with a message for the user.
      */
-    take(load: Load, callerId: string | null): () => void {
+    acquireSlot(load: LimitedResource, callerId: string | null): () => void {
       if (callerId === null) return () => undefined;
-      const { each, all, words }: Limit = limits[load];
+      const { each, all, words }: Limit = concurrencyLimits[load];
       const callerKey = `${load} ${callerId}`;
       const isOwn = (counts.get(callerKey) ?? 0) >= each;
       if (isOwn || (counts.get(load) ?? 0) >= all) {

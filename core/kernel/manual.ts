@@ -7,15 +7,15 @@ import type { ErrorCode } from "./errors.ts";
 export const buildManualTopicHref = (kind: "alert" | "error", name: string): string =>
   `/manual/${kind}/${name}`;
 
-export type ExplainedCode = Extract<
+export type ExplainedErrorCode = Extract<
   ErrorCode,
   `${"consul" | "storage" | "archive" | "outcome"}_${string}` | "forbidden" | "rate_limited" | "internal"
 >;
 
 /** Whether the manual explains an error. The messages of the others, such as an invalid input, are enough. */
-export const isExplained = (code: string): code is ExplainedCode =>
+export const isErrorExplainedInManual = (code: string): code is ExplainedErrorCode =>
   /^(?:consul_|storage_|archive_|outcome_|forbidden$|rate_limited$|internal$)/.test(code);
 
 /** Links to the row of a check in the manual's table. */
-export const checkHref = (table: "preflight" | "warnings-of-a-plan", name: string): string =>
+export const buildManualCheckHref = (table: "preflight" | "warnings-of-a-plan", name: string): string =>
   `/manual/checks#${table}-${name}`;

@@ -1,5 +1,5 @@
 import { cleanText } from "./clean-text.ts";
-import { readTlsFault, type TlsFault, type TlsProblem } from "./tls-faults.ts";
+import { diagnoseTlsFault, type TlsFault, type TlsProblem } from "./tls-faults.ts";
 
 export type NetworkFault = TlsFault & {
   name?: unknown;
@@ -79,7 +79,7 @@ const tlsHelp: Partial<Record<TlsProblem, string>> = {
  */
 export function explainConnectionFault(error: unknown): string | null {
   const fault = findInnermostFault(error);
-  const tls = readTlsFault(fault);
+  const tls = diagnoseTlsFault(fault);
   if (tls === null) return describeKnownFault(fault) ?? null;
   const help = tlsHelp[tls.problem];
   return help === undefined ? tls.what : `${tls.what}. ${help}`;

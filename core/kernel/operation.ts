@@ -1,7 +1,7 @@
 import type { z } from "zod";
-import type { Changes } from "./audit-changes.ts";
+import type { AuditChanges } from "./audit-changes.ts";
 import { AppError } from "./errors.ts";
-import type { Load } from "./limits.ts";
+import type { LimitedResource } from "./limits.ts";
 import type { Grant, Permission } from "./permission.ts";
 import type { Scope } from "./scope.ts";
 
@@ -9,14 +9,14 @@ import type { Scope } from "./scope.ts";
  * A caller's roles. `within` has the current roles of an API token's creator. The token only has the
  * permissions that both have, so it can't keep permissions that its creator lost.
  */
-export type Rights = { grants: readonly Grant[]; within?: readonly Grant[] };
+export type CallerRoles = { grants: readonly Grant[]; within?: readonly Grant[] };
 
 /**
  * What the sign-in policy still asks of a session. `enrollment`: the user has to set up two-factor
  * authentication. `two-factor`: the user has it, but this session didn't use it. `recent`: the last sign-in
  * is too long ago for some operations.
  */
-export type SessionLack = "enrollment" | "two-factor" | "recent";
+export type UnmetSignInRequirement = "enrollment" | "two-factor" | "recent";
 
 /**
  * Who calls an operation. `system` is Snapkeep itself (start-up, crash cleanup, schedules) and the command line on
@@ -33,10 +33,10 @@ export type Caller =
       /** "password", "password and code", "passkey", or the provider's name. */
       signedInWith: string;
       /** If unset, the session meets the sign-in policy for every operation. */
-      lacks?: SessionLack;
+      lacks?: UnmetSignInRequirement;
       /** Only with `lacks`: the user signs in at the identity provider. */
       isFromProvider?: boolean;
-    } & Rights)
+    } & CallerRoles)
   | ({
       kind: "token";
       tokenId: string;
@@ -44,7 +44,7 @@ export type Caller =
       role: string;
       /** The user who created the token. null: it was created on the command line. */
       makerId: string | null;
-    } & Rights)
+    } & CallerRoles)
   | { kind: "system"; name: string };
 
 export type UserCaller = Extract<Caller, { kind: "person" }>;
@@ -78,7 +78,9 @@ export function findCallerUserId(caller: Caller): string | null {
  * Why Snapkeep runs an operation itself. `slot`: a scheduled drill is due. `approval`: a change was approved;
  * `state` is the state at the time of the request.
  */
-export type Cause = { kind: "slot"; scheduleId: string; due: Date } | { kind: "approval"; state: string };
+export type OperationCause =
+  | { kind: "slot"; scheduleId: string; due: Date }
+  | { kind: "approval"; state: string };
 
 /** The user or token whose rate limits apply to a call, or null for Snapkeep itself. */
 export function getRateLimitKey(caller: Caller): string | null {
@@ -96,7 +98,7 @@ export type RequestContext = {
   userAgent: string | null;
   door: "action" | "route" | "stream" | "cli" | "system";
   /** No entry point accepts this from outside, so that clients can't forge it. */
-  cause?: Cause;
+  cause?: OperationCause;
   /**
    * The server renders a page with the result, and the user may never see it: browsers and Next preload
    * pages. Only operations that `isSafeToPrefetch` allows get an answer. A refusal isn't logged, because the open page
@@ -138,14 +140,14 @@ export type AuditMode =
   | "long-act";
 
 /** What all audit entries of one action have in common. A long operation keeps it until its outcome. */
-export type ActSubject = {
+export type AuditedAction = {
   action: string;
   caller: Caller | null;
   request: RequestContext;
   target: Pick<OperationTarget, "id" | "label" | "scopes" | "snapshotId">;
   reason: string | null;
   correlationId: string;
-  changes?: Changes | null;
+  changes?: AuditChanges | null;
 };
 
 /** What `run` gets besides its input. The audit entry commits with the open transaction `Tx`. */
@@ -155,7 +157,7 @@ export type OperationContext<Tx> = {
   /** Connects the audit entries before and after an operation. */
   correlationId: string;
   tx: Tx;
-  subject: ActSubject;
+  subject: AuditedAction;
   /** Where the caller has the permission; null: everywhere. Lists must only show objects within it. */
   reach: readonly Scope[] | null;
   /**
@@ -170,7 +172,7 @@ export type OperationContext<Tx> = {
 export type ApiMethod = "GET" | "HEAD" | "POST" | "PUT" | "DELETE";
 
 /** The endpoint of an operation. Its path is below `/api/v1`, with parameters in braces as in OpenAPI. */
-export type Api = readonly [
+export type OperationEndpoint = readonly [
   route: `${ApiMethod} /${string}`,
   summary: string,
   more?: {
@@ -190,7 +192,7 @@ export type Api = readonly [
 export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context> = {
   name: string;
   /** If unset, `withoutEndpoint` in core/runtime/api/endpoints.ts must have the reason. */
-  api?: Api;
+  api?: OperationEndpoint;
   input: Input;
   output: Output;
   /** null: every signed-in caller. */
@@ -203,7 +205,7 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
   signIn?: "recent" | "enrolling" | "any";
   audit: AuditMode;
   /** The limited resource of `limits.ts` that it uses. Without it or `sharesRun`, it only reads and writes a few rows. */
-  uses?: Load;
+  uses?: LimitedResource;
   /**
    * It reads something for every datacenter. Its calls run one at a time, and those of one caller with the same input
    * share a run. Only for the audit mode `none`.
@@ -255,6 +257,6 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
  * Whether a call leaves no audit entry and starts no work. Only then can the server render a page with the
  * result.
  */
-export function isQuiet({ audit, startsWork }: { audit: AuditMode; startsWork?: true }): boolean {
+export function isSafeToPrefetch({ audit, startsWork }: { audit: AuditMode; startsWork?: true }): boolean {
   return audit === "none" && startsWork !== true;
 }

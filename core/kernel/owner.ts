@@ -54,12 +54,12 @@ export function readProcessUserName(): string {
 }
 
 /** Whether a file of the user `uid` can move into this folder without a change of its owner. */
-export function isOwnedAs(folder: string, uid: number): boolean {
+export function canMoveWithoutOwnerChange(folder: string, uid: number): boolean {
   return process.geteuid?.() !== 0 || statSync(folder).uid === uid;
 }
 
 /** Creates a folder that only Snapkeep can read, and its missing parents. */
-export async function makeFolder(folder: string): Promise<void> {
+export async function makePrivateFolder(folder: string): Promise<void> {
   const firstCreated = await mkdir(folder, { recursive: true, mode: 0o700 });
   if (firstCreated === undefined) return;
   const subfolderNames = path.relative(firstCreated, path.resolve(folder)).split(path.sep).filter(Boolean);

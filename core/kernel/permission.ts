@@ -54,7 +54,7 @@ export type Grant = {
 };
 
 /** Whether a role applies in a scope. A role for one datacenter doesn't apply to the whole cluster. */
-export function covers(grant: Pick<Grant, "clusterId" | "datacenter">, scope: Scope): boolean {
+export function isRoleValidInScope(grant: Pick<Grant, "clusterId" | "datacenter">, scope: Scope): boolean {
   if (grant.clusterId === null) return true;
   if (grant.clusterId !== scope.clusterId) return false;
   return grant.datacenter === null || grant.datacenter === scope.datacenter;

@@ -1,13 +1,13 @@
 import { type AppError, errorTable, type PublicError, toPublicError } from "./errors.ts";
 
 /** An error response as application/problem+json (RFC 9457), for all entry points. */
-export type Problem = {
+export type HttpProblem = {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 };
 
-export function toProblem(error: AppError, requestId: string): Problem {
+export function toHttpProblem(error: AppError, requestId: string): HttpProblem {
   const { status } = errorTable[error.code];
   return buildHttpProblem(status, toPublicError(error, requestId), {
     ...(error.retryAfterS === undefined ? {} : { "retry-after": String(error.retryAfterS) }),
@@ -20,7 +20,7 @@ export function buildHttpProblem(
   status: number,
   { message, ...rest }: PublicError,
   headers: Readonly<Record<string, string>> = {},
-): Problem {
+): HttpProblem {
   return {
     status,
     headers: { "content-type": "application/problem+json", "cache-control": "no-store", ...headers },

@@ -9,7 +9,7 @@ import { lookUpHostRefusal, parseIpLiteral, type TargetPolicy } from "./target-p
 import { loadSecureContext } from "./trust.ts";
 
 /** Without a policy, for addresses that only the operator of the host can set. */
-export type Route = TargetPolicy | { proxies: Proxies; lookup?: undefined };
+export type TunnelRoute = TargetPolicy | { proxies: Proxies; lookup?: undefined };
 
 /** Shorter than the clients' own limits for connecting, whose errors don't name the proxy. */
 const timeoutMs = 7_000;
@@ -18,7 +18,7 @@ const timeoutMs = 7_000;
  * Connects to a server through its proxy. TLS to the server is left to the caller, so the proxy can't read along.
  * @returns null if no proxy applies to the server. Rejects with a `createProxyError`.
  */
-export function openTunnel(target: URL, route: Route): Promise<Socket> | null {
+export function openTunnel(target: URL, route: TunnelRoute): Promise<Socket> | null {
   try {
     const proxy = createProxyChoice(route.proxies)(target);
     return proxy && assertAllowed([proxy, target], route).then(() => askForTunnel(proxy, target, route));
@@ -27,13 +27,13 @@ export function openTunnel(target: URL, route: Route): Promise<Socket> | null {
   }
 }
 
-async function assertAllowed(urls: readonly URL[], route: Route): Promise<void> {
+async function assertAllowed(urls: readonly URL[], route: TunnelRoute): Promise<void> {
   if (route.lookup === undefined) return;
   for (const refusal of await Promise.all(urls.map(({ hostname }) => lookUpHostRefusal(hostname, route))))
     if (refusal !== null) throw createProxyError(refusal);
 }
 
-function askForTunnel(proxy: URL, target: URL, { lookup }: Route): Promise<Socket> {
+function askForTunnel(proxy: URL, target: URL, { lookup }: TunnelRoute): Promise<Socket> {
   const host = `${target.hostname}:${target.port || (target.protocol === "https:" ? 443 : 80)}`;
   const authorization = extractBasicAuthHeader(proxy);
   const request = (proxy.protocol === "https:" ? https : http).request(proxy.origin, {

@@ -1,7 +1,7 @@
 import { AppError } from "./errors.ts";
 
 /** This file marks a data folder as a rehearsal: a restored installation that doesn't change production. */
-export const rehearsalName = "rehearsal";
+export const rehearsalFileName = "rehearsal";
 
 /** Settings that name what production writes to. A rehearsal usually starts with production's settings. */
 export const ignoredInRehearsal = /^SNAPKEEP_(?:ARCHIVES$|DATABASE_URL|AUDIT_)/;

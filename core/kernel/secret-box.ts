@@ -61,7 +61,7 @@ export function createSecretBox(masterKey: string): SecretBox {
  * Returns null if the value was encrypted with a lost key. A page must show that, so that a user enters the
  * value again.
  */
-export function openIfFits(box: SecretBox, encrypted: string, context: string): string | null {
+export function tryDecryptSecret(box: SecretBox, encrypted: string, context: string): string | null {
   try {
     return box.decrypt(encrypted, context);
   } catch {

@@ -19,9 +19,9 @@ export function readSecretFile(setting: string, file: string, options: Options =
     new AppError({ code: "invalid_input", userMessage: `${setting}: ${reason}.` });
   const secret = stripQuotes(readTextFile(setting, file));
   if (secret === "" && options.mayBeEmpty !== true) throw refuse("the file is empty");
-  if (options.isToken === true && !isToken(secret)) throw refuse("the file must contain only a token");
+  if (options.isToken === true && !isBareToken(secret)) throw refuse("the file must contain only a token");
   return secret;
 }
 
 /** Whether a text is only a token: not JSON, and not the output of `consul acl token create`. */
-export const isToken = (text: string): boolean => /^(?![{[])[\x21-\x7e]*$/.test(text);
+export const isBareToken = (text: string): boolean => /^(?![{[])[\x21-\x7e]*$/.test(text);

@@ -32,7 +32,7 @@ function start(work: Work, { everyMs = minuteMs, clock = systemClock } = {}) {
     createRounds(() => work(round++), { ...options, name: "retention" }).start();
     createRounds(noteProgress, { ...options, name: "health" }).start();
   });
-  return () => supervisor.states()[0]?.state;
+  return () => supervisor.listWorkerStates()[0]?.state;
 }
 
 it.each<[string, number, string, Work]>([

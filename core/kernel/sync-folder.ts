@@ -10,7 +10,7 @@ export async function syncFolder(folder: string): Promise<void> {
 }
 
 /** Writes a file or a folder to the disk, for code that can't await. */
-export function syncNow(fileOrFolder: string): void {
+export function flushToDiskSync(fileOrFolder: string): void {
   const handle = openSync(fileOrFolder, "r");
   try {
     fsyncSync(handle);

@@ -31,8 +31,8 @@ describe("the policy for outgoing connections", () => {
     "2002:a9fe:a9fe::1",
     "not an address",
   ])("always refuses %s", (address) => {
-    expect(open.refusal(address)).not.toBeNull();
-    expect(closed.refusal(address)).not.toBeNull();
+    expect(open.findRefusalReason(address)).not.toBeNull();
+    expect(closed.findRefusalReason(address)).not.toBeNull();
   });
 
   it.each([
@@ -48,14 +48,14 @@ describe("the policy for outgoing connections", () => {
     "64:ff9b:1:5db8:d8:2200:a00:1",
     "::10.0.0.1",
   ])("allows %s only if private targets are allowed", (address) => {
-    expect(open.refusal(address)).toBeNull();
-    expect(closed.refusal(address)).toContain("SNAPKEEP_PRIVATE_TARGETS");
+    expect(open.findRefusalReason(address)).toBeNull();
+    expect(closed.findRefusalReason(address)).toContain("SNAPKEEP_PRIVATE_TARGETS");
   });
 
   it.each(["93.184.216.34", "2606:2800:220:1:248:1893:25c8:1946", "64:ff9b::93.184.216.34"])(
     "allows the public address %s",
     (address) => {
-      expect(closed.refusal(address)).toBeNull();
+      expect(closed.findRefusalReason(address)).toBeNull();
     },
   );
 

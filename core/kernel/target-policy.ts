@@ -9,7 +9,7 @@ import { noProxies, type Proxies } from "./proxies.ts";
  */
 export type TargetPolicy = {
   /** @returns why this IP address is refused, or null if it is allowed. */
-  refusal(address: string): string | null;
+  findRefusalReason(address: string): string | null;
   /**
    * Resolves a name for `net.connect`, and refuses it if any of its addresses is refused. The connection uses
    * the same resolution, so the name can't resolve to another address after the check.
@@ -36,7 +36,7 @@ const metadataAddresses = new Set([
 
 /** @param allowPrivate whether private and loopback addresses are allowed. */
 export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): TargetPolicy {
-  function refusal(text: string): string | null {
+  function findRefusalReason(text: string): string | null {
     if (!ipaddr.isValid(text)) return `${text} is not an IP address`;
     const reasons = unwrapEmbeddedIpv4(ipaddr.parse(text)).map((address) =>
       describeAddressRefusal(text, address),
@@ -59,14 +59,14 @@ export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): 
     resolveName(hostname, { ...options, all: true }, (error, addresses) => {
       if (error !== null) return callback(error, "", 0);
       const reason = addresses
-        .map(({ address }) => refusal(address))
+        .map(({ address }) => findRefusalReason(address))
         .find((refusalText) => refusalText !== null);
       if (reason !== undefined) return callback(createRefusedTargetError(hostname, reason), "", 0);
       if (options.all === true) return callback(null, addresses);
       callback(null, addresses[0]?.address ?? "", addresses[0]?.family ?? 0);
     });
   };
-  return { refusal, lookup, proxies };
+  return { findRefusalReason, lookup, proxies };
 }
 
 /** If a proxy resolves names, the Snapkeep host may not know them and may take long to report that. */
@@ -75,7 +75,7 @@ const lookupTimeoutMs = 2_000;
 /** Why a host is refused, for a connection that a proxy makes. A name that only the proxy knows can't be checked. */
 export function lookUpHostRefusal(host: string, targets: TargetPolicy): Promise<string | null> {
   const literal = parseIpLiteral(host);
-  if (literal !== null) return Promise.resolve(targets.refusal(literal));
+  if (literal !== null) return Promise.resolve(targets.findRefusalReason(literal));
   return new Promise((resolve) => {
     setTimeout(resolve, lookupTimeoutMs, null).unref();
     targets.lookup(host, { all: true }, (error) =>

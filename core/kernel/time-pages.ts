@@ -5,7 +5,7 @@
 export type TimeCursor = { at: Date; id: string };
 
 /** @returns null if the cursor is missing or invalid. */
-export function readTimeCursor(text: string | undefined): TimeCursor | null {
+export function parseTimeCursor(text: string | undefined): TimeCursor | null {
   const [time = "", id = ""] = Buffer.from(text ?? "", "base64url")
     .toString("utf8")
     .split(" ");

@@ -4,7 +4,7 @@ import { dayMs, hourMs, minuteMs } from "./durations.ts";
 
 /** Shown for an unknown value, but never for zero. */
 export const unknownText = "—";
-export const months: readonly string[] = [
+export const monthAbbreviations: readonly string[] = [
   "Jan",
   "Feb",
   "Mar",
@@ -20,9 +20,9 @@ export const months: readonly string[] = [
 ];
 
 /** ISO 8601 text, or milliseconds since 1970. */
-export type Moment = string | number | null | undefined;
+export type TimeInput = string | number | null | undefined;
 
-export function toDate(at: Moment): Date | null {
+export function toDate(at: TimeInput): Date | null {
   if (at === null || at === undefined || at === "") return null;
   const date = new Date(at);
   return Number.isNaN(date.getTime()) ? null : date;
@@ -31,29 +31,29 @@ export function toDate(at: Moment): Date | null {
 const padTwoDigits = (value: number) => String(value).padStart(2, "0");
 
 /** `02:32:04`, UTC. */
-export function formatUtcTime(at: Moment): string {
+export function formatUtcTime(at: TimeInput): string {
   const date = toDate(at);
   if (date === null) return unknownText;
   return `${padTwoDigits(date.getUTCHours())}:${padTwoDigits(date.getUTCMinutes())}:${padTwoDigits(date.getUTCSeconds())}`;
 }
 
 /** `02:32`, UTC. */
-export function formatUtcMinute(at: Moment): string {
+export function formatUtcMinute(at: TimeInput): string {
   const text = formatUtcTime(at);
   return text === unknownText ? text : text.slice(0, 5);
 }
 
 /** `23 Jul`, with the year only if it isn't the current one. */
-export function formatUtcDate(at: Moment, now: number): string {
+export function formatUtcDate(at: TimeInput, now: number): string {
   const date = toDate(at);
   if (date === null) return unknownText;
   const year = date.getUTCFullYear();
-  const day = `${date.getUTCDate()} ${months[date.getUTCMonth()] ?? ""}`;
+  const day = `${date.getUTCDate()} ${monthAbbreviations[date.getUTCMonth()] ?? ""}`;
   return year === new Date(now).getUTCFullYear() ? day : `${day} ${year}`;
 }
 
 /** Only the time for today, else `22 Jul 23:32`. @param formatTime use formatUtcTime to include seconds */
-export function formatUtcShort(at: Moment, now: number, formatTime = formatUtcMinute): string {
+export function formatUtcShort(at: TimeInput, now: number, formatTime = formatUtcMinute): string {
   if (toDate(at) === null) return unknownText;
   return toUtcDayKey(at) === toUtcDayKey(now)
     ? formatTime(at)
@@ -61,7 +61,7 @@ export function formatUtcShort(at: Moment, now: number, formatTime = formatUtcMi
 }
 
 /** `2026-07-23`: which UTC day a row belongs to. */
-export function toUtcDayKey(at: Moment): string {
+export function toUtcDayKey(at: TimeInput): string {
   return toDate(at)?.toISOString().slice(0, 10) ?? "";
 }
 

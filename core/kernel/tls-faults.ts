@@ -84,7 +84,7 @@ const tlsCode =
   /^(?:ERR_TLS|ERR_SSL|ERR_OSSL|CERT_|DEPTH_ZERO_SELF_SIGNED_CERT|SELF_SIGNED_CERT|UNABLE_TO_|HOSTNAME_MISMATCH|EPROTO|INVALID_CA|INVALID_PURPOSE)/;
 
 export type TlsProblem = (typeof causes)[number]["problem"] | "other_name" | "other";
-export type TlsReading = {
+export type TlsDiagnosis = {
   problem: TlsProblem;
   /** A clause without a full stop: "the server's certificate has expired". */
   what: string;
@@ -93,7 +93,7 @@ export type TlsReading = {
 };
 
 /** Describes a TLS error, or returns null for other errors. */
-export function readTlsFault(fault: TlsFault): TlsReading | null {
+export function diagnoseTlsFault(fault: TlsFault): TlsDiagnosis | null {
   const code = typeof fault.code === "string" ? fault.code : "";
   const text = typeof fault.message === "string" ? fault.message : "";
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return describeNameMismatch(fault);
@@ -104,7 +104,7 @@ export function readTlsFault(fault: TlsFault): TlsReading | null {
   return { problem: "other", what: cleanText(reason) || code, names: [] };
 }
 
-function describeNameMismatch({ host, cert }: TlsFault): TlsReading {
+function describeNameMismatch({ host, cert }: TlsFault): TlsDiagnosis {
   const list = typeof cert?.subjectaltname === "string" ? cert.subjectaltname : "";
   const names = list
     .split(", ")

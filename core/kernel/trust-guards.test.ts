@@ -8,7 +8,7 @@ import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority, type IssuedBy } from "#testing/servers/certificates.ts";
 import { readHostCas } from "./host-cas.ts";
-import { readTlsFault } from "./tls-faults.ts";
+import { diagnoseTlsFault } from "./tls-faults.ts";
 
 const root = await createAuthority();
 const issuing = await createAuthority(root);
@@ -73,7 +73,7 @@ it.each<[string, Row, string]>([
     () => "trusted",
     (error: Error) => {
       noteOtherCa(error, ca?.certPem);
-      return readTlsFault(error)?.problem;
+      return diagnoseTlsFault(error)?.problem;
     },
   );
   expect(result).toBe(expected);

@@ -1,7 +1,7 @@
 import { createSecureContext, type SecureContext } from "node:tls";
 import { readHostCas } from "./host-cas.ts";
 import { findInnermostFault } from "./network-faults.ts";
-import { otherCaCode, readTlsFault } from "./tls-faults.ts";
+import { otherCaCode, diagnoseTlsFault } from "./tls-faults.ts";
 
 /** In PEM. With `ca`, only its CAs are trusted. `cert` and `key` are the client's. An empty text means none. */
 type Certificates = Partial<Record<"ca" | "cert" | "key", string | undefined>>;
@@ -31,6 +31,6 @@ export function loadSecureContext({ ca, cert, key }: Certificates = {}): SecureC
  */
 export function noteOtherCa(error: unknown, ca: string | undefined): void {
   const fault = findInnermostFault(error);
-  const problem = readTlsFault(fault)?.problem;
+  const problem = diagnoseTlsFault(fault)?.problem;
   if (ca && (problem === "unknown_ca" || problem === "self_signed")) fault.code = otherCaCode;
 }

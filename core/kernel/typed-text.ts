@@ -14,7 +14,7 @@ export function tidyAddress(text: string): string {
 }
 
 /** Repairs PEM that was copied with the indentation of a YAML file, or has lost its line breaks. Valid PEM stays as it is. */
-export function tidyPem(text: string): string {
+export function repairPastedPem(text: string): string {
   return text.replace(
     /(-----BEGIN [A-Z ]+-----)([A-Za-z0-9+/=\s]+)(-----END [A-Z ]+-----)/g,
     (block, begin: string, body: string, end: string) =>

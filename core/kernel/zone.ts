@@ -1,21 +1,21 @@
 import { dayMs } from "./durations.ts";
 
 /** Converts between UTC and a zone's local time, which is in ms as if it were UTC. */
-export type Zone = { toLocal: (utc: number) => number; toUtc: (local: number) => number };
+export type TimeZoneConverter = { toLocal: (utc: number) => number; toUtc: (local: number) => number };
 
 const quarterMs = 900_000;
 
-let latest: { timeZone: string; zone: Zone } | null = null;
+let latest: { timeZone: string; zone: TimeZoneConverter } | null = null;
 
 /** Caches the latest time zone, because the offsets of a year take 10 ms to calculate. */
-export function createZone(timeZone: string): Zone {
+export function createTimeZoneConverter(timeZone: string): TimeZoneConverter {
   if (timeZone === "UTC") return { toLocal: (utc) => utc, toUtc: (local) => local };
   if (latest?.timeZone !== timeZone) latest = { timeZone, zone: buildConverter(timeZone) };
   return latest.zone;
 }
 
 /** Calculates the offset once per day, and on days with a clock change once per quarter hour, because it is slow. */
-function buildConverter(timeZone: string): Zone {
+function buildConverter(timeZone: string): TimeZoneConverter {
   const format = new Intl.DateTimeFormat("en-US", {
     timeZone,
     hourCycle: "h23",
@@ -68,13 +68,13 @@ function buildConverter(timeZone: string): Zone {
 }
 
 /** The UTC times of a local time, in order. A repeated hour has two, and a skipped hour has none. */
-export function toUtcMoments(zone: Zone, local: number): number[] {
+export function toUtcMoments(zone: TimeZoneConverter, local: number): number[] {
   const candidates = [local - dayMs, local + dayMs].map((near) => local - (zone.toLocal(near) - near));
   return [...new Set(candidates)].filter((at) => zone.toLocal(at) === local);
 }
 
 /** The UTC time at which a local day starts. In some zones, the clocks skip midnight. */
-export const startOfDay = (zone: Zone, midnight: number): number =>
+export const findStartOfLocalDay = (zone: TimeZoneConverter, midnight: number): number =>
   toUtcMoments(zone, midnight)[0] ?? (toUtcMoments(zone, midnight - 1)[0] ?? midnight) + 1;
 
 /** The usual spelling of a zone, or UTC if it is missing or unknown. */

@@ -5,7 +5,7 @@ import { logRestored, readRestored } from "#core/backup/self/index.ts";
 import { createSeenTime, type Lease } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { noteArchivesFolder } from "#core/kernel/archives-folder.ts";
+import { saveArchivesFolderPath } from "#core/kernel/archives-folder.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import { prepareFetch } from "#core/kernel/dispatcher.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -82,7 +82,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   const { db } = database;
   if (env.isRehearsal) log.warn("this is a rehearsal: no schedules run, and nothing is sent");
   try {
-    noteArchivesFolder(env);
+    saveArchivesFolderPath(env);
   } catch (error) {
     log.warn({ err: error }, "archive folder could not be saved for commands");
   }

@@ -1,7 +1,7 @@
 import { findUnrecordedCopies } from "#core/backup/destinations/index.ts";
 import { explainDamage } from "#core/engine/db/index.ts";
 import { upgradeLosses } from "#core/inspect/changes/index.ts";
-import { createLimits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
@@ -78,7 +78,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const operations = guard.around(env.isRehearsal ? restrictForRehearsal(unguarded) : unguarded);
   const endpoints = buildApiEndpoints(operations);
   const logFailure = createFailureLog(log);
-  const limits = createLimits();
+  const limits = createConcurrencyLimiter();
   const repeats = createRepeatedRefusals({ audit, clock, log });
   const executing = { db, audit, log, logFailure, limits, repeats };
   const run = createExecute(executing);

@@ -4,7 +4,7 @@ import { createReadStream, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { summarizeChanges } from "#core/engine/archive/changes/index.ts";
 import { createContentsIndexWriter, openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { verifyArchive } from "#core/engine/archive/index.ts";
+import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 
 const [task, first = "", second = ""] = process.argv.slice(2);
 
@@ -12,9 +12,9 @@ async function writeIndex(): Promise<void> {
   const pieces: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (bytes) => pieces.push(bytes),
-    fingerprintOf: () => "",
+    computeFingerprint: () => "",
   });
-  const report = await verifyArchive(createReadStream(first), { visitor: writer });
+  const report = await verifySnapshotArchive(createReadStream(first), { visitor: writer });
   if (!report.ok) throw new Error(`The archive failed verification: ${JSON.stringify(report.findings)}`);
   writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
   writeFileSync(second, Buffer.concat(pieces));

@@ -1,4 +1,4 @@
-import type { Load } from "#core/kernel/limits.ts";
+import type { LimitedResource } from "#core/kernel/limits.ts";
 import type { AuditMode } from "#core/kernel/operation.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import type { OperationName } from "../runtime.ts";
@@ -9,7 +9,13 @@ import type { OperationName } from "../runtime.ts";
  */
 export type Scope = "target" | "everywhere" | "somewhere" | "own";
 
-export type Line = readonly [mode: AuditMode, action: string, roles: string, scope: Scope, uses?: Load];
+export type Line = readonly [
+  mode: AuditMode,
+  action: string,
+  roles: string,
+  scope: Scope,
+  uses?: LimitedResource,
+];
 
 const all = "v o r u a";
 const administrator = "        a";

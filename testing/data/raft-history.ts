@@ -1,5 +1,5 @@
 // A model of Consul's state with raft indexes, for tests that need thousands of histories.
-import type { History } from "#core/engine/archive/changes/index.ts";
+import type { SnapshotHistory } from "#core/engine/archive/changes/index.ts";
 import {
   createTestIndexSource,
   createTestKvRecord,
@@ -33,7 +33,7 @@ export function replay(writes: readonly Write[]): State {
   return state;
 }
 
-export async function toHistory({ raftIndex, records, tableIndexes }: State): Promise<History> {
+export async function toHistory({ raftIndex, records, tableIndexes }: State): Promise<SnapshotHistory> {
   const stored = [...records.values()].map(({ kind, name, created, modified }) => {
     if (kind === "kv") return createTestKvRecord(name, { createIndex: created, modifyIndex: modified });
     const indexes = { CreateIndex: created, ModifyIndex: modified };

@@ -1,5 +1,5 @@
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 
 /** Reads servers that are written as `ID@ADDRESS ID@ADDRESS`. */
-export const toServers = (text: string): Servers =>
+export const toServers = (text: string): RaftServers =>
   [...text.matchAll(/(\w*)@(\w*)/g)].map(([, id = "", address = ""]) => ({ id, address }));

@@ -1,10 +1,10 @@
 "use client";
 
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import type { Labelled } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterToLabel } from "#core/kernel/datacenter-label.ts";
 
 /** A datacenter's label on one line. Without enough space it loses its start, because names differ at their end. */
-export function DatacenterLabel({ dc, className = "" }: { dc: Labelled; className?: string }) {
+export function DatacenterLabel({ dc, className = "" }: { dc: DatacenterToLabel; className?: string }) {
   const label = formatDatacenterLabel(dc);
   return (
     <span className={`trunc-start ${className}`} title={label}>

@@ -1,4 +1,4 @@
-import { buildManualTopicHref, isExplained } from "#core/kernel/manual.ts";
+import { buildManualTopicHref, isErrorExplainedInManual } from "#core/kernel/manual.ts";
 
 type Props = {
   href: string;
@@ -23,7 +23,7 @@ export function ManualLink({ href, about }: Props) {
 
 /** The section about an error code, if it has one. */
 export function ErrorManualLink({ code }: { code: string | null }) {
-  return code !== null && isExplained(code) ? (
+  return code !== null && isErrorExplainedInManual(code) ? (
     <ManualLink href={buildManualTopicHref("error", code)} />
   ) : null;
 }

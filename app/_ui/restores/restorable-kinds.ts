@@ -1,4 +1,4 @@
-import { isConsulsOwn } from "#core/engine/archive/names.ts";
+import { isBuiltInRecord } from "#core/engine/archive/names.ts";
 import type { RestorableKind } from "#core/restore/partial/contract.ts";
 
 export const kindWords = {
@@ -14,5 +14,5 @@ export const kindWords = {
 
 /** False for records that Consul creates itself. */
 export function isRestorable(kind: string, identity: string): kind is RestorableKind {
-  return Object.hasOwn(kindWords, kind) && !isConsulsOwn(kind, identity);
+  return Object.hasOwn(kindWords, kind) && !isBuiltInRecord(kind, identity);
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { createZone } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter } from "#core/kernel/zone.ts";
 import { buildLinePath, computeTimeTicks, createLinearScale, findNearestMark } from "./chart-math.ts";
 
 const hour = 3_600_000;
-const berlin = createZone("Europe/Berlin");
+const berlin = createTimeZoneConverter("Europe/Berlin");
 
 describe("scales", () => {
   it("map a domain onto pixels, and a domain without width onto the middle", () => {

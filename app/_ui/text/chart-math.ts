@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { toUtcMoments, type Zone } from "#core/kernel/zone.ts";
+import { toUtcMoments, type TimeZoneConverter } from "#core/kernel/zone.ts";
 
 /** A value at a moment; charts draw from these. */
 export type Point = { atMs: number; value: number };
@@ -68,7 +68,7 @@ export function computeTimeTicks(
   fromMs: number,
   toMs: number,
   most: number,
-  zone: Zone,
+  zone: TimeZoneConverter,
 ): { stepMs: number; at: number[] } {
   const stepMs =
     tickSteps.find((step) => (toMs - fromMs) / step <= most) ??

@@ -1,9 +1,9 @@
 // The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
-import { months, toUtcDayKey } from "#core/kernel/time-words.ts";
+import { monthAbbreviations, toUtcDayKey } from "#core/kernel/time-words.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { type Times, weekdays } from "./times.ts";
 
-const date = String.raw`(\d\d?) (${months.join("|")}) (?:(\d{4}) )?`;
+const date = String.raw`(\d\d?) (${monthAbbreviations.join("|")}) (?:(\d{4}) )?`;
 const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;
 // Sentences also have the names of keys, such as `freeze/14:00 UTC`. The server's own times follow one of these words or
 // a bracket, or have a weekday. Any other time stays as it is written, which is never wrong.
@@ -40,5 +40,5 @@ type Part = string | undefined;
 function toDayKey(day: Part, month: Part, year: Part, writtenAt: number): string {
   if (month === undefined) return toUtcDayKey(writtenAt);
   const fullYear = Number(year ?? new Date(writtenAt).getUTCFullYear());
-  return toUtcDayKey(Date.UTC(fullYear, months.indexOf(month), Number(day)));
+  return toUtcDayKey(Date.UTC(fullYear, monthAbbreviations.indexOf(month), Number(day)));
 }

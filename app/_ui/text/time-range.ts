@@ -1,5 +1,5 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { startOfDay } from "#core/kernel/zone.ts";
+import { findStartOfLocalDay } from "#core/kernel/zone.ts";
 import type { Times } from "./times.ts";
 
 /** Both in ms, and null for an open end. `toMs` is exclusive. */
@@ -50,8 +50,8 @@ function buildCalendarSpan(atMs: number, months: 1 | 3, back: number, { zone }: 
     months === 1
       ? from.toLocaleString("en-GB", { month: "long", timeZone: "UTC" })
       : `Q${from.getUTCMonth() / 3 + 1}`;
-  const toMs = startOfDay(zone, Date.UTC(at.getUTCFullYear(), month + months));
-  const value = writeRange({ fromMs: startOfDay(zone, from.getTime()), toMs });
+  const toMs = findStartOfLocalDay(zone, Date.UTC(at.getUTCFullYear(), month + months));
+  const value = writeRange({ fromMs: findStartOfLocalDay(zone, from.getTime()), toMs });
   return { value, label: `${name} ${from.getUTCFullYear()}` };
 }
 

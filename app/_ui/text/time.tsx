@@ -2,7 +2,7 @@
 import { createContext, type ReactNode, useContext, useMemo, useState, useSyncExternalStore } from "react";
 import { noteServerTime, toServerMs } from "#app/_client/server-clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import type { Moment } from "#core/kernel/time-words.ts";
+import type { TimeInput } from "#core/kernel/time-words.ts";
 import { formatAge, formatDuration } from "./format.ts";
 import { computeAgeMs, createTimes, type Times } from "./times.ts";
 import { useZoneChoice } from "./zone-choice.ts";
@@ -69,11 +69,11 @@ export function useNow(stepMs = 1_000): number {
   return Number(useTicking((now) => String(Math.floor(now / stepMs) * stepMs)));
 }
 
-function toIsoString(at: Moment): string | undefined {
+function toIsoString(at: TimeInput): string | undefined {
   return at === null || at === undefined || at === "" ? undefined : new Date(at).toISOString();
 }
 
-type AgoProps = { at: Moment; units?: 1 | 2; suffix?: string; className?: string };
+type AgoProps = { at: TimeInput; units?: 1 | 2; suffix?: string; className?: string };
 
 /** The current age: `42 min`. Use `suffix=" ago"` unless the time itself is beside it. */
 export function Ago({ at, units = 1, suffix = "", className }: AgoProps) {
@@ -95,7 +95,7 @@ export function Until({ at }: { at: string }) {
 }
 
 type TimeProps = {
-  at: Moment;
+  at: TimeInput;
   /** See `createTimes`. A screen uses either `exact` or `short`. */
   as?: "exact" | "short" | "time" | "minute" | "day" | "title";
   className?: string;

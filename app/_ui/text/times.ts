@@ -4,12 +4,12 @@ import {
   formatUtcMinute,
   formatUtcShort,
   formatUtcTime,
-  type Moment,
+  type TimeInput,
   toDate,
   toUtcDayKey,
   unknownText,
 } from "#core/kernel/time-words.ts";
-import { createZone, toUtcMoments } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter, toUtcMoments } from "#core/kernel/zone.ts";
 
 export const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
 
@@ -17,12 +17,12 @@ export const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as con
 export type Times = ReturnType<typeof createTimes>;
 
 export function createTimes(timeZone: string, now: number) {
-  const zone = createZone(timeZone);
+  const zone = createTimeZoneConverter(timeZone);
   const today = zone.toLocal(now);
   /** `local` is the zone's local time in ms as if it were UTC, so the UTC formatters can format it. */
   const createFormatter =
     (write: (local: number, atMs: number) => string) =>
-    (at: Moment): string => {
+    (at: TimeInput): string => {
       const atMs = toDate(at)?.getTime();
       return atMs === undefined ? unknownText : write(zone.toLocal(atMs), atMs);
     };
@@ -89,7 +89,7 @@ function formatUtcOffset(offsetMs: number): string {
 }
 
 /** Milliseconds from `at` to `now`; null for an unknown time. */
-export function computeAgeMs(at: Moment, now: number): number | null {
+export function computeAgeMs(at: TimeInput, now: number): number | null {
   const date = toDate(at);
   return date === null ? null : now - date.getTime();
 }

@@ -1,6 +1,6 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { months, toUtcDayKey } from "#core/kernel/time-words.ts";
-import { startOfDay, toUtcMoments } from "#core/kernel/zone.ts";
+import { monthAbbreviations, toUtcDayKey } from "#core/kernel/time-words.ts";
+import { findStartOfLocalDay, toUtcMoments } from "#core/kernel/zone.ts";
 import { normalizeForSearch } from "../table/arrange.ts";
 import { type Times, weekdays } from "./times.ts";
 
@@ -44,7 +44,11 @@ export function parseTypedTime(
   const day = parseDay(dayText, today, startMs === null ? direction : "future");
   if (day === null) return invalid;
   if (clock === null)
-    return { kind: "day", atMs: startOfDay(times.zone, day), endMs: startOfDay(times.zone, day + dayMs) };
+    return {
+      kind: "day",
+      atMs: findStartOfLocalDay(times.zone, day),
+      endMs: findStartOfLocalDay(times.zone, day + dayMs),
+    };
 
   if (Number(hour) > (half === undefined ? 23 : 12)) return invalid;
   const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === "pm" ? 12 : 0);
@@ -113,7 +117,7 @@ function parseDay(text: string, today: number, direction: Direction): number | n
     month = "",
     day,
   } = datePatterns.map((pattern) => pattern.exec(date)?.groups).find(Boolean) ?? {};
-  const monthIndex = /^\d/.test(month) ? Number(month) - 1 : findNameIndex(months, month);
+  const monthIndex = /^\d/.test(month) ? Number(month) - 1 : findNameIndex(monthAbbreviations, month);
   const toMidnightInYear = (fullYear: number) => Date.UTC(fullYear, monthIndex, Number(day));
   const thisYear = new Date(today).getUTCFullYear();
   const nearestYear = sign * (toMidnightInYear(thisYear) - today) < 0 ? thisYear + sign : thisYear;

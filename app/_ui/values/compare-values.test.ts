@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { describeValue } from "#core/engine/archive/compare/index.ts";
+import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import { compareValues } from "./compare-values.ts";
 import { maskMark } from "./display-text.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
@@ -15,7 +15,7 @@ function open(text: string, { flags = "0", isCut = false } = {}): ShownValue {
       base64: bytes.toString("base64"),
       isCut,
       isNil: false,
-      form: describeValue(bytes),
+      form: classifyValueBytes(bytes),
     },
   };
 }

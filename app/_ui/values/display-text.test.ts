@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { describeValue } from "#core/engine/archive/compare/index.ts";
+import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import {
   chooseForm,
   type ReadableValue,
@@ -16,7 +16,7 @@ const open = (bytes: Buffer): ReadableValue => ({
   base64: bytes.toString("base64"),
   isCut: false,
   isNil: false,
-  form: describeValue(bytes),
+  form: classifyValueBytes(bytes),
 });
 
 const masked: ReadableValue = {

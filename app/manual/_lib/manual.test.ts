@@ -3,7 +3,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { errorTable } from "#core/kernel/errors.ts";
-import { buildManualTopicHref, checkHref, isExplained } from "#core/kernel/manual.ts";
+import { buildManualTopicHref, buildManualCheckHref, isErrorExplainedInManual } from "#core/kernel/manual.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
@@ -39,11 +39,11 @@ it("every alert, explained error, preflight check and warning of a plan has its 
   const links = [
     ...Object.keys(conditions).map((name) => buildManualTopicHref("alert", name)),
     ...Object.keys(errorTable)
-      .filter(isExplained)
+      .filter(isErrorExplainedInManual)
       .map((code) => buildManualTopicHref("error", code)),
-    ...preflightNames.map((name) => checkHref("preflight", name)),
+    ...preflightNames.map((name) => buildManualCheckHref("preflight", name)),
     ...partialRestore.shape.warnings.element.shape.name.options.map((name) =>
-      checkHref("warnings-of-a-plan", name),
+      buildManualCheckHref("warnings-of-a-plan", name),
     ),
   ];
   expect(links.filter(isBroken)).toEqual([]);

@@ -1,4 +1,4 @@
-import type { ExplainedCode } from "#core/kernel/manual.ts";
+import type { ExplainedErrorCode } from "#core/kernel/manual.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { formerPages } from "./former-anchors.ts";
 
@@ -34,7 +34,7 @@ const alert: Record<AlertView["condition"], string> = {
   proxy: "/manual/install#behind-a-proxy",
 };
 
-const error: Record<ExplainedCode, string> = {
+const error: Record<ExplainedErrorCode, string> = {
   forbidden: "/manual/access#roles",
   rate_limited: "/manual/access#what-is-throttled",
   archive_invalid: "/manual/archive-format#findings",

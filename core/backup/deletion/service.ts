@@ -2,10 +2,10 @@ import type { Database } from "#core/engine/db/index.ts";
 import type {
   ArchiveStore,
   Driver,
-  Leftovers,
+  LeftoverCriteria,
   RemovableDriver,
   RemovableStore,
-  Stored,
+  StoredObject,
 } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
@@ -154,7 +154,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
         throw createConflictError("The new copy hasn't been verified.");
       await getRemover(driver).remove(old.objectName, old.version);
     },
-    async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {
+    async removeTrial(driver: Driver, name: string, stored: StoredObject): Promise<void> {
       if (!name.startsWith(trialPrefix)) throw new Error(`${name} is no trial`);
       const { remove, endTrial } = getRemover(driver);
       await (endTrial?.(name, stored) ?? remove(name, stored.version)).catch((error: unknown) => {
@@ -168,7 +168,9 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       await getRemover(driver).remove(name);
     },
     /** Removes unfinished uploads and old test objects. @returns how many uploads there were. */
-    removeLeftovers: async (driver: Driver, criteria: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
-      (await getRemover(driver).tidyUp?.({ ...criteria, trialPrefix })) ?? 0,
+    removeLeftovers: async (
+      driver: Driver,
+      criteria: Pick<LeftoverCriteria, "isOwn" | "before">,
+    ): Promise<number> => (await getRemover(driver).tidyUp?.({ ...criteria, trialPrefix })) ?? 0,
   };
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { keepRules, typedRules } from "#core/backup/retention/contract.ts";
 import { destinationKinds, driverConfig } from "#core/engine/storage/contract.ts";
-import { flag } from "#core/kernel/flag.ts";
+import { booleanInput } from "#core/kernel/flag.ts";
 import {
   coverageStates,
   databaseUses,
@@ -256,7 +256,7 @@ export const copyListInput = z.object({
   clusterId: z.string().max(60).optional(),
   datacenter: z.string().max(200).optional(),
   /** Only damaged, missing or unreadable copies. */
-  bad: flag.optional(),
+  bad: booleanInput.optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });

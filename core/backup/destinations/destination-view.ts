@@ -1,6 +1,6 @@
 import { formatDestinationLocation, toConfigFormFields } from "#core/engine/storage/contract.ts";
 import { toRestoreLocation } from "#core/engine/storage/index.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { lostKeysText } from "./encryption/keys.ts";
@@ -18,7 +18,7 @@ export function createDestinationView(deps: {
   store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
   drivers: Pick<Drivers, "isEncrypted" | "decryptKeys" | "tryDecryptConfig" | "noResponseText">;
   listingTimes: Pick<ListingTimes, "getSkippedFolders">;
-  managed: Managed;
+  managed: ManagedSettings;
   /** For Snapkeep's database. */
   backups: {
     readBackupStatus(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">>;
@@ -61,7 +61,7 @@ export function createDestinationView(deps: {
       place: config === null ? "unknown" : formatDestinationLocation(config),
       location: config && toRestoreLocation(config),
       placeFields: config === null ? {} : toConfigFormFields(config),
-      fixed: managed.why(record.id),
+      fixed: managed.getManagedReason(record.id),
       isSealed: drivers.isEncrypted(record),
       rules: parseDestinationRules(record),
       lostWith: sharedLoss,

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import { type DriverConfig, storedConfig } from "#core/engine/storage/contract.ts";
+import { type DriverConfig, parseStoredDriverConfig } from "#core/engine/storage/contract.ts";
 import {
   createEncryptingDriver,
   createReadOnlyDriver,
@@ -9,9 +9,9 @@ import {
   openDriver,
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
-import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type DestinationKeys, lostKeys, readKeys, toDriverKeys } from "./encryption/keys.ts";
 import type { DestinationRecord } from "./store.ts";
@@ -29,23 +29,23 @@ export function createDrivers({
   box: SecretBox;
   targets: TargetPolicy;
   deletion: Pick<Deletion, "guardDriver">;
-  managed: Pick<Managed, "withRenewed">;
+  managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   isRehearsal: boolean;
 }) {
   const { sealedConfig: buildConfigContext, sealedKeys: buildKeysContext } = encryptedColumns.Destination;
   const decryptConfig = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
-    storedConfig(box.decrypt(sealedConfig, buildConfigContext(id)));
+    parseStoredDriverConfig(box.decrypt(sealedConfig, buildConfigContext(id)));
   /** @returns null if the instance key that encrypted the settings is lost. */
   function tryDecryptConfig({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
-    const text = openIfFits(box, sealedConfig, buildConfigContext(id));
-    return text === null ? null : storedConfig(text);
+    const text = tryDecryptSecret(box, sealedConfig, buildConfigContext(id));
+    return text === null ? null : parseStoredDriverConfig(text);
   }
   const decryptKeys = ({
     id,
     sealedKeys,
   }: Pick<DestinationRecord, "id" | "sealedKeys">): DestinationKeys | null => {
     if (sealedKeys === null) return null;
-    const text = openIfFits(box, sealedKeys, buildKeysContext(id));
+    const text = tryDecryptSecret(box, sealedKeys, buildKeysContext(id));
     return text === null ? lostKeys : readKeys(text);
   };
   async function connect(config: DriverConfig, signal: AbortSignal) {
@@ -94,7 +94,7 @@ export function createDrivers({
     },
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
-      const config = managed.withRenewed(destination.id, decryptConfig(destination));
+      const config = managed.applyRenewedCredentials(destination.id, decryptConfig(destination));
       const driver = await connect(config, signal);
       const keys = decryptKeys(destination);
       const driverKeys = keys === null ? null : await toDriverKeys(keys);

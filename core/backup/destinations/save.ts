@@ -9,7 +9,7 @@ import {
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
@@ -29,7 +29,7 @@ export function createSave(deps: {
   drivers: Drivers;
   own: ReturnType<typeof createOwnRules>;
   clusters: ClusterService;
-  managed: Managed;
+  managed: ManagedSettings;
   clock: SeenClock;
   find: (id: string) => Promise<DestinationRecord>;
 }) {
@@ -73,7 +73,7 @@ export function createSave(deps: {
     async save(input: SaveInput, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findDestination(input.id, tx);
       if (input.id !== undefined && before === null) throw createNotFoundError("destination");
-      if (before !== null) managed.assertFree(before.id);
+      if (before !== null) managed.assertNotManaged(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
       const { savedConfig, config, isMoved } = resolveLocation(input, before);

@@ -1,5 +1,5 @@
 import { pluralize } from "#core/kernel/words.ts";
-import { createZone } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter } from "#core/kernel/zone.ts";
 import { ruleNames } from "./names.ts";
 import { type Candidate, type Periodic, type Rules, toPeriodNumber } from "./plan.ts";
 
@@ -20,7 +20,7 @@ export function explainRetentionDeletion(
   rules: Rules,
   goodTimes: readonly number[],
 ): string {
-  const zone = createZone(rules.timeZone);
+  const zone = createTimeZoneConverter(rules.timeZone);
   const next = Math.min(...goodTimes.filter((time) => time > takenAt));
   // Any good snapshot of the same period replaces a stale one.
   const before = state === "stale" ? Math.max(...goodTimes.filter((time) => time < takenAt)) : Number.NaN;

@@ -38,7 +38,7 @@ beforeEach(async () => {
     clock: { nowMs: () => begin + passedMs, monotonicMs: () => performance.now() + passedMs },
     aroundStore: (store) => ({
       ...store,
-      freeBytes: async () => (diskBytes === null ? store.freeBytes() : diskBytes - storedBytes()),
+      readFreeBytes: async () => (diskBytes === null ? store.readFreeBytes() : diskBytes - storedBytes()),
     }),
   });
   const config = { kind: "folder", path: folder } as const;

@@ -1,5 +1,5 @@
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { createZone, type Zone } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter, type TimeZoneConverter } from "#core/kernel/zone.ts";
 import { type GuardName, type RuleName, ruleNames } from "./names.ts";
 
 /** When a month begins. Months are counted from January of the year 0. */
@@ -81,7 +81,7 @@ const periods: Record<Periodic, Period> = {
   },
 };
 /** The number of the period that a time is in, by the clocks of a zone. */
-export const toPeriodNumber = (rule: Periodic, utc: number, zone: Zone): number =>
+export const toPeriodNumber = (rule: Periodic, utc: number, zone: TimeZoneConverter): number =>
   periods[rule].of(zone.toLocal(utc));
 const countClockSetBacks = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
 
@@ -138,7 +138,7 @@ function collectKeepReasons(
 
   const verified = counted.filter(({ state }) => state === "verified");
   keepLast(verified, rules.last, keep);
-  const zone = createZone(rules.timeZone);
+  const zone = createTimeZoneConverter(rules.timeZone);
   for (const rule of ruleNames) {
     if (rule !== "last" && rules[rule] > 0)
       keepPeriods(counted, rule, { limit: rules[rule], zone, keep, now });
@@ -199,7 +199,7 @@ const wrongPeriods = 2;
 function keepPeriods(
   counted: readonly Candidate[],
   rule: Periodic,
-  { limit, zone, keep, now }: { limit: number; zone: Zone; keep: Keep; now: number },
+  { limit, zone, keep, now }: { limit: number; zone: TimeZoneConverter; keep: Keep; now: number },
 ): void {
   const { of, begin, longestMs } = periods[rule];
   const toPeriod = (utc: number): number => of(zone.toLocal(utc));

@@ -19,7 +19,7 @@ async function fixtureWith(...more: Change[]) {
 }
 const save = (r: RetentionFixture, change: Change) =>
   r.retention.save({ ...input, ...change }, "ada", r.db.prisma);
-const manage = (r: RetentionFixture) => r.managed.hold("settings.yaml", ["g"]);
+const manage = (r: RetentionFixture) => r.managed.markAsManaged("settings.yaml", ["g"]);
 
 describe("saving rules", () => {
   it.each<[string, Step<RetentionFixture>, string]>([

@@ -4,7 +4,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { isAlreadySaved } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import {
-  assertTimetable,
+  assertCronSchedule,
   assertTimeZone,
   assertUnambiguousZone,
   isTimeZone,
@@ -13,7 +13,7 @@ import {
 import { dayMs } from "#core/kernel/durations.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -46,7 +46,7 @@ export type RetentionServiceDeps = {
    */
   loadFullSnapshotFinder: (listDatacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
   lossHolds: SharedHoldDeps["lossHolds"];
-  managed: Managed;
+  managed: ManagedSettings;
   clock: SeenClock;
 };
 export type Full = { latest: string | null; withoutLoss: string | null };
@@ -150,7 +150,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             : [
                 {
                   ...toRetention(record, clusterName),
-                  fixed: managed.why(record.id),
+                  fixed: managed.getManagedReason(record.id),
                   beginsAt: computeGracePeriodEnd(record).toISOString(),
                 },
               ];
@@ -179,7 +179,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       await clusters.get(input.clusterId);
       const now = new Date(clock.nowMs());
       const before = await store.findByScope(input.clusterId, input.datacenter, tx);
-      if (before !== null) managed.assertFree(before.id);
+      if (before !== null) managed.assertNotManaged(before.id);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       const after: RetentionRecord = {
         ...input,
@@ -196,7 +196,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     },
 
     async remove(id: string, tx: Tx) {
-      managed.assertFree(id);
+      managed.assertNotManaged(id);
       return store.remove(id, tx);
     },
 
@@ -287,7 +287,7 @@ const toView = ({ by, until }: Reason) => ({
 
 function isValidTimetable(table: { cron: string; timeZone: string }, now: number): boolean {
   try {
-    assertTimetable(table, new Date(now));
+    assertCronSchedule(table, new Date(now));
     return true;
   } catch (error) {
     if (isAppError(error)) return false;

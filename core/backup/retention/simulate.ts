@@ -1,6 +1,6 @@
-import { listRunsOfPastYear, type Timetable } from "#core/kernel/cron.ts";
+import { listRunsOfPastYear, type CronSchedule } from "#core/kernel/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { createZone } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter } from "#core/kernel/zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
 import { type Candidate, planRetention, type Rules } from "./plan.ts";
 
@@ -20,7 +20,7 @@ export type Simulated = {
 
 /** Simulates what the rules keep after a year of a schedule without failures. Both use the schedule's time zone. */
 export function simulateRetentionYear(
-  table: Timetable,
+  table: CronSchedule,
   rules: Omit<Rules, "timeZone">,
   now: number,
 ): Simulated {
@@ -51,10 +51,10 @@ export function simulateRetentionYear(
  */
 function listPastYearRuns(
   now: number,
-  table: Timetable,
+  table: CronSchedule,
   { last, hourly, leastDays }: Omit<Rules, "timeZone">,
 ) {
-  const zone = createZone(table.timeZone);
+  const zone = createTimeZoneConverter(table.timeZone);
   const localNowMs = zone.toLocal(now);
   const { dates, minutes } = listRunsOfPastYear(table, Math.floor(localNowMs / dayMs) * dayMs);
   const latestFirst = minutes.toReversed();

@@ -1,4 +1,4 @@
-import { measureYearlyRuns, type Timetable } from "#core/kernel/cron.ts";
+import { measureYearlyRuns, type CronSchedule } from "#core/kernel/cron.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { MonitoringSettings } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
@@ -8,7 +8,7 @@ const cachedGaps = new Map<string, number>();
 const cachedGapsMax = 5_000;
 
 /** The longest time between two runs. The RPO's margin covers the day on which the clocks change. */
-export function computeLongestGapMinutes({ cron }: Timetable, now: Date): number {
+export function computeLongestGapMinutes({ cron }: CronSchedule, now: Date): number {
   const key = `${Math.floor(now.getTime() / dayMs)} ${cron}`;
   const minutes =
     cachedGaps.get(key) ?? measureYearlyRuns({ cron, timeZone: "UTC" }, now).longestGapMs / minuteMs;
@@ -20,7 +20,7 @@ export function computeLongestGapMinutes({ cron }: Timetable, now: Date): number
 /** A datacenter's RPO in minutes: the cluster's number, or its schedule's longest interval plus a margin. */
 export function computeRpoMinutes(
   cluster: Pick<MonitoringSettings, "objectiveMinutes" | "objectiveFollows">,
-  schedule: (Timetable & { enabled: boolean }) | null,
+  schedule: (CronSchedule & { enabled: boolean }) | null,
   now: Date,
 ): number {
   if (!cluster.objectiveFollows || !schedule?.enabled) return cluster.objectiveMinutes;

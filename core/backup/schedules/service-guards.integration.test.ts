@@ -88,7 +88,7 @@ it.each<[string, boolean, RegExp, ScheduleChange]>([
 
 it.each([false, true])("a schedule stays as it is if the settings file manages it: %s", async (isManaged) => {
   const { save, service, store, schedule, managed, prisma } = await fixtureWith();
-  managed.hold("settings.yaml", isManaged ? [schedule.id] : []);
+  managed.markAsManaged("settings.yaml", isManaged ? [schedule.id] : []);
   await refusal(save({ enabled: false }));
   await refusal(service.remove(schedule.id, prisma));
   expect(await store.list()).toEqual(isManaged ? [schedule] : []);

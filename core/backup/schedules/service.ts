@@ -4,19 +4,19 @@ import { isAlreadySaved } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import {
-  assertTimetable,
+  assertCronSchedule,
   assertUnambiguousZone,
   describeCron,
   listNextRunTimes,
   listRunTimesUntil,
-  type Timetable,
+  type CronSchedule,
 } from "#core/kernel/cron.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { memoizeByKey } from "#core/kernel/once-per-key.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
@@ -41,7 +41,7 @@ export type ScheduleServiceDeps = {
   store: ScheduleStore;
   clusters: ClusterService;
   health: Pick<HealthMonitor, "seen">;
-  managed: Managed;
+  managed: ManagedSettings;
   clock: SeenClock;
 };
 
@@ -173,7 +173,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
               {
                 ...toSchedule(record, clusterName),
                 words: describeCronCached(record.cron),
-                fixed: managed.why(record.id),
+                fixed: managed.getManagedReason(record.id),
               },
             ];
       });
@@ -187,11 +187,11 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     async save(input: z.output<typeof saveScheduleInput>, byName: string, tx: Tx) {
-      assertTimetable(input, getNow());
+      assertCronSchedule(input, getNow());
       await clusters.get(input.clusterId);
       const before = await store.findByScope(input.clusterId, input.datacenter, tx);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
-      if (before !== null) managed.assertFree(before.id);
+      if (before !== null) managed.assertNotManaged(before.id);
       const after: ScheduleRecord = {
         ...input,
         id: before?.id ?? newScheduleId(),
@@ -205,7 +205,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     async remove(id: string, tx: Tx) {
-      managed.assertFree(id);
+      managed.assertNotManaged(id);
       return store.remove(id, tx);
     },
 
@@ -215,15 +215,15 @@ export function createScheduleService({ store, clusters, health, managed, clock 
         ...(clusterId === undefined ? {} : { clusterId }),
         ...(datacenter === undefined ? {} : { datacenter }),
       };
-      const runRecords = await store.runs(filter, readTimeCursor(cursor), limit, reach);
+      const runRecords = await store.runs(filter, parseTimeCursor(cursor), limit, reach);
       const { rows, nextCursor } = toTimePage(runRecords, limit, ({ dueAt }) => dueAt);
       return { rows: rows.map(toRun), nextCursor };
     },
 
     /** Previews an unsaved schedule as words and times. */
-    preview(table: Timetable): Preview {
+    preview(table: CronSchedule): Preview {
       try {
-        assertTimetable(table, getNow());
+        assertCronSchedule(table, getNow());
         const next = listNextRunTimes(table, getNow(), previewTimes).map((time) => time.toISOString());
         return {
           words: describeCron(table.cron),

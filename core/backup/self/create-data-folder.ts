@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import { createReadStream, type Dirent } from "node:fs";
 import { appendFile, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { lockInstance, openFault, postgresqlMarkName, readDatabaseUrl } from "#core/engine/db/index.ts";
+import { lockInstance, toFileOpenError, postgresqlMarkName, readDatabaseUrl } from "#core/engine/db/index.ts";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
-import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
-import { rehearsalName } from "#core/kernel/rehearsal.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
+import { rehearsalFileName } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { anchorsName, archivesName, databaseName } from "./held.ts";
 import {
@@ -35,7 +35,7 @@ export type NewFiles = {
  * These describe the former database, so they are replaced even if the backup has none. SQLite would apply the old log
  * to the restored database, and later anchors would look like removed audit entries.
  */
-const outdatedNames = [...toSqliteSidecarPaths(databaseName), anchorsName, rehearsalName];
+const outdatedNames = [...toSqliteSidecarPaths(databaseName), anchorsName, rehearsalFileName];
 
 /**
  * Creates a data folder, or fills one that has no database. The files get their final names after `fill` has written and
@@ -51,7 +51,7 @@ export async function createDataFolder<Report extends { names: readonly string[]
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const archives = withArchives ? resolveArchivesFolder(env) : null;
   await assertRestorable(env, archives);
-  await makeFolder(dataFolder);
+  await makePrivateFolder(dataFolder);
   const unlock = lockInstance(path.join(dataFolder, lockName));
   try {
     // Another restore may have finished before this one got the lock.
@@ -59,14 +59,14 @@ export async function createDataFolder<Report extends { names: readonly string[]
     await removeUnfinished(dataFolder, archives);
     const { newFiles, putInPlace } = createStaging(dataFolder, resolveArchivesFolder(env));
     const report = await fill(newFiles);
-    if (env.isRehearsal) await newFiles.write(rehearsalName, [Buffer.from(rehearsalText)]);
-    const replaced = await putInPlace(env.isRehearsal ? [...report.names, rehearsalName] : report.names);
+    if (env.isRehearsal) await newFiles.write(rehearsalFileName, [Buffer.from(rehearsalText)]);
+    const replaced = await putInPlace(env.isRehearsal ? [...report.names, rehearsalFileName] : report.names);
     return { ...report, dataFolder, replaced };
   } catch (error) {
     // The first error is the one to report, and the next restore cleans up again.
     await removeUnfinished(dataFolder, archives).catch(() => undefined);
     if (!isAppError(error) && error instanceof Error && "syscall" in error)
-      throw openFault(path.join(dataFolder, databaseName), error);
+      throw toFileOpenError(path.join(dataFolder, databaseName), error);
     throw error;
   } finally {
     unlock();
@@ -133,7 +133,7 @@ async function readFileChecksum(file: string): Promise<string | null> {
 }
 
 async function writeFile(file: string, content: Content): Promise<string> {
-  await makeFolder(path.dirname(file));
+  await makePrivateFolder(path.dirname(file));
   const hash = createHash("sha256");
   const handle = await open(file, "wx", 0o600);
   try {
@@ -190,5 +190,5 @@ async function assertEmpty(
 const listFolderEntries = (folder: string): Promise<Dirent[]> =>
   readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
-    throw openFault(folder, error);
+    throw toFileOpenError(folder, error);
   });

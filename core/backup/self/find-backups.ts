@@ -1,5 +1,5 @@
 import { type DriverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
-import { openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
+import { openDriver, resolveBucketRegion } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { groupIntoSeries } from "./series.ts";
@@ -18,7 +18,7 @@ export async function findBackups(configs: readonly DriverConfig[], targets: Tar
     const where = formatDestinationLocation(config);
     const { signal } = new AbortController();
     const contents = await listWithHidden(
-      await openDriver(await withOwnRegion(config, targets), { targets, signal }),
+      await openDriver(await resolveBucketRegion(config, targets), { targets, signal }),
     );
     if (groupIntoSeries(contents.listed).length > 0) {
       const lines = emptyLocations.map((other) => `Found no backup in ${other}, so Snapkeep used ${where}.`);

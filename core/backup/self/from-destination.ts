@@ -1,7 +1,7 @@
 import { parseCopyName } from "#core/backup/destinations/index.ts";
-import { noteInCopy } from "#core/engine/db/index.ts";
+import { writeSettingToCopy } from "#core/engine/db/index.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
-import type { Listed } from "#core/engine/storage/index.ts";
+import type { ListedObject } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readNonConsulProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
@@ -44,7 +44,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
       const note = serializeRestoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
-      noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
+      writeSettingToCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
       return restored;
     },
   );
@@ -64,7 +64,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
 }
 
 /** By the times in their names. */
-const countLaterCopies = (listed: readonly Listed[], at: Date): number =>
+const countLaterCopies = (listed: readonly ListedObject[], at: Date): number =>
   listed.filter(({ name }) => (parseCopyName(name)?.takenAt ?? at) > at).length;
 
 const describeHiddenCopies = (count: number): string =>

@@ -4,7 +4,7 @@ import type { createDrivers, createOwnership, DestinationRecord } from "#core/ba
 import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { computeKeyMark, type Database } from "#core/engine/db/index.ts";
-import type { Driver, Listed } from "#core/engine/storage/index.ts";
+import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -66,7 +66,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
 
   async function removeUnwanted(
     { destination, driver }: Visit,
-    listed: readonly Listed[],
+    listed: readonly ListedObject[],
     expectedContents: Wanted,
   ) {
     if (!ownership.mayDelete(destination)) return;
@@ -80,7 +80,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
 
   function continueOrStartSeries(
     { destination, owner }: Visit,
-    listed: readonly Listed[],
+    listed: readonly ListedObject[],
     isEncrypted: boolean,
   ) {
     const terms = `${toSeriesTerms(destination)} ${formatSeriesOwner(owner)}`;
@@ -144,8 +144,8 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   };
 }
 
-async function listBackupObjects(driver: Driver): Promise<Listed[]> {
-  const backupObjects: Listed[] = [];
+async function listBackupObjects(driver: Driver): Promise<ListedObject[]> {
+  const backupObjects: ListedObject[] = [];
   for await (const object of driver.list(backupPrefix.slice(0, -1)))
     if (object.name.startsWith(backupPrefix)) backupObjects.push(object);
   return backupObjects;

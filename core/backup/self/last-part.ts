@@ -1,5 +1,5 @@
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import type { Listed } from "#core/engine/storage/index.ts";
+import type { ListedObject } from "#core/engine/storage/index.ts";
 import { groupIntoSeries, toPartObjectName } from "./series.ts";
 import type { Written } from "./write-series.ts";
 
@@ -17,7 +17,7 @@ export const noteLastPart = (
 export async function isLastPartKnown(
   { prisma }: Database,
   destinationId: string,
-  listed: readonly Listed[],
+  listed: readonly ListedObject[],
 ): Promise<boolean> {
   const last = groupIntoSeries(listed)[0]?.parts.at(-1)?.name ?? null;
   return last === (await readSetting(prisma, toLastPartKey(destinationId)));

@@ -1,7 +1,7 @@
 import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { rehearsalName } from "#core/kernel/rehearsal.ts";
+import { rehearsalFileName } from "#core/kernel/rehearsal.ts";
 import { archivesName, databaseName, heldFolders, keyName } from "./held.ts";
 import { changesName } from "./series.ts";
 
@@ -20,7 +20,9 @@ export const toSqliteSidecarPaths = (database: string): string[] =>
  * @param archives the archive folder; null if this restore doesn't write there
  */
 export async function removeUnfinished(dataFolder: string, archives: string | null): Promise<void> {
-  const names = [databaseName, keyName, changesName, rehearsalName].map((name) => name + unfinishedSuffix);
+  const names = [databaseName, keyName, changesName, rehearsalFileName].map(
+    (name) => name + unfinishedSuffix,
+  );
   for (const name of [...names, ...toSqliteSidecarPaths(databaseName + unfinishedSuffix)])
     await rm(path.join(dataFolder, name), { force: true });
   const folders = [archivesName, ...heldFolders].map((name) => path.join(dataFolder, name));

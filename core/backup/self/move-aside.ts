@@ -1,7 +1,7 @@
 import { lstat, mkdtemp, rename } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 
 /** A `replaced-…` folder, and the files that a restore has moved into it. */
@@ -22,7 +22,7 @@ export async function moveAside(
     const replaced = replacedByParent.get(parent) ?? { folder: await createFolder(parent, time), names: [] };
     replacedByParent.set(parent, replaced);
     const target = path.join(replaced.folder, name);
-    await makeFolder(path.dirname(target));
+    await makePrivateFolder(path.dirname(target));
     await rename(file, target);
     replaced.names.push(name);
     for (const folder of new Set([path.dirname(target), replaced.folder, parent, path.dirname(file)]))

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { DatabaseImage } from "#core/engine/db/index.ts";
-import { isKeyFileOf, toKeyFilePath } from "#core/engine/db/index.ts";
+import { hasMatchingKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { addAnchors } from "./add-anchors.ts";
 import { databaseName, keyName } from "./held.ts";
@@ -80,7 +80,7 @@ export async function packPart({
     await tar.addBytes(aboutName, Buffer.from(JSON.stringify(about)));
     await addAnchors(tar, dataFolder, image.lastEntry);
     // Never in an unencrypted backup: the key would decrypt everything in the database beside it.
-    if (isEncrypted && isKeyFileOf(dataFolder, image.keyMark))
+    if (isEncrypted && hasMatchingKeyFile(dataFolder, image.keyMark))
       await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
     const bytes = changed.reduce((sum, block) => sum + getBlockEnd(block) - block * blockBytes, 0);
     await tar.add(before === null ? databaseName : changesName, bytes, readBlocks(changed, read));

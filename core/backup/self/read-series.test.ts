@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { openFault } from "#core/engine/db/index.ts";
+import { toFileOpenError } from "#core/engine/db/index.ts";
 import { isDiskFull } from "./read-series.ts";
 
 it.each([
@@ -10,5 +10,5 @@ it.each([
 ])("%s is a full disk, also after it was explained: %s", (code, isFull) => {
   const error = Object.assign(new Error(code), { code });
   expect(isDiskFull(error)).toBe(isFull);
-  expect(isDiskFull(openFault("snapkeep.db", error))).toBe(isFull);
+  expect(isDiskFull(toFileOpenError("snapkeep.db", error))).toBe(isFull);
 });

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
-import { examineCopy } from "#core/engine/db/index.ts";
+import { examineDatabaseCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
@@ -63,7 +63,7 @@ async function applyParts(reading: Reading, partsMax: number): Promise<AppliedPa
 async function examineDatabase(
   { newFiles }: Reading,
   about: PartAbout,
-): Promise<ReturnType<typeof examineCopy>> {
+): Promise<ReturnType<typeof examineDatabaseCopy>> {
   const file = newFiles.temporaryPath(databaseName);
   const sumOfSums = createHash("sha256");
   for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
@@ -72,7 +72,7 @@ async function examineDatabase(
         .update(block as Buffer)
         .digest(),
     );
-  if (sumOfSums.digest("hex") === about.sum) return examineCopy(file);
+  if (sumOfSums.digest("hex") === about.sum) return examineDatabaseCopy(file);
   return { damage: "it doesn't match its checksum", installation: null };
 }
 

@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import { noteInCopy, openFault } from "#core/engine/db/index.ts";
+import { writeSettingToCopy, toFileOpenError } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createDataFolder } from "./create-data-folder.ts";
@@ -42,7 +42,7 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
         for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
         // A rehearsal doesn't get production's archive folder, so it uses the copies.
         const note = serializeRestoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
-        noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
+        writeSettingToCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
         return { names };
       },
     );
@@ -56,7 +56,7 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
     if (isAppError(error)) throw error;
     // `readBackupEntries` explains the system's errors about the backup file, so this one is about the data folder.
     if (error instanceof Error && "syscall" in error)
-      throw openFault(path.resolve(env.SNAPKEEP_DATA, databaseName), error);
+      throw toFileOpenError(path.resolve(env.SNAPKEEP_DATA, databaseName), error);
     throw createInvalidBackupError(file, error instanceof Error ? error.message : String(error));
   }
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { z } from "zod";
 import { backupPrefix } from "#core/backup/deletion/index.ts";
-import { encryptedSuffix, type Listed } from "#core/engine/storage/index.ts";
+import { encryptedSuffix, type ListedObject } from "#core/engine/storage/index.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 
 // Backups of Snapkeep's own database in a destination:
@@ -67,7 +67,7 @@ export const signBackupPart = (
 const partPattern = new RegExp(`^${backupPrefix}([\\w-]+)/(\\d{6})\\.tar\\.gz(\\.age)?$`);
 const idPattern = /^(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)Z-\w{8}(?:-(\w{8})-(\w{8}))?$/;
 
-export type Part = Listed & { part: number };
+export type Part = ListedObject & { part: number };
 export type Series = {
   id: string;
   /** null: an earlier version wrote it. */
@@ -88,7 +88,7 @@ export const findLastRestorablePart = ({ parts }: Series): Part | undefined =>
  * The series in a destination, newest first. Uses the destination's own times, because the clock of this host may have
  * been wrong.
  */
-export function groupIntoSeries(listed: readonly Listed[]): Series[] {
+export function groupIntoSeries(listed: readonly ListedObject[]): Series[] {
   const seriesByKey = new Map<string, Series>();
   for (const object of listed) {
     const [, id, number, suffix] = partPattern.exec(object.name) ?? [];

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Listed } from "#core/engine/storage/index.ts";
+import type { ListedObject } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { isOwnSeries } from "./owner.ts";
 import { selectUnwantedObjects, type Wanted } from "./unwanted.ts";
@@ -10,7 +10,7 @@ const own = { installation: "aaaaaaaa", instance: "11111111", before: [] };
 const [ours, clone, stranger] = ["-aaaaaaaa-11111111", "-aaaaaaaa-22222222", "-bbbbbbbb-11111111"];
 const destination = { createdAt: new Date(0), databaseChoice: null };
 
-const object = (name: string, ageMs = 0): Listed => ({
+const object = (name: string, ageMs = 0): ListedObject => ({
   name: `snapkeep-database/${name}`,
   bytes: 1,
   changedAt: new Date(nowMs - ageMs),
@@ -25,7 +25,7 @@ const encrypted = { gets: "encrypted", getsValues: true, current: idOf(0, ours) 
 const local = (name: string) => ({ local: [{ name, sha256: sum }] });
 const [plan, audit] = ["recoveries/r-1.plan", "audit/1-9.jsonl.gz"];
 
-it.each<[string, Listed, Listed[], Partial<Wanted>, "goes" | "stays"]>([
+it.each<[string, ListedObject, ListedObject[], Partial<Wanted>, "goes" | "stays"]>([
   ["the fourth series of a day", series(4), three, {}, "goes"],
   ["a fourth series that is being written", series(4), three, { current: idOf(4, ours) }, "stays"],
   ["a fourth series from another installation", series(4, stranger), three, {}, "stays"],

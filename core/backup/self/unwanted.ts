@@ -1,5 +1,5 @@
 import { backupPrefix } from "#core/backup/deletion/index.ts";
-import { encryptedSuffix, type Listed } from "#core/engine/storage/index.ts";
+import { encryptedSuffix, type ListedObject } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { hasValues, isAuditName, isSentName } from "./held-files.ts";
 import { filesPrefix, groupIntoSeries, type HeldFile, type Series, selectOutdatedSeries } from "./series.ts";
@@ -22,7 +22,7 @@ export type Wanted = {
 };
 
 /** The objects of database backups to delete from a destination. */
-export function selectUnwantedObjects(listed: readonly Listed[], expected: Wanted): string[] {
+export function selectUnwantedObjects(listed: readonly ListedObject[], expected: Wanted): string[] {
   const { gets, current, isOwn } = expected;
   // Unencrypted backups go only after an encrypted one has replaced them.
   const isBanned = (isEncrypted: boolean): boolean =>
@@ -53,7 +53,7 @@ const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
 
 /** The series of all owners share one folder of files. */
 function isUnwantedFile(
-  object: Listed,
+  object: ListedObject,
   expected: Wanted,
   { isBanned, remainingSeries, isShared }: SeriesContext,
 ): boolean {

@@ -1,12 +1,12 @@
 import { holdsBackups } from "#core/backup/destinations/index.ts";
-import type { HiddenObject, Listed, RemovableDriver } from "#core/engine/storage/index.ts";
+import type { HiddenObject, ListedObject, RemovableDriver } from "#core/engine/storage/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 
 export type DestinationContents = {
   /** Opens a deleted object by its name, too. */
   opened: RemovableDriver;
   /** Includes the deleted objects. */
-  listed: readonly Listed[];
+  listed: readonly ListedObject[];
   hidden: ReadonlyMap<string, HiddenObject>;
   /** Why the deleted objects are unknown, or null. */
   hiddenFault: string | null;
@@ -17,7 +17,7 @@ export type DestinationContents = {
  * deletes versions, so what it has removed doesn't return.
  */
 export async function listWithHidden(driver: RemovableDriver): Promise<DestinationContents> {
-  const visible: Listed[] = [];
+  const visible: ListedObject[] = [];
   for await (const object of driver.list("", (folder) => !holdsBackups(folder))) visible.push(object);
   const hidden = new Map<string, HiddenObject>();
   let hiddenFault: string | null = null;

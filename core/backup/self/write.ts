@@ -3,9 +3,9 @@ import { readFile, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import {
   copyDatabase,
-  isKeyFileOf,
+  hasMatchingKeyFile,
   lockInstance,
-  openFault,
+  toFileOpenError,
   readDatabaseCopyFacts,
   readDatabaseUrl,
   toKeyFilePath,
@@ -92,7 +92,9 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
   } catch (error) {
     await tar?.abort();
     await rm(partial, { force: true });
-    throw isAppError(error) || !(error instanceof Error && "code" in error) ? error : openFault(file, error);
+    throw isAppError(error) || !(error instanceof Error && "code" in error)
+      ? error
+      : toFileOpenError(file, error);
   } finally {
     for (const names of [copy, `${copy}.partial`]) await rm(names, { force: true });
     unlock();
@@ -131,7 +133,8 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
       userMessage: `${folder} contains none of the stored archives. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
     });
 
-  const hasKey = keyMark === null ? existsSync(toKeyFilePath(dataFolder)) : isKeyFileOf(dataFolder, keyMark);
+  const hasKey =
+    keyMark === null ? existsSync(toKeyFilePath(dataFolder)) : hasMatchingKeyFile(dataFolder, keyMark);
   if (hasKey) await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
   for (const folder of heldFolders) {
     for (const name of await listCompleteFiles(path.join(dataFolder, folder))) {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { flag } from "#core/kernel/flag.ts";
+import { booleanInput } from "#core/kernel/flag.ts";
 import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import {
   maxStaleMsDefault,
@@ -189,7 +189,7 @@ export const snapshotFilter = z.object({
   datacenter: z.string().max(200).optional(),
   state: z.enum(snapshotStates).optional(),
   source: z.enum(snapshotSources).optional(),
-  pinned: flag.optional(),
+  pinned: booleanInput.optional(),
   /** ISO times; from inclusive, to exclusive. */
   from: z.iso.datetime().max(100).optional(),
   to: z.iso.datetime().max(100).optional(),

@@ -23,14 +23,14 @@ export function createEdits(deps: {
   row: (id: string) => Promise<SnapshotRecord>;
 }) {
   const { store, mountCheck, clock, row } = deps;
-  const { addChangeGuard, assertFree } = createChangeGuards();
+  const { addChangeGuard, assertChangeAllowed } = createChangeGuards();
 
   return {
     addChangeGuard,
 
     /** @param until when it is automatically unpinned; null: never. */
     async setPinned(id: string, pinned: boolean, until: Date | null, tx: Tx): Promise<void> {
-      if (!pinned) await assertFree(id);
+      if (!pinned) await assertChangeAllowed(id);
       const isUpdated = await store.updateIf(
         id,
         ["taking", "uploading", ...keptStates],
@@ -54,7 +54,7 @@ export function createEdits(deps: {
           code: "conflict",
           userMessage: "This snapshot is pinned. Unpin it first.",
         });
-      await assertFree(id);
+      await assertChangeAllowed(id);
       // Otherwise, the row would be deleted, and the archive would return with the folder.
       await mountCheck.assertThere();
       if (!(await store.markDeleting(id))) {
@@ -72,7 +72,7 @@ export function createEdits(deps: {
      * @throws AppError `conflict` while it is in use.
      */
     async removeLocalArchive(copy: { id: string; snapshotId: string }): Promise<boolean> {
-      await assertFree(copy.snapshotId);
+      await assertChangeAllowed(copy.snapshotId);
       return deps.deletion.removeLocalArchive(copy);
     },
 

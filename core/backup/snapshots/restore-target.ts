@@ -1,4 +1,4 @@
-import type { ActContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { SnapshotService } from "./service.ts";
@@ -13,7 +13,7 @@ export function createRestoreTarget(
   deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "readScope"> },
   formatLabel: (request: { snapshotId: string; datacenter: string; clusterName: string }) => string,
 ) {
-  return async ({ caller }: ActContext, { snapshotId, clusterId, datacenter }: RestoreRequest) => {
+  return async ({ caller }: OperationRunContext, { snapshotId, clusterId, datacenter }: RestoreRequest) => {
     const { name: clusterName } = await deps.clusters.get(clusterId);
     const from = await deps.snapshots.readScope(snapshotId);
     const into = { clusterId, datacenter };

@@ -234,9 +234,9 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     missingReserve: diskSpace.missingReserve,
 
     /** The free space on the archive disk, or null if unknown. */
-    freeBytes: () => archives.freeBytes(),
+    freeBytes: () => archives.readFreeBytes(),
     assertFits: diskSpace.assertFits,
-    diskBytes: () => archives.diskBytes(),
+    diskBytes: () => archives.readDiskBytes(),
 
     /** Verifies a possibly damaged archive and saves the result. */
     recheckArchive: (id: string): Promise<void> =>

@@ -105,7 +105,7 @@ it.each<[string, string, Step<Fixture>[]]>([
   [
     "verified",
     "a user deletes it while another disk is mounted",
-    [restart, unmount, (r) => r.local.setMark("other"), remove],
+    [restart, unmount, (r) => r.local.writeMark("other"), remove],
   ],
   ["taking", "a user deletes it while it is taken", [taking, remove]],
 ])("a snapshot is %s if %s", async (state, _, steps) => {

@@ -2,7 +2,7 @@ import type { Inspection } from "#core/engine/archive/index.ts";
 import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
@@ -117,7 +117,7 @@ export function createSnapshotStore(db: Database) {
       }),
 
     /** The datacenters in which Snapkeep has taken a snapshot with one of these servers. */
-    datacentersWith: (servers: Servers) =>
+    datacentersWith: (servers: RaftServers) =>
       prisma.snapshot.groupBy({
         by: ["clusterId", "datacenter"],
         where: { mode: { not: "file" }, OR: servers.map(buildServerFilter) },
@@ -199,6 +199,6 @@ export function toPinEndColumns(until: Date | null, clock: SeenClock) {
 export const listSnapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
   createSnapshotStore(db).datacenters(null);
 
-function buildServerFilter({ id, address }: Servers[number]): { metaJson: { contains: string } } {
+function buildServerFilter({ id, address }: RaftServers[number]): { metaJson: { contains: string } } {
   return { metaJson: { contains: `"ID":"${id}","Address":"${address}"` } };
 }

@@ -4,7 +4,11 @@ import path from "node:path";
 import { toKeyFilePath } from "#core/engine/db/index.ts";
 import { addressingStyles, type DriverConfig } from "#core/engine/storage/contract.ts";
 import { type AddressOptions, parseDestinationAddress } from "#core/engine/storage/index.ts";
-import { readCommandEnv, resolveArchivesFolder, withNotedArchives } from "#core/kernel/archives-folder.ts";
+import {
+  readCommandEnv,
+  resolveArchivesFolder,
+  applySavedArchivesFolder,
+} from "#core/kernel/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
@@ -41,7 +45,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (isRehearsal && values.restore !== true) throw new UsageError("--rehearsal only works with --restore.");
   // Only --rehearsal makes a restore a rehearsal, whatever an earlier attempt has left in the data folder.
   const readRestoreEnv = () =>
-    isRehearsal ? readEnv(undefined, true) : withNotedArchives(readEnv(undefined, false));
+    isRehearsal ? readEnv(undefined, true) : applySavedArchivesFolder(readEnv(undefined, false));
   const env = readEnvOrThrowUsage(values.restore === true ? readRestoreEnv : readCommandEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;

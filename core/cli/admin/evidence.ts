@@ -1,5 +1,5 @@
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { readInput } from "#core/kernel/input-words.ts";
+import { tryParseInput } from "#core/kernel/input-words.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";
@@ -17,7 +17,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
     if (nameOrId !== undefined && cluster === undefined)
       throw new UsageError(`No cluster named ${nameOrId}.`);
-    const input = readInput(evidenceInput, { ...rest, format, clusterId: cluster?.id });
+    const input = tryParseInput(evidenceInput, { ...rest, format, clusterId: cluster?.id });
     if (input.fault !== null)
       throw new UsageError(`--${input.fault.path[0] ?? "from"}: ${input.fault.words}.`);
     await local.assertDatacenter(rest.datacenter, cluster?.id);

@@ -4,8 +4,8 @@ import {
   ArchiveFormatError,
   detectFileKind,
   type FileKind,
-  mayWrap,
-  unwrap,
+  mayContainArchive,
+  unwrapArchives,
 } from "#core/engine/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readStart } from "../archive-file.ts";
@@ -44,7 +44,7 @@ export async function* importFile(
       return;
     }
     const fileKind = detectFileKind(await readStart(file));
-    if (mayWrap(fileKind)) yield* importWrapped(name, file, storeArchive);
+    if (mayContainArchive(fileKind)) yield* importWrapped(name, file, storeArchive);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
     else yield toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name));
@@ -61,7 +61,7 @@ async function* importWrapped(
   const source = createReadStream(file, { highWaterMark: 1024 * 1024 });
   let isEmpty = true;
   try {
-    for await (const { name: inner, found: fileKind, content } of unwrap(source)) {
+    for await (const { name: inner, found: fileKind, content } of unwrapArchives(source)) {
       const name = inner === "" ? outer : `${outer}/${inner}`;
       const result = toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name, content));
       if (result.outcome === "other") continue;

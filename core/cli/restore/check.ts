@@ -2,7 +2,7 @@ import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
-import { areOtherServers, extractServerIds, type ServerIds } from "#core/kernel/consul-servers.ts";
+import { areDisjointServerIds, extractServerIds, type RaftServerIds } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import {
@@ -26,7 +26,7 @@ export type CheckOptions = Omit<
   /** null: there is no safety snapshot to compare with. */
   readonly safetyFile: string | null;
   /** The servers of the safety snapshot. */
-  readonly serverIds?: ServerIds | undefined;
+  readonly serverIds?: RaftServerIds | undefined;
   readonly say: (text: string) => Promise<void>;
 };
 
@@ -42,7 +42,7 @@ function examineWithScratchFile(
   const newSnapshot = {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
       const { meta } = await fetchSnapshot(target, file, token, signal);
-      if (areOtherServers(serverIds, extractServerIds(meta)))
+      if (areDisjointServerIds(serverIds, extractServerIds(meta)))
         throw new AppError({ code: "conflict", reason: "other_servers", userMessage: otherServersText });
     },
     open: async () => readFile(file),

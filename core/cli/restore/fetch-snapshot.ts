@@ -1,6 +1,10 @@
 import { open, rm } from "node:fs/promises";
-import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
-import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
+import { type VerifyReport, verifySnapshotArchive } from "#core/engine/archive/index.ts";
+import {
+  createTransfer,
+  explainSnapshotNotStarted,
+  toConsulConnectionError,
+} from "#core/engine/consul/index.ts";
 import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { assertForwarded } from "#core/platform/clusters/index.ts";
@@ -33,16 +37,22 @@ export async function fetchSnapshot(
     });
     const answer = await request.catch(async (error: unknown) => {
       const elapsedMs = performance.now() - startedMs;
-      throw await explainSilence(client, error, { datacenter, address: undefined, token, elapsedMs });
+      throw await explainSnapshotNotStarted(client, error, {
+        datacenter,
+        address: undefined,
+        token,
+        elapsedMs,
+      });
     });
     const transfer = createTransfer(client, answer, token);
-    const report = await verifyArchive(writeThrough(transfer.bytes(), handle.write.bind(handle)), {}).catch(
-      (error: unknown) => {
-        if (isAppError(error)) throw error;
-        throw isWriteError(error) ? toWriteError(file, error) : fromFault(error, answer.address);
-      },
-    );
-    if (!report.ok) throw (await transfer.cutByLimit()) ?? toDamageError(report);
+    const report = await verifySnapshotArchive(
+      writeThrough(transfer.streamBytes(), handle.write.bind(handle)),
+      {},
+    ).catch((error: unknown) => {
+      if (isAppError(error)) throw error;
+      throw isWriteError(error) ? toWriteError(file, error) : toConsulConnectionError(error, answer.address);
+    });
+    if (!report.ok) throw (await transfer.findTimeLimitError()) ?? toDamageError(report);
     await assertForwarded({ client, address: answer.address, datacenter }, extractServers(report.meta));
     await handle.sync();
     await handle.close();

@@ -1,4 +1,4 @@
-import { verifyArchive } from "#core/engine/archive/index.ts";
+import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
@@ -32,7 +32,7 @@ export type NodesResult = {
 
 export async function readNodesBefore(archive: ArchiveFile, connection: Where): Promise<NodesBefore> {
   const collector = createArchived();
-  await verifyArchive(archive.open(), {
+  await verifySnapshotArchive(archive.open(), {
     visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
   });
   const archived = collector.result();

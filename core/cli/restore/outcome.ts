@@ -1,5 +1,5 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
-import type { Outcome } from "#core/engine/consul/index.ts";
+import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { quoteForShell } from "#core/kernel/words.ts";
 import {
   buildDeletedTokenSteps,
@@ -57,14 +57,14 @@ export const exitOf: Record<RestoreEnd, ExitCode> = {
 };
 
 /** The outcome if Consul received nothing, or refused before it read the archive. */
-export function fromRefusal({ state, text }: Outcome): OutcomeSummary {
+export function fromRefusal({ state, text }: SendArchiveOutcome): OutcomeSummary {
   return { outcome: state === "refused" ? "refused" : "not_sent", text, verdict: null, report: null };
 }
 
 /** The outcome after data was sent. `restored` and `unchanged` require a comparison. */
 export function fromCheck(
   datacenter: string,
-  { state, text: before, consulStatus, cutBy, isAllSent = false }: Outcome,
+  { state, text: before, consulStatus, cutBy, isAllSent = false }: SendArchiveOutcome,
   examination: ExaminationResult | Unexamined,
   hasSafety: boolean,
 ): OutcomeSummary {

@@ -1,7 +1,7 @@
 import { writeSync } from "node:fs";
 import { Readable } from "node:stream";
-import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
+import { type ArchiveRestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
+import { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
@@ -69,7 +69,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     assertAccepted(warnings, options);
     await confirmDatacenter(options, target, io);
     safety = await saveSafetySnapshot(options, target, printStep);
-    await assertUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
+    await assertArchiveUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
     await assertSameServers(target, checkedIds, safety?.serverIds);
   } catch (error) {
     if (!isAppError(error)) throw toUnreadableFileError(options.safetyFile ?? archive.name, error);
@@ -88,7 +88,7 @@ function appendNothingSent(message: string): string {
   return `${text}${/[.!?]$/.test(text) ? "" : "."} Nothing was sent to Consul.`;
 }
 
-function readFacts(archive: ArchiveFile): Promise<RestoreFacts> {
+function readFacts(archive: ArchiveFile): Promise<ArchiveRestoreFacts> {
   return readRestoreFacts({
     open: async () => archive.open(),
     inThread: false,
@@ -98,7 +98,7 @@ function readFacts(archive: ArchiveFile): Promise<RestoreFacts> {
   }).catch((error: unknown) => Promise.reject(toUnreadableFileError(archive.name, error)));
 }
 
-function describeVerifiedArchive({ report, datacenter, versions }: RestoreFacts): string {
+function describeVerifiedArchive({ report, datacenter, versions }: ArchiveRestoreFacts): string {
   const { meta, records, archiveBytes } = report;
   const from = datacenter === null ? "" : `, from ${escapeForTerminal(datacenter)}`;
   const version = versions[0] === undefined ? "" : `, Consul ${escapeForTerminal(versions.join(", "))}`;
@@ -146,7 +146,7 @@ async function saveSafetySnapshot(
 type Run = {
   readonly options: RestoreOptions;
   readonly archive: ArchiveFile;
-  readonly facts: RestoreFacts;
+  readonly facts: ArchiveRestoreFacts;
   readonly target: RestoreTarget;
   readonly safety: Safety | null;
   readonly before: FactsBeforeRestore;
@@ -201,7 +201,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   return isUnrepaired ? exitCodes.unproven : exitOf[restoreResult.outcome];
 }
 
-async function sendToConsul({ archive, facts, target, printStep }: Run): Promise<Outcome> {
+async function sendToConsul({ archive, facts, target, printStep }: Run): Promise<SendArchiveOutcome> {
   await printStep(`Sending ${formatBytes(facts.report.archiveBytes)} to ${target.address}…`);
   const outcome = await sendArchive({
     client: target.client,
@@ -233,7 +233,7 @@ function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
   });
 }
 
-async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
+async function compareAfterRestore(run: Run, sendOutcome: SendArchiveOutcome) {
   const { options, archive, facts, target, safety, printStep } = run;
   await printStep(
     `Comparing a new snapshot of ${target.datacenter} with ${escapeForTerminal(archive.name)}…`,
@@ -259,7 +259,7 @@ async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
   return { ...fromCheck(target.datacenter, sendOutcome, examination, safety !== null), token, reason };
 }
 
-function toArchiveUpload(archive: ArchiveFile, { report }: RestoreFacts) {
+function toArchiveUpload(archive: ArchiveFile, { report }: ArchiveRestoreFacts) {
   return {
     bytes: report.archiveBytes,
     sha256: report.digests.archiveSha256,

@@ -1,4 +1,4 @@
-import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { extractServerIds } from "#core/kernel/consul-servers.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
@@ -7,7 +7,7 @@ import type { RestoreTarget } from "./target.ts";
 
 /** Where a file is from. The command knows no labels, and no cluster but its target. */
 export async function fetchRestoreRoute(
-  facts: RestoreFacts,
+  facts: ArchiveRestoreFacts,
   { client, datacenter }: RestoreTarget,
 ): Promise<Route> {
   const noCluster = { clusterId: null, clusterName: "" };

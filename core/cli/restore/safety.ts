@@ -1,6 +1,6 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
-import { extractServerIds, type ServerIds } from "#core/kernel/consul-servers.ts";
+import { extractServerIds, type RaftServerIds } from "#core/kernel/consul-servers.ts";
 import { renameWithoutOverwrite } from "../new-file.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
@@ -9,7 +9,7 @@ export type Safety = {
   readonly file: string;
   readonly bytes: number;
   readonly raftIndex: number;
-  readonly serverIds: ServerIds;
+  readonly serverIds: RaftServerIds;
 };
 
 /** `before-restore-dc1-20260723T023204Z.snap` in the working directory. */

@@ -1,8 +1,8 @@
-import { areOtherServers, type ServerIds, toServerIds } from "#core/kernel/consul-servers.ts";
+import { areDisjointServerIds, type RaftServerIds, toServerIds } from "#core/kernel/consul-servers.ts";
 import { OtherServersError, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
-export const readTargetIds = async ({ client, datacenter }: RestoreTarget): Promise<ServerIds> =>
+export const readTargetIds = async ({ client, datacenter }: RestoreTarget): Promise<RaftServerIds> =>
   toServerIds(await readAnsweringServers({ client, datacenter }));
 
 /**
@@ -11,10 +11,10 @@ export const readTargetIds = async ({ client, datacenter }: RestoreTarget): Prom
  */
 export async function assertSameServers(
   target: RestoreTarget,
-  checkedIds: ServerIds,
-  safetyIds: ServerIds = [],
+  checkedIds: RaftServerIds,
+  safetyIds: RaftServerIds = [],
 ): Promise<void> {
   const lists = [checkedIds, safetyIds, await readTargetIds(target)];
-  if (lists.some((first) => lists.some((second) => areOtherServers(first, second))))
+  if (lists.some((first) => lists.some((second) => areDisjointServerIds(first, second))))
     throw new OtherServersError("run the command again");
 }

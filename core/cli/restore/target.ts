@@ -6,7 +6,7 @@ import {
   followConnectionFromEnv,
   type ReportedPrimary,
   readAgentSelf,
-  readAuthorized,
+  readHasPermission,
   readLeader,
   readReportedPrimary,
   tokenHelp,
@@ -84,7 +84,9 @@ const noLeaderText =
 
 /** Checked in advance, because after the first byte a refusal proves nothing. */
 async function assertMayRestore(client: ConsulClient): Promise<void> {
-  const isAllowed = await readAuthorized(client, { resource: "acl", access: "write" }).catch(nullIfExpected);
+  const isAllowed = await readHasPermission(client, { resource: "acl", access: "write" }).catch(
+    nullIfExpected,
+  );
   if (isAllowed === false)
     throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
 }

@@ -4,7 +4,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network-faults.ts";
 import { readProcessUserName } from "#core/kernel/owner.ts";
 import { formatProxyHint, readNonConsulProxies } from "#core/kernel/proxies.ts";
-import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
+import { isBareToken, readSecretFile } from "#core/kernel/secret-file.ts";
 import { stripQuotes } from "#core/kernel/typed-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../visible-text.ts";
@@ -56,7 +56,7 @@ function findServer(flags: ServerFlags): () => Server {
     throw new UsageError("A token needs an address. Use --address or SNAPKEEP_ADDR.");
   if (token === undefined)
     throw new UsageError("An address needs an API token. Use --token-file or SNAPKEEP_TOKEN.");
-  if (!isToken(token)) throw new UsageError("SNAPKEEP_TOKEN must contain only a token.");
+  if (!isBareToken(token)) throw new UsageError("SNAPKEEP_TOKEN must contain only a token.");
   const server = { address: parseAddress(address), token, isLocal: false };
   return () => server;
 }

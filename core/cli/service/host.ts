@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
-import { withNotedArchives } from "#core/kernel/archives-folder.ts";
+import { applySavedArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { type Env, listUnknownVariables, readEnv } from "#core/kernel/env.ts";
 import { isPathSetting } from "#core/kernel/setting-text.ts";
 import { UsageError } from "../exit.ts";
@@ -91,7 +91,7 @@ function findProgram(): Program {
 /** Data that was moved to the service keeps the archive folder of its last start. */
 function collectNewSettings(existing: Variables, flags: Variables): Variables {
   const givenVariables = { ...readShellSettings(), ...flags };
-  const { SNAPKEEP_ARCHIVES } = withNotedArchives(readEnv({ ...existing, ...givenVariables }));
+  const { SNAPKEEP_ARCHIVES } = applySavedArchivesFolder(readEnv({ ...existing, ...givenVariables }));
   return SNAPKEEP_ARCHIVES === undefined ? givenVariables : { ...givenVariables, SNAPKEEP_ARCHIVES };
 }
 

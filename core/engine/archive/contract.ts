@@ -83,7 +83,7 @@ export type SnapshotMeta = {
   readonly sizeBytes: number;
 };
 
-export type RecordCounts = {
+export type RecordTypeCounts = {
   /** The number of complete records. */
   readonly total: number;
   /** Largest first, then by name: the order of `consul snapshot inspect`. */
@@ -116,7 +116,7 @@ export type VerifyReport = {
   /** The tar's members in their order, with the sizes that their headers give. */
   readonly members: readonly { readonly name: string; readonly bytes: number }[];
   /** The records before the first fault, if there was one. */
-  readonly records: RecordCounts;
+  readonly records: RecordTypeCounts;
   /** The raft index in state.bin's header, or null if it could not be read. */
   readonly lastIndex: number | null;
 };

@@ -31,7 +31,7 @@ export async function* exportKeys(
   const kv = (record: KvRecord): void => {
     if (!prefixBytes.equals(record.key.subarray(0, prefixBytes.length))) return;
     const key = Buffer.from(record.key).toString("utf8");
-    const fault = importFault(record);
+    const fault = findKvImportFault(record);
     onKey(key, fault, record.partition);
     if (fault === null) entries.push(`${written++ === 0 ? "[" : ","}\n${toEntry(key, record)}`);
   };
@@ -54,7 +54,7 @@ export async function* exportKeys(
  * Why `consul kv import` can't write a key, or null. The import puts each key into the path of a URL. With a
  * name that doesn't fit there, it would stop, write a different key, or write nothing.
  */
-export function importFault({ key, bytes }: Pick<KvRecord, "key" | "bytes">): string | null {
+export function findKvImportFault({ key, bytes }: Pick<KvRecord, "key" | "bytes">): string | null {
   const name = Buffer.from(key).toString("utf8");
   if (!isUtf8(key) || /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(name)) return "its name isn't printable text";
   if (/^\/|\/\/|(?:^|\/)\.\.?(?:\/|$)/.test(name)) return "its path has an empty part, . or ..";

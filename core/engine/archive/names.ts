@@ -46,7 +46,7 @@ export function formatAclTokenLabel(accessorId: string, description: string): st
 const builtInPolicies = ["00000000-0000-0000-0000-000000000001", "00000000-0000-0000-0000-000000000002"];
 
 /** Whether Consul creates this config entry or policy itself, and protects it from changes. */
-export function isConsulsOwn(kind: string, identity: string): boolean {
+export function isBuiltInRecord(kind: string, identity: string): boolean {
   if (kind === "config-entry") return identity.startsWith("bound-api-gateway/");
   return kind === "acl-policy" && builtInPolicies.includes(identity);
 }

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { type AppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { fromAnswer } from "./errors.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
-import type { AskAddress } from "./server-status.ts";
+import { toConsulResponseError } from "./errors.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
+import type { AddressQuery } from "./server-status.ts";
 
 /** `/v1/acl/replication`, which needs no token. */
 export const replicationSchema = z.object({
@@ -26,12 +26,12 @@ export const toPrimaryDatacenterName = ({
  * @param path that of the refused request.
  */
 export async function explainRefusal(
-  refusal: ConsulAnswer,
-  queryAddress: AskAddress,
+  refusal: ConsulTextResponse,
+  queryAddress: AddressQuery,
   path: string,
 ): Promise<AppError> {
   const endpoint = "/v1/acl/replication";
-  const failure = fromAnswer(refusal);
+  const failure = toConsulResponseError(refusal);
   if (failure.reason !== "not_bootstrapped" || path.startsWith(endpoint)) return failure;
   const datacenter = /[?&]dc=([^&]*)/.exec(path)?.[1] ?? "";
   const response = await queryAddress(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
@@ -42,5 +42,5 @@ export async function explainRefusal(
     primary === null
       ? "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token."
       : `This secondary datacenter doesn't know the token, and needs no bootstrap. Use a global token from ${primary}, and check the ACL replication.`;
-  return fromAnswer(refusal, help);
+  return toConsulResponseError(refusal, help);
 }

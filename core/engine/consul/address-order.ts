@@ -2,7 +2,7 @@ import { AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import type { ConsulAddress } from "./address.ts";
-import { fromFault } from "./errors.ts";
+import { toConsulConnectionError } from "./errors.ts";
 import { RateLimitError } from "./rate-limit.ts";
 
 export const createNoAddressError = () =>
@@ -20,44 +20,44 @@ export const parseDatacenterParameter = (path: string): string | undefined =>
 export function createAddressOrder(addresses: readonly ConsulAddress[]) {
   const lastResponders = new Map<string | undefined, string>();
   let setAsideAddresses: readonly string[] = [];
-  const inUse = (): ConsulAddress[] => addresses.filter(({ text }) => !setAsideAddresses.includes(text));
+  const listInUse = (): ConsulAddress[] => addresses.filter(({ text }) => !setAsideAddresses.includes(text));
 
   /** Snapkeep may have set aside the wrong addresses, so a problem with the others names them. */
-  const withAsideNote = (problem: string): string =>
+  const appendSetAsideNote = (problem: string): string =>
     setAsideAddresses.length === 0
       ? problem
       : `${ensureFullStop(problem)} Snapkeep has set aside ${formatAndList(setAsideAddresses)}, where other servers answered. Choose the addresses on the Clusters page.`;
 
   return {
     /** In the saved order. */
-    inUse,
-    withAsideNote,
+    listInUse,
+    appendSetAsideNote,
 
     setAside(texts: readonly string[]): void {
       setAsideAddresses = texts;
     },
 
-    answered(datacenter: string | undefined, text: string): void {
+    recordResponder(datacenter: string | undefined, text: string): void {
       lastResponders.set(datacenter, text);
     },
 
-    inOrder(datacenter?: string): ConsulAddress[] {
+    listInOrder(datacenter?: string): ConsulAddress[] {
       const rankAddress = ({ text }: ConsulAddress): number =>
         text === lastResponders.get(datacenter) ? 2 : Number(text === lastResponders.get(undefined));
-      return inUse().sort((a, b) => rankAddress(b) - rankAddress(a));
+      return listInUse().sort((a, b) => rankAddress(b) - rankAddress(a));
     },
 
     /** The error of a request that could use any address, after none has helped. */
-    explain(failure: unknown): unknown {
+    explainFailure(failure: unknown): unknown {
       const isAboutAddresses =
         isAppError(failure) && mayDifferByAddress(failure) && !(failure instanceof RateLimitError);
       if (!isAboutAddresses || setAsideAddresses.length === 0) return failure;
       const { code, retryable, cause, userMessage } = failure;
-      return new AppError({ code, retryable, cause, userMessage: withAsideNote(userMessage) });
+      return new AppError({ code, retryable, cause, userMessage: appendSetAsideNote(userMessage) });
     },
 
     /** @throws AppError `invalid_input` if the address doesn't belong to this cluster. */
-    only(text: string): ConsulAddress[] {
+    selectAddress(text: string): ConsulAddress[] {
       const matches = addresses.filter((address) => address.text === text);
       if (matches.length > 0) return matches;
       throw new AppError({
@@ -95,7 +95,7 @@ export async function readFromFirst<T>(
       if (!reading.isPoor(answer)) return answer;
       poorResponse ??= { answer };
     } catch (error) {
-      const next = isAppError(error) ? error : fromFault(error, address.text);
+      const next = isAppError(error) ? error : toConsulConnectionError(error, address.text);
       if (!mayDifferByAddress(next)) throw next;
       failure = pickMoreUsefulError(failure, next);
     }
@@ -109,7 +109,7 @@ export function mayDifferByAddress(failure: AppError): boolean {
   return failure.retryable || failure.code === "consul_tls" || failure.code === "consul_unknown_datacenter";
 }
 
-export const isSilence = (failure: AppError): boolean =>
+export const isConnectionFailure = (failure: AppError): boolean =>
   failure.code === "consul_unreachable" || failure.code === "consul_tls";
 
 /** An error from the datacenter tells more than one from an agent that can't reach it, and so on down to no connection. */

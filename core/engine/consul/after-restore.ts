@@ -16,6 +16,6 @@ export const replicatedAfterRestoreMs = 6 * 60_000;
  * @param leastMs the time for an empty state.
  * @param stateBytes the size of state.bin: Consul writes it to its disk unpacked.
  */
-export function applyMayTakeMs(leastMs: number, stateBytes: number): number {
+export function estimateMaxApplyMs(leastMs: number, stateBytes: number): number {
   return leastMs + Math.ceil(stateBytes / appliedBytesPerMs);
 }

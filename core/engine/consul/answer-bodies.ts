@@ -3,10 +3,10 @@ import { createGunzip } from "node:zlib";
 import { AppError } from "#core/kernel/errors.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import type { QueryOptions } from "./client-types.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
 import { findHeaderValue, toHeaderPairs } from "./headers.ts";
 import { splitJsonItems } from "./json-items.ts";
-import type { Answer, createSender } from "./sender.ts";
+import type { RawConsulResponse, createSender } from "./sender.ts";
 
 const errorBytesMax = 64 * 1024;
 /**
@@ -19,7 +19,7 @@ export const bodyBufferBytes = 1024 * 1024;
 export const acceptGzip = { "accept-encoding": "gzip" };
 
 /** The uncompressed body. Consul doesn't compress short responses, and a gateway can uncompress others. */
-export function openDecompressedBody(response: Answer): Readable {
+export function openDecompressedBody(response: RawConsulResponse): Readable {
   if (findHeaderValue(toHeaderPairs(response), "content-encoding")?.toLowerCase() !== "gzip")
     return response.body;
   // The reader gets the errors of both streams.
@@ -27,18 +27,25 @@ export function openDecompressedBody(response: Answer): Readable {
 }
 
 /** Reads what Consul says when it refuses a request, without the secrets that the text may repeat. */
-export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>, "clean">) {
-  function toRefusal(response: Answer, text: string, token: string | undefined): ConsulAnswer {
+export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>, "redactCredentials">) {
+  function toRefusal(
+    response: RawConsulResponse,
+    text: string,
+    token: string | undefined,
+  ): ConsulTextResponse {
     const server = findHeaderValue(toHeaderPairs(response), "server");
-    return { status: response.statusCode, text: sender.clean(text, token), server };
+    return { status: response.statusCode, text: sender.redactCredentials(text, token), server };
   }
-  const readRefusal = async (response: Answer, token: string | undefined): Promise<ConsulAnswer> =>
-    toRefusal(response, await readText(openDecompressedBody(response), errorBytesMax), token);
+  const readRefusal = async (
+    response: RawConsulResponse,
+    token: string | undefined,
+  ): Promise<ConsulTextResponse> =>
+    toRefusal(response, await readTextBody(openDecompressedBody(response), errorBytesMax), token);
 
   return { toRefusal, readRefusal };
 }
 
-export function toJson(text: string): unknown {
+export function parseJsonBody(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -46,7 +53,7 @@ export function toJson(text: string): unknown {
   }
 }
 
-export async function readText(body: Readable, bytesMax: number): Promise<string> {
+export async function readTextBody(body: Readable, bytesMax: number): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
@@ -66,7 +73,7 @@ export async function readText(body: Readable, bytesMax: number): Promise<string
  * @returns `json` is undefined if it isn't JSON.
  * @throws AppError if it is too large, or if a list is incomplete.
  */
-export async function readJson(
+export async function readJsonBody(
   body: AsyncIterable<Buffer>,
   bytesMax: number,
   keepOfItem: QueryOptions["keepOfItem"],
@@ -85,7 +92,7 @@ export async function readJson(
     chunks.push(chunk);
   }
   const text = Buffer.concat(chunks).toString("utf8");
-  return { json: toJson(text), text };
+  return { json: parseJsonBody(text), text };
 }
 
 async function* prependChunks(first: readonly Buffer[], rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
@@ -100,7 +107,7 @@ async function collectItems(
 ) {
   const items: unknown[] = [];
   for await (const text of splitJsonItems(list, bytesMax)) {
-    const item = pickFields(toJson(text));
+    const item = pickFields(parseJsonBody(text));
     if (item !== undefined) items.push(item);
   }
   return items;

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import type { Where } from "./agents.ts";
+import type { DatacenterAndToken } from "./agents.ts";
 import type { AuthRoute } from "./auth-route.ts";
 import type { ConsulClient } from "./client.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import { fromAnswer } from "./errors.ts";
-import { parseAs } from "./facts.ts";
-import { readList } from "./lists.ts";
-import { redactAnswer } from "./redact-answer.ts";
+import { toConsulResponseError } from "./errors.ts";
+import { parseConsulResponse } from "./facts.ts";
+import { readConsulList } from "./lists.ts";
+import { redactConsulResponse } from "./redact-answer.ts";
 
 export const authMethodName = z.object({ name: z.string(), type: z.string() });
 type AuthMethodName = z.output<typeof authMethodName>;
@@ -14,13 +14,16 @@ type AuthMethodName = z.output<typeof authMethodName>;
 export const authMethod = z.looseObject({ Name: z.string(), Type: z.string() });
 export type AuthMethod = z.output<typeof authMethod>;
 
-const formatDcQuery = ({ datacenter }: Where) => `dc=${encodeURIComponent(datacenter)}`;
+const formatDcQuery = ({ datacenter }: DatacenterAndToken) => `dc=${encodeURIComponent(datacenter)}`;
 
 /** `/v1/acl/auth-methods`; none where ACLs are off. */
-export async function listAuthMethods(client: ConsulClient, where: Where): Promise<AuthMethodName[]> {
+export async function listAuthMethods(
+  client: ConsulClient,
+  where: DatacenterAndToken,
+): Promise<AuthMethodName[]> {
   try {
     const path = `/v1/acl/auth-methods?${formatDcQuery(where)}`;
-    return (await readList(client, path, authMethod, where.token)).map(({ Name, Type }) => ({
+    return (await readConsulList(client, path, authMethod, where.token)).map(({ Name, Type }) => ({
       name: Name,
       type: Type,
     }));
@@ -31,9 +34,13 @@ export async function listAuthMethods(client: ConsulClient, where: Where): Promi
 }
 
 /** Reads an auth method with its Config, which the list leaves out. */
-export async function readAuthMethod(client: ConsulClient, where: Where, name: string): Promise<AuthMethod> {
+export async function readAuthMethod(
+  client: ConsulClient,
+  where: DatacenterAndToken,
+  name: string,
+): Promise<AuthMethod> {
   const path = `/v1/acl/auth-method/${encodeURIComponent(name)}?${formatDcQuery(where)}`;
-  return parseAs(authMethod, await client.getJson(path, { token: where.token }), path);
+  return parseConsulResponse(authMethod, await client.getJson(path, { token: where.token }), path);
 }
 
 /** Creates an auth method, or replaces the one with its name. Consul's response has no secrets of its Config. */
@@ -44,13 +51,16 @@ export async function sendAuthMethod(
   const { CreateIndex: _, ModifyIndex: __, ...fields } = method;
   const body = JSON.stringify(fields);
   const { status, text } = await route.send("/v1/acl/auth-method", { method: "PUT", body });
-  return { status, text: status === 200 ? "" : redactAnswer(text, collectLongStrings(method.Config)) };
+  return {
+    status,
+    text: status === 200 ? "" : redactConsulResponse(text, collectLongStrings(method.Config)),
+  };
 }
 
 /** @throws AppError with Consul's words, without the secrets in the method's Config. */
 export async function writeAuthMethod(route: AuthRoute, method: AuthMethod): Promise<void> {
   const answer = await sendAuthMethod(route, method);
-  if (answer.status !== 200) throw fromAnswer(answer);
+  if (answer.status !== 200) throw toConsulResponseError(answer);
 }
 
 /** Consul's errors repeat invalid values, which can be secrets. */

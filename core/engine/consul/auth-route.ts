@@ -3,9 +3,9 @@
 
 import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
-import { type Agent, fetchRespondingAgents, type Where } from "./agents.ts";
+import { type RespondingAgent, fetchRespondingAgents, type DatacenterAndToken } from "./agents.ts";
 import type { ConsulClient } from "./client.ts";
-import type { ChangeRequest } from "./client-types.ts";
+import type { ConsulChangeRequest } from "./client-types.ts";
 
 /** Whether such a write reaches the datacenter. `reason` follows "because". */
 type Destination =
@@ -20,7 +20,7 @@ const fixedIn: readonly ConsulVersion[] = [
 ];
 
 /** null: the version is unknown. */
-function isDcParameterIgnored(agent: Agent): boolean | null {
+function isDcParameterIgnored(agent: RespondingAgent): boolean | null {
   const version = parseConsulVersion(agent.version);
   if (version === null) return null;
   const fixed = fixedIn.find(([major, minor]) => major === version[0] && minor === version[1]);
@@ -28,8 +28,8 @@ function isDcParameterIgnored(agent: Agent): boolean | null {
 }
 
 /** Takes the first agent that is in the datacenter or forwards to it. Without one, it judges the usual agent. */
-async function findDestination(client: ConsulClient, where: Where): Promise<Destination> {
-  let firstAgent: Agent | undefined;
+async function findDestination(client: ConsulClient, where: DatacenterAndToken): Promise<Destination> {
+  let firstAgent: RespondingAgent | undefined;
   for await (const agent of fetchRespondingAgents(client, where)) {
     if (agent.datacenter === where.datacenter || isDcParameterIgnored(agent) === false)
       return { state: "safe", address: agent.address };
@@ -44,21 +44,25 @@ async function findDestination(client: ConsulClient, where: Where): Promise<Dest
 }
 
 /** Sends the writes of auth methods and binding rules for one datacenter. */
-export function createAuthRoute(client: ConsulClient, where: Where) {
+export function createAuthRoute(client: ConsulClient, where: DatacenterAndToken) {
   let cachedDestination: Promise<Destination> | null = null;
-  const destination = (): Promise<Destination> => (cachedDestination ??= findDestination(client, where));
+  const findWriteDestination = (): Promise<Destination> =>
+    (cachedDestination ??= findDestination(client, where));
 
-  async function sendOnce(path: string, request: ChangeRequest): Promise<{ status: number; text: string }> {
-    const to = await destination();
+  async function sendOnce(
+    path: string,
+    request: ConsulChangeRequest,
+  ): Promise<{ status: number; text: string }> {
+    const to = await findWriteDestination();
     if (to.state === "wrong") return { status: 409, text: `Not sent, because ${to.reason}.` };
     const url = `${path}?dc=${encodeURIComponent(where.datacenter)}`;
     return client.change(url, { ...request, address: to.address, token: where.token });
   }
 
   return {
-    destination,
+    findWriteDestination,
     /** If the agent is gone, another one is chosen. The client's next address could be in any datacenter. */
-    send: (path: string, request: Pick<ChangeRequest, "method" | "body" | "signal">) =>
+    send: (path: string, request: Pick<ConsulChangeRequest, "method" | "body" | "signal">) =>
       sendOnce(path, request).catch((error: unknown) => {
         if (!isNeverConnected(error)) throw error;
         cachedDestination = null;

@@ -1,8 +1,8 @@
 import type { Readable } from "node:stream";
-import type { Freshness, HeaderPair } from "./headers.ts";
-import type { Patience } from "./rate-limit.ts";
+import type { StalenessHeaders, HeaderPair } from "./headers.ts";
+import type { RateLimitPatience } from "./rate-limit.ts";
 
-export type FreshAnswer = Freshness & {
+export type ConsulJsonResponse = StalenessHeaders & {
   json: unknown;
   address: string;
   /** The responding agent's clock. */
@@ -10,7 +10,7 @@ export type FreshAnswer = Freshness & {
 };
 
 /** A `GET /v1/snapshot` response with status 200 and an unread body. */
-export type SnapshotAnswer = Freshness & {
+export type ConsulSnapshotResponse = StalenessHeaders & {
   requestLine: string;
   /** The address that answered. */
   address: string;
@@ -33,7 +33,7 @@ export type SnapshotRequest = {
   signal: AbortSignal;
 };
 
-export type RestoreRequest = {
+export type ConsulRestoreRequest = {
   datacenter: string;
   token?: string | undefined;
   bytes: number;
@@ -43,7 +43,7 @@ export type RestoreRequest = {
   signal: AbortSignal;
 };
 
-export type ChangeRequest = {
+export type ConsulChangeRequest = {
   method: "PUT" | "POST" | "DELETE";
   token?: string | undefined;
   /** Use only this address of the connection. */
@@ -55,7 +55,7 @@ export type ChangeRequest = {
   signal?: AbortSignal;
 };
 
-export type ItemsOptions = Patience & {
+export type ItemsOptions = RateLimitPatience & {
   token?: string | undefined;
   /** The maximum size of one item. */
   itemBytesMax: number;
@@ -64,7 +64,7 @@ export type ItemsOptions = Patience & {
   signal: AbortSignal;
 };
 
-export type QueryOptions = Patience & {
+export type QueryOptions = RateLimitPatience & {
   token?: string | undefined;
   /** Use only this address of the connection. */
   address?: string | undefined;

@@ -6,7 +6,7 @@ import type { ConsulAddress } from "./address.ts";
 import {
   createAddressOrder,
   createNoAddressError,
-  isSilence,
+  isConnectionFailure,
   parseDatacenterParameter,
   readFromFirst,
 } from "./address-order.ts";
@@ -15,20 +15,20 @@ import {
   bodyBufferBytes,
   createRefusalReader,
   openDecompressedBody,
-  readJson,
-  readText,
+  readJsonBody,
+  readTextBody,
 } from "./answer-bodies.ts";
-import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./client-types.ts";
+import type { ConsulChangeRequest, ConsulJsonResponse, ItemsOptions, QueryOptions } from "./client-types.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { fromAnswer } from "./errors.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
+import { toConsulResponseError } from "./errors.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
 import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
 import { splitJsonItems } from "./json-items.ts";
 import { isLostStream, repeatAfterLostStream } from "./lost-stream.ts";
 import { isReadOnlyRequest } from "./only-reads.ts";
-import { type Patience, waitOutRateLimit } from "./rate-limit.ts";
-import { type Answer, createSender, toFailure } from "./sender.ts";
-import { type AskAddress, readRaftStatus, restartedText, statusTimeoutMs } from "./server-status.ts";
+import { type RateLimitPatience, waitOutRateLimit } from "./rate-limit.ts";
+import { type RawConsulResponse, createSender, toConsulRequestError } from "./sender.ts";
+import { type AddressQuery, readRaftStatus, restartedText, statusTimeoutMs } from "./server-status.ts";
 import { extractHtmlTitle } from "./server-text.ts";
 import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
 
@@ -60,7 +60,7 @@ export function createConsulClient(
   const { toRefusal, readRefusal } = createRefusalReader(sender);
 
   const createAddressQuery =
-    (address: ConsulAddress, token?: string): AskAddress =>
+    (address: ConsulAddress, token?: string): AddressQuery =>
     (path) =>
       queryFrom(address, path, { token, timeoutMs: statusTimeoutMs });
   const queryLeader = (address: ConsulAddress) => createAddressQuery(address)("/v1/status/leader");
@@ -72,12 +72,12 @@ export function createConsulClient(
   const isResponding = (address: ConsulAddress): Promise<boolean> =>
     queryLeader(address).then(
       () => true,
-      (error: AppError) => !isSilence(error),
+      (error: AppError) => !isConnectionFailure(error),
     );
 
   function readFrom<T>(
     addresses: ConsulAddress[],
-    waiting: Patience & { signal?: AbortSignal },
+    waiting: RateLimitPatience & { signal?: AbortSignal },
     ask: (address: ConsulAddress) => Promise<T>,
     isPoor: (response: T) => boolean = () => false,
   ): Promise<T> {
@@ -86,20 +86,20 @@ export function createConsulClient(
   }
 
   function throwAfterAllAddresses(failure: unknown): never {
-    throw addressOrder.explain(failure);
+    throw addressOrder.explainFailure(failure);
   }
 
-  async function query(path: string, options: QueryOptions): Promise<FreshAnswer> {
+  async function query(path: string, options: QueryOptions): Promise<ConsulJsonResponse> {
     const { address, isPoor, datacenter = parseDatacenterParameter(path) } = options;
     if (address !== undefined)
-      return readFrom(addressOrder.only(address), options, (only) => queryFrom(only, path, options));
+      return readFrom(addressOrder.selectAddress(address), options, (only) => queryFrom(only, path, options));
     const response = await readFrom(
-      addressOrder.inOrder(datacenter),
+      addressOrder.listInOrder(datacenter),
       options,
       (nextAddress) => queryFrom(nextAddress, path, options),
       ({ json }) => isPoor?.(json) ?? false,
     ).catch(throwAfterAllAddresses);
-    addressOrder.answered(datacenter, response.address);
+    addressOrder.recordResponder(datacenter, response.address);
     return response;
   }
 
@@ -107,7 +107,7 @@ export function createConsulClient(
     address: ConsulAddress,
     path: string,
     options: QueryOptions,
-  ): Promise<FreshAnswer> {
+  ): Promise<ConsulJsonResponse> {
     const timeoutMs = options.timeoutMs ?? queryTimeoutMs;
     const response = await sender.get(address, path, {
       token: options.token,
@@ -119,7 +119,11 @@ export function createConsulClient(
     const { statusCode: status } = response;
     if (status !== 200 && !options.acceptStatuses?.includes(status))
       throw await explainUnloadedAcls(await readRefusal(response, options.token), address, path);
-    const { json, text } = await readJson(openDecompressedBody(response), jsonBytesMax, options.keepOfItem);
+    const { json, text } = await readJsonBody(
+      openDecompressedBody(response),
+      jsonBytesMax,
+      options.keepOfItem,
+    );
     if (json !== undefined) {
       const headers = toHeaderPairs(response);
       const date = findHeaderValue(headers, "date");
@@ -128,7 +132,7 @@ export function createConsulClient(
     // Autopilot uses status 429 for valid responses, and rate limits use it for refusals. A gateway that requires a
     // sign-in responds with 200 and a page.
     if (status !== 200 || extractHtmlTitle(text) !== null)
-      throw fromAnswer(toRefusal(response, text, options.token));
+      throw toConsulResponseError(toRefusal(response, text, options.token));
     throw new AppError({
       code: "consul_error",
       userMessage: `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
@@ -137,11 +141,11 @@ export function createConsulClient(
 
   /** A restarted server asks for an ACL bootstrap, as a new one does, until a leader makes it load its tokens. */
   async function explainUnloadedAcls(
-    refusal: ConsulAnswer,
+    refusal: ConsulTextResponse,
     address: ConsulAddress,
     path: string,
   ): Promise<AppError> {
-    const failure = fromAnswer(refusal);
+    const failure = toConsulResponseError(refusal);
     if (failure.reason !== "not_bootstrapped" || path.startsWith("/v1/status/")) return failure;
     const status = await readRaftStatus(createAddressQuery(address), "").catch(nullIfExpected);
     if (status === null) return failure;
@@ -155,8 +159,8 @@ export function createConsulClient(
     path: string,
     request: Omit<ItemsOptions, "itemBytesMax">,
     headers: Record<string, string> = {},
-  ): Promise<Answer> =>
-    readFrom(addressOrder.inOrder(parseDatacenterParameter(path)), request, async (address) => {
+  ): Promise<RawConsulResponse> =>
+    readFrom(addressOrder.listInOrder(parseDatacenterParameter(path)), request, async (address) => {
       const response = await sender.get(address, path, {
         token: request.token,
         headers,
@@ -175,23 +179,24 @@ export function createConsulClient(
 
   return {
     openList,
-    withoutSecrets: sender.clean,
+    redactCredentials: sender.redactCredentials,
     addresses: sender.addresses.map((address) => address.text),
 
     /** From now on, these addresses only get the requests that name them. */
     setAside: addressOrder.setAside,
 
-    withAsideNote: addressOrder.withAsideNote,
+    appendSetAsideNote: addressOrder.appendSetAsideNote,
 
     /** The addresses that aren't set aside, starting with the one that last responded for this datacenter. */
-    addressesInOrder: (datacenter?: string) => addressOrder.inOrder(datacenter).map(({ text }) => text),
+    listAddressesInOrder: (datacenter?: string) =>
+      addressOrder.listInOrder(datacenter).map(({ text }) => text),
 
     /** GET of a JSON endpoint, such as `/v1/status/leader?dc=dc1`. Unparsed: the caller knows the shape. */
     getJson: (path: string, options: QueryOptions = {}) =>
       query(path, options).then((response) => response.json),
 
     /** Like getJson, with the three headers about the freshness of the response. */
-    getFresh: (path: string, options: QueryOptions = {}) => query(path, options),
+    getJsonWithStaleness: (path: string, options: QueryOptions = {}) => query(path, options),
 
     /**
      * Reads an endpoint that returns a list of any length, such as `/v1/kv/?recurse`, and yields the text of each item
@@ -211,13 +216,13 @@ export function createConsulClient(
      * @throws AppError if there was no response (`consul_unreachable` and similar). The change may have happened then,
      * unless the connection was never made.
      */
-    change: async (path: string, request: ChangeRequest): Promise<{ status: number; text: string }> => {
+    change: async (path: string, request: ConsulChangeRequest): Promise<{ status: number; text: string }> => {
       const timeoutMs = request.timeoutMs ?? changeTimeoutMs;
       const datacenter = parseDatacenterParameter(path);
       let lastFailure: AppError | null = null;
       for (const address of request.address === undefined
-        ? addressOrder.inOrder(datacenter)
-        : addressOrder.only(request.address)) {
+        ? addressOrder.listInOrder(datacenter)
+        : addressOrder.selectAddress(request.address)) {
         const signal = AbortSignal.any([
           AbortSignal.timeout(timeoutMs),
           ...(request.signal === undefined ? [] : [request.signal]),
@@ -233,9 +238,9 @@ export function createConsulClient(
             signal,
           });
           const { statusCode: status } = response;
-          if (status < 500) addressOrder.answered(datacenter, address.text);
-          const text = await readText(response.body, request.bytesMax ?? jsonBytesMax);
-          return { status, text: status === 200 ? text : sender.clean(text, request.token) };
+          if (status < 500) addressOrder.recordResponder(datacenter, address.text);
+          const text = await readTextBody(response.body, request.bytesMax ?? jsonBytesMax);
+          return { status, text: status === 200 ? text : sender.redactCredentials(text, request.token) };
         };
         try {
           const response = await send();
@@ -243,17 +248,17 @@ export function createConsulClient(
             response.status === 500 && isLostStream(response.text) && isReadOnlyRequest(path, request);
           return isRepeated ? await send() : response;
         } catch (error) {
-          lastFailure = toFailure(error, signal, address.text);
+          lastFailure = toConsulRequestError(error, signal, address.text);
           if (!isNeverConnected(error)) throw lastFailure;
         }
       }
-      throw addressOrder.explain(lastFailure ?? createNoAddressError());
+      throw addressOrder.explainFailure(lastFailure ?? createNoAddressError());
     },
 
     ...createSnapshotEndpoint({ sender, addressOrder, isResponding, createAddressQuery }),
 
     /** Finishes the running requests and accepts no new ones. */
-    closeGently: () => sender.close(),
+    closeAfterRequests: () => sender.close(),
 
     close: () => sender.destroy(),
   };

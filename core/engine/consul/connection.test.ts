@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { parseConsulAddress } from "./address.ts";
-import { assertTarget, stripServerNamePort } from "./connection.ts";
+import { assertEnteredAddressAllowed, stripServerNamePort } from "./connection.ts";
 import { createSender } from "./sender.ts";
 
 const connection = {
@@ -18,7 +18,9 @@ describe.each([true, false])("a unix socket, private targets allowed: %s", (allo
 
   it("is rejected if a user enters it", () => {
     const entered = parseConsulAddress("unix:///var/run/docker.sock");
-    expect(() => assertTarget(entered, targets)).toThrow(/only supported through CONSUL_HTTP_ADDR/);
+    expect(() => assertEnteredAddressAllowed(entered, targets)).toThrow(
+      /only supported through CONSUL_HTTP_ADDR/,
+    );
   });
 
   it("is accepted from the environment", async () => {
@@ -31,11 +33,13 @@ describe.each([true, false])("a unix socket, private targets allowed: %s", (allo
 it("a link-local address is refused both when it is entered and when it is used", () => {
   const targets = createTargetPolicy(true);
   const linkLocal = "http://169.254.1.1";
-  expect(() => assertTarget(parseConsulAddress(linkLocal), targets)).toThrow(/link-local/);
+  expect(() => assertEnteredAddressAllowed(parseConsulAddress(linkLocal), targets)).toThrow(/link-local/);
   expect(() => createSender(() => ({ ...connection, addresses: [linkLocal] }), targets)).toThrow(
     /link-local/,
   );
-  expect(() => assertTarget(parseConsulAddress("http://10.0.0.1:8500"), targets)).not.toThrow();
+  expect(() =>
+    assertEnteredAddressAllowed(parseConsulAddress("http://10.0.0.1:8500"), targets),
+  ).not.toThrow();
 });
 
 it.each([

@@ -27,8 +27,8 @@ export type ConsulConnection = {
  * Checks an address that a user entered. Users can't choose Unix sockets: the host has others, such as Docker's, and
  * the target policy doesn't cover them. The environment can, because users who set it control the host anyway.
  */
-export function assertTarget(address: ConsulAddress, targets: TargetPolicy): void {
-  assertLiteral(address, targets);
+export function assertEnteredAddressAllowed(address: ConsulAddress, targets: TargetPolicy): void {
+  assertIpLiteralAllowed(address, targets);
   if (address.socketPath === null) return;
   throw new AppError({
     code: "invalid_input",
@@ -38,9 +38,9 @@ export function assertTarget(address: ConsulAddress, targets: TargetPolicy): voi
 }
 
 /** Names are checked when they are resolved. IP addresses need no resolution and are checked here. */
-export function assertLiteral(address: ConsulAddress, targets: TargetPolicy): void {
+export function assertIpLiteralAllowed(address: ConsulAddress, targets: TargetPolicy): void {
   const literal = address.socketPath === null ? parseIpLiteral(address.host) : null;
-  const reason = literal === null ? null : targets.refusal(literal);
+  const reason = literal === null ? null : targets.findRefusalReason(literal);
   if (reason === null) return;
   throw new AppError({
     code: "invalid_input",

@@ -1,12 +1,12 @@
 import type { ErrorCode, ErrorReason } from "#core/kernel/errors.ts";
-import { withoutForwarding } from "./consul-texts.ts";
+import { stripForwardingPrefix } from "./consul-texts.ts";
 
 /** The advice for every token without the permission for snapshots, whatever Consul's words were. */
 export const tokenHelp =
   'Snapshots and restores require an ACL token with acl = "write" (a management token).';
 
 /** The meaning of one of Consul's own texts, and how to fix it. */
-export type Refusal = { code: ErrorCode; help: string; retryable: boolean; reason?: ErrorReason };
+export type ConsulRefusal = { code: ErrorCode; help: string; retryable: boolean; reason?: ErrorReason };
 
 /** `snapshotHelp`: what to do if the refused request was one for a snapshot or a restore. */
 type Row = {
@@ -129,8 +129,8 @@ export const refusalPatterns: readonly RegExp[] = rows.map(({ pattern }) => patt
  * @param isSnapshot whether the refused request was one to `/v1/snapshot`.
  * @returns null if the text isn't one of Consul's refusals.
  */
-export function toRefusal(consulText: string, isSnapshot: boolean): Refusal | null {
-  const row = rows.find((candidate) => candidate.pattern.test(withoutForwarding(consulText)));
+export function recognizeConsulRefusal(consulText: string, isSnapshot: boolean): ConsulRefusal | null {
+  const row = rows.find((candidate) => candidate.pattern.test(stripForwardingPrefix(consulText)));
   if (row === undefined) return null;
   const help = isSnapshot ? (row.snapshotHelp ?? row.help) : row.help;
   return {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { type ConsulText, hasConsulErrorText } from "./consul-texts.ts";
-import { fromAnswer } from "./errors.ts";
+import { type ConsulErrorName, hasConsulErrorText } from "./consul-texts.ts";
+import { toConsulResponseError } from "./errors.ts";
 
 describe.each([0, 1, 2, 3])("an error that was forwarded %i times", (times) => {
   const forward = (text: string) => `${"rpc error making call: ".repeat(times)}${text}\n`;
 
-  it.each<[ConsulText, string]>([
+  it.each<[ConsulErrorName, string]>([
     ["nothingToUpdate", "cannot find policy 0f6c1a52"],
     ["nothingToUpdate", "Cannot modify non-existent prepared query: '0f6c1a52'"],
     ["configEntryNotFound", 'Config entry not found for "service-defaults" / "web"'],
@@ -18,10 +18,10 @@ describe.each([0, 1, 2, 3])("an error that was forwarded %i times", (times) => {
   ])("is recognized as %s: %s", (name, said) => {
     const text = forward(said);
     expect(hasConsulErrorText(name, text)).toBe(true);
-    expect(hasConsulErrorText(name, fromAnswer({ status: 500, text }))).toBe(true);
+    expect(hasConsulErrorText(name, toConsulResponseError({ status: 500, text }))).toBe(true);
   });
 
-  it.each<ConsulText>(["nothingToUpdate", "notStarted", "rateLimited", "serverLost"])(
+  it.each<ConsulErrorName>(["nothingToUpdate", "notStarted", "rateLimited", "serverLost"])(
     "isn't %s because it quotes such words",
     (name) => {
       const said = 'Invalid Policy: invalid Name "cannot find No cluster leader, rate limit exceeded: EOF"';

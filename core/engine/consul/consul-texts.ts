@@ -1,10 +1,10 @@
 import { isAppError } from "#core/kernel/errors.ts";
 
 /** Each agent that forwards a request adds this: a client, a follower, and a server that asks another datacenter. */
-export const forwarded = /rpc error making call: /gi;
+export const forwardingPrefix = /rpc error making call: /gi;
 
 /** An error as the server that handled the request wrote it. */
-export const withoutForwarding = (text: string): string => text.replace(forwarded, "").trim();
+export const stripForwardingPrefix = (text: string): string => text.replace(forwardingPrefix, "").trim();
 
 /**
  * The errors of Consul 1.8 to 2.1 that Snapkeep acts on. Only the text identifies them: forwarding loses the type of an
@@ -56,18 +56,22 @@ const errorPatterns = {
 const unknownPath = /invalid config key "([^"]+)"/g;
 const unknownName = /json: unknown field "([^"]+)"/;
 
-export type ConsulText = keyof typeof errorPatterns;
+export type ConsulErrorName = keyof typeof errorPatterns;
 
 /** Everything that this file looks for in a response. */
-export const textPatterns: readonly RegExp[] = [...Object.values(errorPatterns), unknownPath, unknownName];
+export const consulErrorPatterns: readonly RegExp[] = [
+  ...Object.values(errorPatterns),
+  unknownPath,
+  unknownName,
+];
 
 /**
  * Whether Consul has responded with this error, through however many agents.
  * @param response the text of a response, or the error that the client has made of it.
  */
-export function hasConsulErrorText(name: ConsulText, response: unknown): boolean {
+export function hasConsulErrorText(name: ConsulErrorName, response: unknown): boolean {
   const text = isAppError(response) ? response.userMessage : response;
-  return typeof text === "string" && errorPatterns[name].test(withoutForwarding(text));
+  return typeof text === "string" && errorPatterns[name].test(stripForwardingPrefix(text));
 }
 
 /** The fields of a request that this Consul doesn't know: all paths for a config entry, otherwise the first name. */

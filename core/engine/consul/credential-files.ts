@@ -68,7 +68,7 @@ const variables: TlsTexts = {
  * Checks that certificates and key are complete and match. Between two writes of a renewal, they may not.
  * @throws AppError with the name of the setting.
  */
-export function assertWhole(pem: TlsTexts, names = variables): void {
+export function assertCompletePem(pem: TlsTexts, names = variables): void {
   assertCertificates(names.ca, pem.ca);
   assertCertificates(names.clientCert, pem.clientCert);
   if (pem.clientKey === "") return;

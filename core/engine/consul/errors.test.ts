@@ -2,15 +2,15 @@ import { describe, expect, it } from "vitest";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { describeNetworkFault } from "#core/kernel/network-faults.ts";
-import { fromAnswer, fromFault, isBareStatus } from "./errors.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
+import { toConsulResponseError, toConsulConnectionError, isBareStatus } from "./errors.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
 
 const management = 'Snapshots and restores require an ACL token with acl = "write" (a management token).';
 const accessor = "token with AccessorID '61aab855-c84d-a019-aaf7-f4fc38a1c6c8'";
 
 /** A response to another request than one for a snapshot. */
-const judged = (answer: ConsulAnswer) => {
-  const { code, retryable, userMessage } = fromAnswer(answer);
+const judged = (answer: ConsulTextResponse) => {
+  const { code, retryable, userMessage } = toConsulResponseError(answer);
   return { code, retryable, words: userMessage };
 };
 
@@ -139,16 +139,16 @@ it.each([
   ["ACL not found", /or belongs to another cluster\. Use a token with acl = "write"/],
   ["token has expired: ACL not found", /Create a new token with acl = "write"/],
 ])("only for snapshots and restores, %j asks for a management token", (text, words) => {
-  const { userMessage } = fromAnswer({ status: 403, text, isSnapshot: true });
+  const { userMessage } = toConsulResponseError({ status: 403, text, isSnapshot: true });
   expect(userMessage).toEqual(typeof words === "string" ? words : expect.stringMatching(words));
-  expect(fromAnswer({ status: 403, text }).userMessage).not.toMatch(/management|acl = "write"/);
+  expect(toConsulResponseError({ status: 403, text }).userMessage).not.toMatch(/management|acl = "write"/);
 });
 
 const nginx = (title: string) =>
   `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx/1.24.0 (Ubuntu)</center>\r\n</body>\r\n</html>\r\n`;
 
 describe("a gateway's error names the gateway, and shows the page's title instead of its markup", () => {
-  it.each<[string, ConsulAnswer, boolean, string]>([
+  it.each<[string, ConsulTextResponse, boolean, string]>([
     [
       "nginx that refuses a body",
       { status: 413, text: nginx("413 Request Entity Too Large"), server: "nginx" },
@@ -241,7 +241,7 @@ describe("a connection's fault names the address and the reason", () => {
     ["UND_ERR_BODY_TIMEOUT", "the transfer stalled for too long"],
     ["UND_ERR_SOCKET", "the connection was closed"],
   ])("%s: %s", (code, words) => {
-    const error = fromFault(fault(code), "10.0.3.11:8500");
+    const error = toConsulConnectionError(fault(code), "10.0.3.11:8500");
     expect(error.code).toBe("consul_unreachable");
     expect(error.userMessage).toBe(`Can't connect to 10.0.3.11:8500: ${words}.`);
     expect(error.retryable).toBe(true);
@@ -264,7 +264,7 @@ describe("a connection's fault names the address and the reason", () => {
   });
 
   it("a port of Consul's that isn't its HTTP API is named", () => {
-    expect(fromFault(fault("UND_ERR_SOCKET"), "10.0.3.11:8300").userMessage).toBe(
+    expect(toConsulConnectionError(fault("UND_ERR_SOCKET"), "10.0.3.11:8300").userMessage).toBe(
       "Can't connect to 10.0.3.11:8300: the connection was closed. Consul uses port 8300 for the servers' RPC. By default, the HTTP API uses port 8500, or 8501 for HTTPS.",
     );
   });
@@ -273,7 +273,7 @@ describe("a connection's fault names the address and the reason", () => {
 it.each(["", "Request Entity Too Large", "http: request body too large"])(
   "a 413 with the text %j may come from Consul or a gateway",
   (text) => {
-    const { userMessage } = fromAnswer({ status: 413, text });
+    const { userMessage } = toConsulResponseError({ status: 413, text });
     expect(userMessage).toMatch(/limits\.http_max_request_body_size.*client_max_body_size/);
     expect(userMessage).not.toContain("instead of Consul");
   },
@@ -285,5 +285,5 @@ it.each([
   [404, "<html><title>Not Found</title></html>", false],
   [500, "the upstream responded with 404", false],
 ])("%i with the text %j is Consul's bare 404: %s", (status, text, isBare) => {
-  expect(isBareStatus(fromAnswer({ status, text }), 404)).toBe(isBare);
+  expect(isBareStatus(toConsulResponseError({ status, text }), 404)).toBe(isBare);
 });

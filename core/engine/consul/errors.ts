@@ -2,9 +2,13 @@ import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError, type ErrorReason, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, findInnermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { toRefusal } from "./consul-refusals.ts";
-import { hasConsulErrorText, withoutForwarding } from "./consul-texts.ts";
-import { type ConsulAnswer, describeGatewayResponse, extractNonConsulMessage } from "./gateway-answers.ts";
+import { recognizeConsulRefusal } from "./consul-refusals.ts";
+import { hasConsulErrorText, stripForwardingPrefix } from "./consul-texts.ts";
+import {
+  type ConsulTextResponse,
+  describeGatewayResponse,
+  extractNonConsulMessage,
+} from "./gateway-answers.ts";
 import { isRateLimited, RateLimitError } from "./rate-limit.ts";
 import { closedAfterHandshake, describeConsulTlsFault } from "./tls-faults.ts";
 
@@ -15,7 +19,7 @@ export const tooLargeHelp =
  * Turns a status other than 200 into an error: who responded, with which words, and how to fix it.
  * @param betterHelp replaces the usual advice for one of Consul's refusals.
  */
-export function fromAnswer(errorResponse: ConsulAnswer, betterHelp?: string): AppError {
+export function toConsulResponseError(errorResponse: ConsulTextResponse, betterHelp?: string): AppError {
   const { status, text } = errorResponse;
   const consulText = cleanText(text);
   const response = { status, hasText: consulText !== "" };
@@ -28,9 +32,11 @@ export function fromAnswer(errorResponse: ConsulAnswer, betterHelp?: string): Ap
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
   const refusal =
-    extractNonConsulMessage(text) === null ? toRefusal(consulText, errorResponse.isSnapshot ?? false) : null;
+    extractNonConsulMessage(text) === null
+      ? recognizeConsulRefusal(consulText, errorResponse.isSnapshot ?? false)
+      : null;
   if (refusal !== null) {
-    const message = appendHelp(withoutForwarding(consulText), betterHelp ?? refusal.help);
+    const message = appendHelp(stripForwardingPrefix(consulText), betterHelp ?? refusal.help);
     return fail(refusal.code, message, refusal.retryable, refusal.reason);
   }
   const isBusy = status === 429 || status === 503;
@@ -67,7 +73,7 @@ function isSilentClose(fault: NetworkFault): boolean {
 }
 
 /** Whether the server, or a proxy in between, closed an established connection. */
-export function isClosed(error: unknown): boolean {
+export function isConnectionClosedError(error: unknown): boolean {
   const { code } = findInnermostFault(error);
   return code === "UND_ERR_SOCKET" || code === "ECONNRESET" || code === "EPIPE";
 }
@@ -91,7 +97,7 @@ function describePortMixup(addressText: string): string {
 }
 
 /** Turns a network error into an AppError with the address and the reason. */
-export function fromFault(error: unknown, addressText: string): AppError {
+export function toConsulConnectionError(error: unknown, addressText: string): AppError {
   const fault = findInnermostFault(error);
   const isClosed = isSilentClose(fault) && addressText.startsWith("https://");
   const tls = isClosed ? closedAfterHandshake : describeConsulTlsFault(fault);

@@ -4,7 +4,7 @@ import { readUnlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
 import type { QueryOptions } from "./client-types.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import { readRights } from "./rights.ts";
+import { readAclPermissions } from "./rights.ts";
 
 /**
  * Requests for Consul's data about itself. Each function gets the client and the datacenter, and validates the response
@@ -12,7 +12,7 @@ import { readRights } from "./rights.ts";
  */
 
 /** Another program than Consul, or another version, can respond with different JSON. */
-export function parseAs<Schema extends z.ZodType>(
+export function parseConsulResponse<Schema extends z.ZodType>(
   schema: Schema,
   json: unknown,
   path: string,
@@ -43,13 +43,13 @@ export async function readLeader(
     timeoutMs: leaderTimeoutMs,
     isPoor: (json: unknown) => json === "",
   };
-  const text = parseAs(z.string(), await client.getJson(path, options), path);
+  const text = parseConsulResponse(z.string(), await client.getJson(path, options), path);
   return text === "" ? null : text;
 }
 
 /** The responding agent's clock, or null if a proxy removes the header. */
-export async function readClock(client: ConsulClient): Promise<number | null> {
-  const { date } = await client.getFresh("/v1/status/leader");
+export async function readAgentClock(client: ConsulClient): Promise<number | null> {
+  const { date } = await client.getJsonWithStaleness("/v1/status/leader");
   const timeMs = Date.parse(date ?? "");
   return Number.isNaN(timeMs) ? null : timeMs;
 }
@@ -57,7 +57,7 @@ export async function readClock(client: ConsulClient): Promise<number | null> {
 /** `/v1/catalog/datacenters`, nearest first. */
 export async function readDatacenters(client: ConsulClient, options: QueryOptions = {}): Promise<string[]> {
   const path = "/v1/catalog/datacenters";
-  return parseAs(z.array(z.string()), await client.getJson(path, options), path);
+  return parseConsulResponse(z.array(z.string()), await client.getJson(path, options), path);
 }
 
 const selfSchema = z.object({
@@ -81,7 +81,11 @@ export async function readAgentSelf(
   options: Pick<QueryOptions, "token" | "address" | "datacenter"> = {},
 ): Promise<AgentSelf> {
   const path = "/v1/agent/self";
-  const { Config, Member, Stats } = parseAs(selfSchema, await client.getJson(path, options), path);
+  const { Config, Member, Stats } = parseConsulResponse(
+    selfSchema,
+    await client.getJson(path, options),
+    path,
+  );
   const port = Member?.Tags?.port;
   const applied = Number(Stats?.raft?.applied_index ?? Number.NaN);
   return {
@@ -130,11 +134,13 @@ export async function readAutopilot(
   const path = `/v1/operator/autopilot/health?${formatDcQuery(datacenter)}`;
   if (autopilotDenials.has(client)) {
     const right = { Resource: "operator", Access: "read" } as const;
-    const allowed = await readRights(client, { datacenter, token }, [right]).catch((error: unknown) => {
-      // Consul is down, or a gateway has sent a page instead of JSON. The request below reports that.
-      if (isAppError(error) || error instanceof SyntaxError) return null;
-      throw error;
-    });
+    const allowed = await readAclPermissions(client, { datacenter, token }, [right]).catch(
+      (error: unknown) => {
+        // Consul is down, or a gateway has sent a page instead of JSON. The request below reports that.
+        if (isAppError(error) || error instanceof SyntaxError) return null;
+        throw error;
+      },
+    );
     if (allowed?.[0] === false) {
       // Callers expect this function to fail with "no leader" if there is none, so it sends another request to the leader.
       await client.getJson(`/v1/catalog/service/consul?${formatDcQuery(datacenter)}&leader=`, {
@@ -145,7 +151,7 @@ export async function readAutopilot(
     }
   }
   try {
-    return parseAs(
+    return parseConsulResponse(
       healthSchema,
       await client.getJson(path, { ...options, token, acceptStatuses: [429] }),
       path,
@@ -177,7 +183,7 @@ export async function readTokenSelf(
     const json = await (staleAt === undefined
       ? client.getJson(path, { token })
       : client.getJson(`${path}&stale`, { token, address: staleAt }));
-    const self = parseAs(tokenSelfSchema, json, path);
+    const self = parseConsulResponse(tokenSelfSchema, json, path);
     return {
       accessorId: self.AccessorID,
       policies: self.Policies ?? [],
@@ -192,7 +198,7 @@ export async function readTokenSelf(
  * Whether a token has a permission (`/v1/internal/acl/authorize`, which Consul's own pages use).
  * @returns null if this Consul version can't tell.
  */
-export async function readAuthorized(
+export async function readHasPermission(
   client: ConsulClient,
   permission: { resource: string; access: string; token?: string | undefined },
 ): Promise<boolean | null> {
@@ -223,7 +229,7 @@ export async function readClusterId(
     if (hasConsulErrorText("connectDisabled", error)) return {};
     throw error;
   });
-  const roots = parseAs(z.object({ TrustDomain: z.string().nullish() }), response, path);
+  const roots = parseConsulResponse(z.object({ TrustDomain: z.string().nullish() }), response, path);
   const [id = ""] = (roots.TrustDomain ?? "").split(".");
   return id === "" ? null : id;
 }

@@ -6,7 +6,7 @@ import { extractHtmlTitle } from "./server-text.ts";
  * An error response: its status and text, and its sender according to the Server header. `isSnapshot`: it is one to
  * `/v1/snapshot`, which needs a management token.
  */
-export type ConsulAnswer = {
+export type ConsulTextResponse = {
   status: number;
   text: string;
   server?: string | null | undefined;
@@ -35,7 +35,7 @@ const helpByStatus: Record<number, string> = {
  * Describes a response that did not come from Consul but from a gateway.
  * @returns null if it may come from Consul.
  */
-export function describeGatewayResponse(response: ConsulAnswer): string | null {
+export function describeGatewayResponse(response: ConsulTextResponse): string | null {
   const gatewayText = extractGatewayText(response);
   if (gatewayText === null) return null;
   const status = String(response.status);
@@ -46,13 +46,13 @@ export function describeGatewayResponse(response: ConsulAnswer): string | null {
 }
 
 /** "nginx/1.18.0", if the gateway gives its name. */
-function extractGatewayName({ server, text }: Pick<ConsulAnswer, "server" | "text">): string {
+function extractGatewayName({ server, text }: Pick<ConsulTextResponse, "server" | "text">): string {
   // Without the header, nginx still signs its pages.
   const signed = /<hr>\s*<center>([^<]{1,60})<\/center>/i.exec(text.slice(0, 4_096))?.[1];
   return cleanText(server ?? signed ?? "", 60) || "a gateway";
 }
 
-function extractGatewayText({ status, text }: ConsulAnswer): string | null {
+function extractGatewayText({ status, text }: ConsulTextResponse): string | null {
   const nonConsulMessage = extractNonConsulMessage(text);
   if (nonConsulMessage !== null) return nonConsulMessage;
   // Since 2.1, Consul can have a limit of its own, so plain text can come from either.

@@ -126,7 +126,10 @@ describe("a redirect", () => {
     const refused = consul.server.httpAddress.replace("127.0.0.1", "127.0.0.2");
     const { address } = await redirectTo(refused);
     const open = createTargetPolicy(true);
-    const targets = { ...open, refusal: (ip: string) => (ip === "127.0.0.2" ? `${ip} is refused` : null) };
+    const targets = {
+      ...open,
+      findRefusalReason: (ip: string) => (ip === "127.0.0.2" ? `${ip} is refused` : null),
+    };
     await expect(readDatacenters(clientOf({ CONSUL_HTTP_ADDR: address }, targets))).rejects.toMatchObject({
       userMessage: `${address} sent a redirect that Snapkeep doesn't follow: 127.0.0.2 is refused.`,
     });

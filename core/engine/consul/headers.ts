@@ -1,7 +1,11 @@
 import type { Dispatcher } from "undici";
 
 export type HeaderPair = [name: string, value: string];
-export type Freshness = { index: number | null; knownLeader: boolean | null; lastContactMs: number | null };
+export type StalenessHeaders = {
+  index: number | null;
+  knownLeader: boolean | null;
+  lastContactMs: number | null;
+};
 
 /** With raw headers, undici returns one flat list, which keeps their order and spelling. */
 export function toHeaderPairs(response: Dispatcher.ResponseData): HeaderPair[] {
@@ -13,7 +17,7 @@ export function toHeaderPairs(response: Dispatcher.ResponseData): HeaderPair[] {
 }
 
 /** Consul's three headers about the freshness of a response. */
-export function parseStalenessHeaders(headers: HeaderPair[]): Freshness {
+export function parseStalenessHeaders(headers: HeaderPair[]): StalenessHeaders {
   return {
     index: parseNumberHeader(headers, "x-consul-index"),
     knownLeader: parseBooleanHeader(headers, "x-consul-knownleader"),

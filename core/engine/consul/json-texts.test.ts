@@ -1,10 +1,10 @@
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { readJsonTexts } from "./json-texts.ts";
+import { readJsonStrings } from "./json-texts.ts";
 
 async function read(...chunks: Buffer[]): Promise<string[]> {
   const texts: string[] = [];
-  await readJsonTexts(Readable.from(chunks), (bytes, start, end) =>
+  await readJsonStrings(Readable.from(chunks), (bytes, start, end) =>
     texts.push(bytes.toString("utf8", start, end)),
   );
   return texts;

@@ -12,7 +12,7 @@ type OnText = (bytes: Buffer, start: number, end: number) => void;
  * Reads a JSON list of texts, such as the names of all keys, with memory for one chunk.
  * @throws AppError `consul_broken_stream` if the list is incomplete, `consul_error` if it isn't a list of texts.
  */
-export async function readJsonTexts(body: AsyncIterable<Buffer>, onText: OnText): Promise<void> {
+export async function readJsonStrings(body: AsyncIterable<Buffer>, onText: OnText): Promise<void> {
   const list = { isOpen: false, isDone: false };
   let rest: Buffer = Buffer.alloc(0);
   try {

@@ -1,12 +1,12 @@
 import { isAppError } from "#core/kernel/errors.ts";
-import { withoutForwarding } from "./consul-texts.ts";
+import { stripForwardingPrefix } from "./consul-texts.ts";
 
 /**
  * Whether an agent has forwarded the request on a stream that the other server had closed. Consul 2.0.4 reportedly
  * closes idle ones, and the next request then gets a new stream.
  */
 export const isLostStream = (text: string): boolean =>
-  text.trim() !== "EOF" && withoutForwarding(text) === "EOF";
+  text.trim() !== "EOF" && stripForwardingPrefix(text) === "EOF";
 
 /** Repeats a read once after a lost stream. A write must not use this, because it may have arrived. */
 export function repeatAfterLostStream<T>(read: () => Promise<T>): Promise<T> {

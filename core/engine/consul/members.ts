@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
 import type { QueryOptions } from "./client-types.ts";
-import { parseAs } from "./facts.ts";
+import { parseConsulResponse } from "./facts.ts";
 import { formatMemberRaftAddress } from "./server-status.ts";
 
 /** An agent in a gossip pool. A tag that it doesn't have is empty. */
@@ -56,13 +56,13 @@ export async function readGossipMembers(
 ): Promise<GossipMember[]> {
   const path = `/v1/agent/members${pool === "wan" ? "?wan=1" : ""}`;
   const keepOfItem = (item: unknown) => {
-    const agent = parseAs(member, item, path);
+    const agent = parseConsulResponse(member, item, path);
     const isMember = agent.Tags.dc === datacenter && (includesLeft || [alive, failed].includes(agent.Status));
     return isMember && (!onlyServers || agent.Tags.role === "consul") ? agent : undefined;
   };
   const isPoor = (json: unknown): boolean => triesAllAddresses && Array.isArray(json) && json.length === 0;
   const json = await client.getJson(path, { ...options, datacenter, keepOfItem, isPoor });
-  return parseAs(z.array(member), json, path).map(({ Name, Addr, Status, Tags }) => ({
+  return parseConsulResponse(z.array(member), json, path).map(({ Name, Addr, Status, Tags }) => ({
     name: Name,
     id: Tags.id,
     address: Addr,

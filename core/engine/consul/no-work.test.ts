@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { isBeforeWork } from "./no-work.ts";
+import { isRefusedBeforeWork } from "./no-work.ts";
 
 describe("another server is tried for a snapshot only if none can have started it", () => {
   it.each([
@@ -14,7 +14,7 @@ describe("another server is tried for a snapshot only if none can have started i
     [429, "<html>Too Many Requests</html>"],
     [503, "rate limit exceeded for operation that can only be performed by the leader, try again later"],
   ])("%s %s: tried", (status, text) => {
-    expect(isBeforeWork({ status, text })).toBe(true);
+    expect(isRefusedBeforeWork({ status, text })).toBe(true);
   });
 
   it.each([
@@ -25,6 +25,6 @@ describe("another server is tried for a snapshot only if none can have started i
     [504, "<html>Gateway Time-out</html>"],
     [403, "Permission denied"],
   ])("%s %s: not tried", (status, text) => {
-    expect(isBeforeWork({ status, text })).toBe(false);
+    expect(isRefusedBeforeWork({ status, text })).toBe(false);
   });
 });

@@ -1,13 +1,13 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
 
 /**
  * Whether no server can have started the requested work, so that another server can be tried. All other errors, and a
  * gateway's 503, can come after Consul wrote the state to its disk.
  */
-export function isBeforeWork({ status, text }: ConsulAnswer): boolean {
+export function isRefusedBeforeWork({ status, text }: ConsulTextResponse): boolean {
   return status === 429 || hasConsulErrorText("notStarted", text);
 }
 

@@ -3,12 +3,12 @@ import { nullIfExpected } from "#core/kernel/errors.ts";
 import { replicationSchema, toPrimaryDatacenterName } from "./acl-replication.ts";
 import type { ConsulClient } from "./client.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import { parseAs } from "./facts.ts";
+import { parseConsulResponse } from "./facts.ts";
 
 /**
  * The datacenter that owns the ACLs and config entries of another one, and replicates them there whenever they differ.
  */
-export type Primary = {
+export type ConsulPrimary = {
   readonly datacenter: string;
   /**
    * What it replicates besides config entries. Tokens only with `enable_token_replication`. `none`: ACLs are disabled.
@@ -24,7 +24,7 @@ const selfSchema = z.object({
 });
 
 /** Where Consul writes the config entries, intentions and global ACL records that Snapkeep sends to a datacenter. */
-export type WriteTarget = Primary & {
+export type WriteTarget = ConsulPrimary & {
   /** Whether it is known to own them. Without ACLs, only an agent of the datacenter itself knows that. */
   readonly isOwner: boolean;
 };
@@ -33,13 +33,13 @@ export type WriteTarget = Primary & {
  * Finds the datacenter that owns the ACLs of this one, or null if it owns them itself. Needs no token, so it also works
  * for a restored datacenter without tokens.
  */
-export async function readPrimary(client: ConsulClient, datacenter: string): Promise<Primary | null> {
+export async function readPrimary(client: ConsulClient, datacenter: string): Promise<ConsulPrimary | null> {
   const { isOwner, ...target } = await readWriteTarget(client, datacenter);
   return isOwner && target.datacenter !== datacenter ? target : null;
 }
 
 /** null: the datacenter owns its ACLs. undefined: Consul didn't say. */
-export type ReportedPrimary = Primary | null | undefined;
+export type ReportedPrimary = ConsulPrimary | null | undefined;
 
 export const readReportedPrimary = (client: ConsulClient, datacenter: string): Promise<ReportedPrimary> =>
   readPrimary(client, datacenter).catch((error: unknown) => nullIfExpected(error) ?? undefined);
@@ -47,7 +47,7 @@ export const readReportedPrimary = (client: ConsulClient, datacenter: string): P
 export async function readWriteTarget(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   try {
     const path = `/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`;
-    const replication = parseAs(replicationSchema, await client.getJson(path), path);
+    const replication = parseConsulResponse(replicationSchema, await client.getJson(path), path);
     const { ReplicationType, LastSuccess, LastError } = replication;
     return {
       datacenter: toPrimaryDatacenterName(replication) ?? datacenter,
@@ -64,7 +64,11 @@ export async function readWriteTarget(client: ConsulClient, datacenter: string):
 /** Consul ignores `?dc=` when it writes a config entry, and uses the primary datacenter of the agent's own servers. */
 async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   const path = "/v1/agent/self";
-  const { Config, DebugConfig } = parseAs(selfSchema, await client.getJson(path, { datacenter }), path);
+  const { Config, DebugConfig } = parseConsulResponse(
+    selfSchema,
+    await client.getJson(path, { datacenter }),
+    path,
+  );
   return {
     datacenter: DebugConfig?.PrimaryDatacenter || Config.Datacenter,
     acls: "none",

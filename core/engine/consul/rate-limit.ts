@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { AppError } from "#core/kernel/errors.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
 
 /** Consul, or a gateway in front of it, is reachable and asks Snapkeep to slow down. */
 export class RateLimitError extends AppError {
@@ -14,7 +14,7 @@ export class RateLimitError extends AppError {
  * Whether one of Consul's rate limits rejected the request (`limits.rpc_rate`, `limits.request_limits`). They apply
  * before any work, so nothing was written. A 503 with another text can come after a write.
  */
-export function isRateLimited({ status, text }: ConsulAnswer): boolean {
+export function isRateLimited({ status, text }: ConsulTextResponse): boolean {
   return status === 429 || (status >= 500 && hasConsulErrorText("rateLimited", text));
 }
 
@@ -24,11 +24,11 @@ const longestWaitMs = 5_000;
 /** Someone may be waiting for a page. */
 const defaultPatienceMs = 5_000;
 
-export type Patience = {
+export type RateLimitPatience = {
   /** How long a request is repeated while a rate limit rejects it. By default, a few seconds. */
   patienceMs?: number | undefined;
 };
-type Waiting<T> = Patience & {
+type Waiting<T> = RateLimitPatience & {
   /** Ends the wait. One last attempt follows. */
   signal?: AbortSignal | undefined;
   /** For requests that return a refusal instead of throwing it. */

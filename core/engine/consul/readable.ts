@@ -3,8 +3,8 @@ import { z } from "zod";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { readUnlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
-import { parseAs } from "./facts.ts";
-import { askForRights } from "./rights.ts";
+import { parseConsulResponse } from "./facts.ts";
+import { readAclPermissionsOrError } from "./rights.ts";
 
 const resources = ["acl", "intention", "key", "node", "query", "service"] as const;
 export type ListedResource = (typeof resources)[number];
@@ -20,19 +20,19 @@ const ruleHolder = z.object({ Policies: links, Roles: links, Rules: z.string().n
  * @returns the refusal if the question about the token's permissions is refused.
  * @throws AppError if Consul doesn't respond, or doesn't let the token read its own rules.
  */
-export async function readFullyReadable(
+export async function readFullyReadableResources(
   client: ConsulClient,
   datacenter: string,
 ): Promise<ReadonlySet<ListedResource> | AppError> {
   const readAclRecord = async (what: string) => {
     const path = `/v1/acl/${what}?dc=${encodeURIComponent(datacenter)}&stale=`;
-    return parseAs(ruleHolder, await client.getJson(path), path);
+    return parseConsulResponse(ruleHolder, await client.getJson(path), path);
   };
   const token = await readUnlessAclsDisabled(client, () => readAclRecord("token/self"));
   if (token === null) return new Set(resources);
   const Segment = randomUUID();
   const rights = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
-  const allowed = await askForRights(client, { datacenter, token: undefined }, rights);
+  const allowed = await readAclPermissionsOrError(client, { datacenter, token: undefined }, rights);
   if (isAppError(allowed)) return allowed;
   const holders = [token];
   for (const { ID } of token.Roles ?? []) holders.push(await readAclRecord(`role/${encodeURIComponent(ID)}`));

@@ -8,9 +8,9 @@ import { sendAuthMethod } from "./auth-methods.ts";
 import { createAuthRoute } from "./auth-route.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
 import { refusalPatterns } from "./consul-refusals.ts";
-import { type ConsulText, hasConsulErrorText, parseUnknownFields } from "./consul-texts.ts";
-import { fromAnswer } from "./errors.ts";
-import { redactAnswer } from "./redact-answer.ts";
+import { type ConsulErrorName, hasConsulErrorText, parseUnknownFields } from "./consul-texts.ts";
+import { toConsulResponseError } from "./errors.ts";
+import { redactConsulResponse } from "./redact-answer.ts";
 import { followConnectionFromEnv } from "./renewal.ts";
 
 const consul = prepareConsul();
@@ -21,7 +21,7 @@ beforeAll(async () => {
 afterAll(() => proxy.stop());
 
 /** Whole responses of Consul 1.8 to 2.1. */
-const texts: Record<ConsulText, string[]> = {
+const texts: Record<ConsulErrorName, string[]> = {
   aclsDisabled: ["ACL support disabled"],
   aclNotFound: [
     "ACL not found",
@@ -82,7 +82,7 @@ const refusals = [
   "Raft error when taking snapshot: nothing new to snapshot",
 ];
 const allTexts = [...Object.values(texts).flat(), ...refusals];
-const names = Object.keys(texts) as ConsulText[];
+const names = Object.keys(texts) as ConsulErrorName[];
 
 function connectWith(password: string): ConsulClient {
   const env = readEnv({ CONSUL_HTTP_ADDR: proxy.address, CONSUL_HTTP_AUTH: `snapkeep:${password}` });
@@ -113,9 +113,9 @@ const put = { method: "PUT", body: "{}" } as const;
 const ways = {
   read: (client, token) => refused(client.getJson("/v1/operator/autopilot/health", { ...once, token })),
   list: (client, token) => refused(client.openList("/v1/kv/?keys", { ...patience, ...once, token })),
-  change: async (client, token) => fromAnswer(await client.change("/v1/txn", { ...put, token })),
+  change: async (client, token) => toConsulResponseError(await client.change("/v1/txn", { ...put, token })),
   "auth method": async (client, token) =>
-    fromAnswer(
+    toConsulResponseError(
       await sendAuthMethod(createAuthRoute(client, { datacenter: "dc1", token }), {
         Config: { Secret: token },
       }),
@@ -136,21 +136,21 @@ it.each(allTexts)(
     const client = connectWith("correct horse");
     await answerWith(text);
     const [token = ""] = (text.match(/\w+/g) ?? []).toSorted((a, b) => b.length - a.length);
-    const expected = meaningOf(fromAnswer({ status: 500, text }));
+    const expected = meaningOf(toConsulResponseError({ status: 500, text }));
     for (const [way, ask] of Object.entries(ways))
       expect(meaningOf(await ask(client, token)), way).toEqual(expected);
     const snapshot = client.getSnapshot({ ...patience, ...once, datacenter: "dc1", stale: false, token });
     expect(meaningOf(await refused(snapshot))).toEqual(
-      meaningOf(fromAnswer({ status: 500, text, isSnapshot: true })),
+      meaningOf(toConsulResponseError({ status: 500, text, isSnapshot: true })),
     );
   },
 );
 
 it.each(allTexts)("%s means the same after it was forwarded, even if all its words are secrets", (text) => {
   const sent = `rpc error making call: ${text}`;
-  const redacted = redactAnswer(sent, sent.match(/\w+/g) ?? []);
-  expect(meaningOf(fromAnswer({ status: 500, text: redacted }))).toEqual(
-    meaningOf(fromAnswer({ status: 500, text: sent })),
+  const redacted = redactConsulResponse(sent, sent.match(/\w+/g) ?? []);
+  expect(meaningOf(toConsulResponseError({ status: 500, text: redacted }))).toEqual(
+    meaningOf(toConsulResponseError({ status: 500, text: sent })),
   );
 });
 

@@ -1,12 +1,12 @@
-import { type Secrets, withoutSecrets } from "#core/kernel/foreign-text.ts";
+import { type SecretsToRedact, redactSentSecrets } from "#core/kernel/foreign-text.ts";
 import { refusalPatterns } from "./consul-refusals.ts";
-import { forwarded, textPatterns, withoutForwarding } from "./consul-texts.ts";
+import { forwardingPrefix, consulErrorPatterns, stripForwardingPrefix } from "./consul-texts.ts";
 import { envoyText } from "./gateway-answers.ts";
 
 /** What surrounds the errors of a transaction. Callers parse it after the redaction. */
 const transactionJson = /"\w+":\s*(?:\d+|null|true|false)?/g;
 
-const patterns = [...textPatterns, ...refusalPatterns, envoyText].map(
+const patterns = [...consulErrorPatterns, ...refusalPatterns, envoyText].map(
   ({ source, ignoreCase }) => new RegExp(source, ignoreCase ? "gi" : "g"),
 );
 
@@ -14,12 +14,12 @@ const patterns = [...textPatterns, ...refusalPatterns, envoyText].map(
  * Removes secrets from a response, and leaves the words whole by which Snapkeep recognizes an error. So `hasConsulErrorText`
  * and `toConsulResponseError` find the same in the result as in what Consul has sent.
  */
-export function redactAnswer(text: string, secrets: Secrets): string {
-  const original = withoutForwarding(text);
+export function redactConsulResponse(text: string, secrets: SecretsToRedact): string {
+  const original = stripForwardingPrefix(text);
   const phrases = [
-    ...(text.match(forwarded) ?? []),
+    ...(text.match(forwardingPrefix) ?? []),
     ...((text.includes('"OpIndex":') && text.match(transactionJson)) || []),
     ...patterns.flatMap((pattern) => original.match(pattern) ?? []),
   ];
-  return withoutSecrets(text, secrets, [...new Set(phrases)]);
+  return redactSentSecrets(text, secrets, [...new Set(phrases)]);
 }

@@ -25,7 +25,7 @@ export function resolveRedirectUrl(
   if (next === null || !["http:", "https:"].includes(next.protocol))
     throw fail("the target isn't an HTTP URL");
   const literal = parseIpLiteral(next.hostname);
-  const refusal = literal === null ? null : request.targets.refusal(literal);
+  const refusal = literal === null ? null : request.targets.findRefusalReason(literal);
   if (refusal !== null) throw fail(refusal);
   if (request.hasCredentials && !mayReceiveCredentials(from, next))
     throw fail(`the credentials aren't sent to ${next.origin}. Enter that address instead`);

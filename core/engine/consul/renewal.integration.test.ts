@@ -56,7 +56,7 @@ function start(variables: Record<string, string>): { renewed: RenewedConnection;
 const problemOf = (renewed: RenewedConnection, words: RegExp | null) =>
   waitFor(`the problem ${words}`, async () => {
     renewed.read();
-    const problem = renewed.problem();
+    const problem = renewed.getProblem();
     return (words === null ? problem === null : words.test(problem ?? "")) ? true : null;
   });
 

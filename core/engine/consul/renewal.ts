@@ -2,7 +2,7 @@ import { type Env, followSecret } from "#core/kernel/env.ts";
 import { type FollowedFiles, followFiles } from "#core/kernel/follow-files.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { assertWhole, isPemText, listCredentialFiles } from "./credential-files.ts";
+import { assertCompletePem, isPemText, listCredentialFiles } from "./credential-files.ts";
 import { readConnectionFromEnv } from "./environment.ts";
 
 export type RenewedConnection = FollowedFiles<ConsulConnection>;
@@ -29,7 +29,7 @@ export function followConnectionFromEnv(env: Env): RenewedConnection | null {
 }
 
 /** Removes all values from files: they can differ at the next start, although the connection is the same. */
-export function withoutFiles(connection: ConsulConnection, env: Env): ConsulConnection {
+export function omitValuesFromFiles(connection: ConsulConnection, env: Env): ConsulConnection {
   return {
     ...connection,
     ...(env.CONSUL_HTTP_TOKEN_FILE === undefined ? {} : { token: null }),
@@ -45,7 +45,7 @@ function assertRenewed(env: Env, next: ConsulConnection, before: ConsulConnectio
   // At the start, an empty file means no token. Here, it is being written.
   if (next.token !== before.token && tokenFile !== undefined)
     readSecretFile("CONSUL_HTTP_TOKEN_FILE", tokenFile);
-  assertWhole({ ca: next.caPem, clientCert: next.clientCertPem, clientKey: next.clientKeyPem });
+  assertCompletePem({ ca: next.caPem, clientCert: next.clientCertPem, clientKey: next.clientKeyPem });
 }
 
 function listWatchedFiles(env: Env): string[] {

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { toJson } from "./answer-bodies.ts";
+import { parseJsonBody } from "./answer-bodies.ts";
 import type { ConsulClient } from "./client.ts";
 import { tokenHelp } from "./consul-refusals.ts";
-import { fromAnswer } from "./errors.ts";
+import { toConsulResponseError } from "./errors.ts";
 import { isRateLimited, waitOutRateLimit } from "./rate-limit.ts";
 
-export type Right = {
+export type AclPermission = {
   Resource: "acl" | "intention" | "key" | "node" | "operator" | "query" | "service" | "session";
   Access: "read" | "write";
   Segment?: string;
@@ -23,20 +23,20 @@ const answersSchema = z.array(z.object({ Allow: z.boolean() }));
  * differently, and doesn't know local tokens.
  * @returns null if this Consul can't tell, for example without ACLs.
  */
-export async function readRights(
+export async function readAclPermissions(
   client: ConsulClient,
   where: Where,
-  permissions: readonly Right[],
+  permissions: readonly AclPermission[],
 ): Promise<boolean[] | null> {
-  const allowed = await askForRights(client, where, permissions);
+  const allowed = await readAclPermissionsOrError(client, where, permissions);
   return isAppError(allowed) ? null : allowed;
 }
 
 /** Like `readAclPermissions`, but returns an error instead of null if Consul doesn't report the permissions. */
-export async function askForRights(
+export async function readAclPermissionsOrError(
   client: ConsulClient,
   where: Where,
-  permissions: readonly Right[],
+  permissions: readonly AclPermission[],
 ): Promise<boolean[] | AppError> {
   const allowed: boolean[] = [];
   for (let from = 0; from < permissions.length; from += permissionsPerRequestMax) {
@@ -44,7 +44,7 @@ export async function askForRights(
     const { status, text } = await requestAuthorization(client, where, batch);
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
     if (answers?.success !== true || answers.data.length !== batch.length)
-      return fromAnswer({ status, text });
+      return toConsulResponseError({ status, text });
     allowed.push(...answers.data.map(({ Allow }) => Allow));
   }
   return allowed;
@@ -55,8 +55,8 @@ export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: s
   const response = await requestAuthorization(client, { datacenter, token: undefined }, [
     { Resource: "acl", Access: "write" },
   ]);
-  const [answer] = answersSchema.safeParse(toJson(response.text)).data ?? [];
-  if (answer === undefined) throw fromAnswer(response);
+  const [answer] = answersSchema.safeParse(parseJsonBody(response.text)).data ?? [];
+  if (answer === undefined) throw toConsulResponseError(response);
   if (!answer.Allow)
     throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
 }
@@ -64,7 +64,7 @@ export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: s
 function requestAuthorization(
   client: ConsulClient,
   where: Where,
-  permissions: readonly Right[],
+  permissions: readonly AclPermission[],
 ): Promise<{ status: number; text: string }> {
   const path = `/v1/internal/acl/authorize?dc=${encodeURIComponent(where.datacenter)}`;
   const ask = () =>

@@ -85,7 +85,7 @@ it("each datacenter keeps the address that has responded for it", async () => {
   await readLeader(start(), "dc2");
   await first.use(answer(500, "No path to datacenter"));
   await readLeader(client, "dc1");
-  expect(["dc1", "dc2"].map((name) => client.addressesInOrder(name)[0])).toEqual([
+  expect(["dc1", "dc2"].map((name) => client.listAddressesInOrder(name)[0])).toEqual([
     second.address,
     first.address,
   ]);

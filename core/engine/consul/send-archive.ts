@@ -7,8 +7,8 @@ import { describeNetworkFault } from "#core/kernel/network-faults.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { ConsulClient } from "./client.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import { fromAnswer, fromFault, tooLargeHelp } from "./errors.ts";
-import { type ConsulAnswer, describeGatewayResponse } from "./gateway-answers.ts";
+import { toConsulResponseError, toConsulConnectionError, tooLargeHelp } from "./errors.ts";
+import { type ConsulTextResponse, describeGatewayResponse } from "./gateway-answers.ts";
 import {
   describeHowToRaiseLimit,
   describeTransferLimit,
@@ -19,7 +19,7 @@ import {
 } from "./transfer-limits.ts";
 
 /** The outcome of a restore, in one sentence that promises no more than is known. */
-export type Outcome = {
+export type SendArchiveOutcome = {
   state: "succeeded" | "refused" | "failed" | "unknown" | "cancelled";
   text: string;
   consulStatus: number | null;
@@ -30,14 +30,14 @@ export type Outcome = {
   isAllSent?: boolean;
 };
 
-export type ArchiveSource = { bytes: number; sha256: string; open: () => Promise<Readable> };
+export type ArchiveToSend = { bytes: number; sha256: string; open: () => Promise<Readable> };
 
 /**
  * Reads the archive again and compares it with the verified checksum. A byte that changed on the disk since then must
  * not reach Consul.
  * @throws AppError `archive_invalid`.
  */
-export async function assertUnchanged(archive: ArchiveSource, signal: AbortSignal): Promise<void> {
+export async function assertArchiveUnchanged(archive: ArchiveToSend, signal: AbortSignal): Promise<void> {
   const hash = createHash("sha256");
   let bytes = 0;
   for await (const chunk of borrowChunks<Buffer>(await archive.open())) {
@@ -52,11 +52,11 @@ export async function assertUnchanged(archive: ArchiveSource, signal: AbortSigna
   });
 }
 
-export type SendOptions = {
+export type SendArchiveOptions = {
   client: ConsulClient;
   datacenter: string;
   token: string | undefined;
-  archive: ArchiveSource;
+  archive: ArchiveToSend;
   idleTimeoutMs: number;
   /** Timeout for Consul's response after it received everything. */
   answerTimeoutMs: number;
@@ -74,9 +74,13 @@ export type SendOptions = {
  * sent. After the first byte, every response except 200 leaves the outcome unknown: an error can also come after Consul
  * replaced the data, from its next step or from a proxy.
  */
-export async function sendArchive(options: SendOptions): Promise<Outcome> {
-  let lastOutcome: Outcome = { state: "failed", text: "This cluster has no address.", consulStatus: null };
-  for (const address of options.client.addressesInOrder(options.datacenter)) {
+export async function sendArchive(options: SendArchiveOptions): Promise<SendArchiveOutcome> {
+  let lastOutcome: SendArchiveOutcome = {
+    state: "failed",
+    text: "This cluster has no address.",
+    consulStatus: null,
+  };
+  for (const address of options.client.listAddressesInOrder(options.datacenter)) {
     // Read in advance, because the restore can remove the token.
     const limits = await readTransferLimits(options.client, { address, token: options.token });
     await options.assertAddress?.(address);
@@ -112,7 +116,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       body.destroy();
     }
   }
-  return { ...lastOutcome, text: options.client.withAsideNote(lastOutcome.text) };
+  return { ...lastOutcome, text: options.client.appendSetAsideNote(lastOutcome.text) };
 }
 
 /** The progress of one attempt. */
@@ -126,7 +130,7 @@ type Attempt = {
   hasEnded: boolean;
 };
 
-async function* streamArchive(options: SendOptions, attempt: Attempt): AsyncGenerator<Buffer> {
+async function* streamArchive(options: SendArchiveOptions, attempt: Attempt): AsyncGenerator<Buffer> {
   const stream = await options.archive.open();
   for await (const chunk of stream as AsyncIterable<Buffer>) {
     if (attempt.hasEnded) return;
@@ -163,13 +167,13 @@ function findExceededLimit(
   };
 }
 
-function toResponseOutcome(response: ConsulAnswer, attempt: Attempt): Outcome {
+function toResponseOutcome(response: ConsulTextResponse, attempt: Attempt): SendArchiveOutcome {
   const consulStatus = response.status;
   if (consulStatus === 200) {
     return { state: "succeeded", text: "Consul responded with 200.", consulStatus };
   }
   if (!attempt.started) {
-    const text = `${ensureFullStop(fromAnswer(response).userMessage)} Nothing was sent to Consul.`;
+    const text = `${ensureFullStop(toConsulResponseError(response).userMessage)} Nothing was sent to Consul.`;
     return { state: "refused", text, consulStatus };
   }
   const consulText = cleanText(response.text);
@@ -189,7 +193,7 @@ function toResponseOutcome(response: ConsulAnswer, attempt: Attempt): Outcome {
   };
 }
 
-function toInterruptedOutcome(error: unknown, attempt: Attempt): Outcome {
+function toInterruptedOutcome(error: unknown, attempt: Attempt): SendArchiveOutcome {
   const exceededLimit = findExceededLimit(attempt, !attempt.whole);
   const why =
     exceededLimit === null
@@ -204,14 +208,14 @@ function toInterruptedOutcome(error: unknown, attempt: Attempt): Outcome {
   };
 }
 
-function toNotSentOutcome(error: unknown, address: string, signal: AbortSignal): Outcome {
+function toNotSentOutcome(error: unknown, address: string, signal: AbortSignal): SendArchiveOutcome {
   if (signal.aborted) {
     const text = signal.reason instanceof Error ? signal.reason.message : "Cancelled.";
     return { state: "cancelled", text: `${text} Nothing was sent to Consul.`, consulStatus: null };
   }
   return {
     state: "failed",
-    text: `${fromFault(error, address).userMessage} Nothing was sent to Consul.`,
+    text: `${toConsulConnectionError(error, address).userMessage} Nothing was sent to Consul.`,
     consulStatus: null,
   };
 }

@@ -7,10 +7,10 @@ import { fetchArchive } from "#testing/consul-http.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { type ArchiveSource, assertUnchanged, sendArchive } from "./send-archive.ts";
+import { type ArchiveToSend, assertArchiveUnchanged, sendArchive } from "./send-archive.ts";
 
 const consul = prepareConsul();
-const sourceOf = (bytes: Buffer): ArchiveSource => ({
+const sourceOf = (bytes: Buffer): ArchiveToSend => ({
   bytes: bytes.length,
   sha256: createHash("sha256").update(bytes).digest("hex"),
   open: async () => Readable.from([Buffer.from(bytes)]),
@@ -21,7 +21,7 @@ it.each([
   ["archivE", /^archive_invalid/],
 ])("checking for changes when the archive contains %s gives %s", async (text, outcome) => {
   const archive = { ...sourceOf(Buffer.from("archive")), open: sourceOf(Buffer.from(text)).open };
-  expect(await refusal(assertUnchanged(archive, new AbortController().signal))).toMatch(outcome);
+  expect(await refusal(assertArchiveUnchanged(archive, new AbortController().signal))).toMatch(outcome);
 });
 
 it.each<[string, string, { fault?: Fault; isCancelled?: true; isUnrecorded?: true }]>([

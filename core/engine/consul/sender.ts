@@ -3,23 +3,23 @@ import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
 import { toBasicAuthHeader } from "#core/kernel/basic-auth.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { extractUrlSecrets, type Secrets } from "#core/kernel/foreign-text.ts";
+import { extractUrlSecrets, type SecretsToRedact } from "#core/kernel/foreign-text.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { noteOtherCa } from "#core/kernel/trust.ts";
 import { type ConsulAddress, parseConsulAddress } from "./address.ts";
-import { assertLiteral, type ConsulConnection } from "./connection.ts";
-import { fromFault } from "./errors.ts";
+import { assertIpLiteralAllowed, type ConsulConnection } from "./connection.ts";
+import { toConsulConnectionError } from "./errors.ts";
 import { findHeaderValue, toHeaderPairs } from "./headers.ts";
-import { redactAnswer } from "./redact-answer.ts";
+import { redactConsulResponse } from "./redact-answer.ts";
 import { redirectStatuses, redirectsMax, resolveRedirectUrl } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
 
-export type SendOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
+export type ConsulRequestOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */
   token?: string | undefined;
   headers?: Record<string, string>;
 };
-export type Answer = Dispatcher.ResponseData;
+export type RawConsulResponse = Dispatcher.ResponseData;
 
 const learnTimeoutMs = 10_000;
 
@@ -32,7 +32,7 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
   let transport = createTransport(connection, targets);
   const addresses = connection.addresses.map((text) => {
     const address = parseConsulAddress(text, connection.forceTls ?? false);
-    assertLiteral(address, targets);
+    assertIpLiteralAllowed(address, targets);
     return address;
   });
   /** The final URL of each address after redirects. */
@@ -57,20 +57,24 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
   }
 
   /** The secrets that are sent with a request, and have to be removed if the response repeats them. */
-  function collectSecrets(token: string | undefined): Secrets {
+  function collectSecrets(token: string | undefined): SecretsToRedact {
     const { httpAuth, proxies } = connection;
     const auth = httpAuth ?? "";
     const proxySecrets = [proxies?.http, proxies?.https].flatMap((proxy) => extractUrlSecrets(proxy ?? ""));
     return [token, connection.token, auth, auth.slice(auth.indexOf(":") + 1), ...proxySecrets];
   }
 
-  async function sendOnce(url: URL, address: ConsulAddress, options: SendOptions): Promise<Answer> {
+  async function sendOnce(
+    url: URL,
+    address: ConsulAddress,
+    options: ConsulRequestOptions,
+  ): Promise<RawConsulResponse> {
     await transport.assertAllowed(url, address);
     renew();
     const { token, headers, ...rest } = options;
     return request(url, {
       ...rest,
-      dispatcher: transport.dispatcherFor(url, address),
+      dispatcher: transport.getDispatcher(url, address),
       responseHeaders: "raw",
       headers: {
         // Without `identity`, Consul's handler compresses the archive a second time.
@@ -89,8 +93,8 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
   async function getFollowingRedirects(
     address: ConsulAddress,
     path: string,
-    options: SendOptions,
-  ): Promise<Answer> {
+    options: ConsulRequestOptions,
+  ): Promise<RawConsulResponse> {
     let url = new URL(`${address.base}${path}`);
     const requestedPath = url.href.slice(new URL(address.base).href.replace(/\/$/, "").length);
     for (let redirects = 0; ; redirects += 1) {
@@ -119,18 +123,19 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
     addresses,
     resolve: (address: ConsulAddress) => transport.resolve(address),
     /** Removes credentials from a response, because gateways repeat requests on their pages. */
-    clean: (text: string, token: string | undefined) => redactAnswer(text, collectSecrets(token)),
+    redactCredentials: (text: string, token: string | undefined) =>
+      redactConsulResponse(text, collectSecrets(token)),
 
     /** @throws AppError that names the address, when no answer came. */
     async get(
       address: ConsulAddress,
       path: string,
-      options: Omit<SendOptions, "method" | "body">,
-    ): Promise<Answer> {
+      options: Omit<ConsulRequestOptions, "method" | "body">,
+    ): Promise<RawConsulResponse> {
       try {
         return await getFollowingRedirects(address, path, { ...options, method: "GET" });
       } catch (error) {
-        throw toFailure(error, options.signal, describeAddress(address));
+        throw toConsulRequestError(error, options.signal, describeAddress(address));
       }
     },
 
@@ -139,7 +144,11 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
      * into a GET, as for `consul`, or need the body a second time. Rejects with the original error, which shows how far
      * the request came.
      */
-    async send(address: ConsulAddress, path: string, options: SendOptions): Promise<Answer> {
+    async send(
+      address: ConsulAddress,
+      path: string,
+      options: ConsulRequestOptions,
+    ): Promise<RawConsulResponse> {
       if (!redirectedUrls.has(address)) {
         const signal = AbortSignal.timeout(learnTimeoutMs);
         const response = await getFollowingRedirects(address, "/v1/status/leader", { method: "GET", signal });
@@ -155,16 +164,16 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
 
   /** Includes the proxy, because it can be the one that doesn't respond. */
   function describeAddress(address: ConsulAddress): string {
-    const proxy = transport.proxyFor(new URL(address.base), address);
+    const proxy = transport.findProxy(new URL(address.base), address);
     return proxy === null ? address.text : `${address.text} (through the proxy ${proxy.origin})`;
   }
 }
 
 /** Converts a network error. If our own code aborted the request, returns its reason instead. */
-export function toFailure(error: unknown, signal: unknown, addressText: string): AppError {
+export function toConsulRequestError(error: unknown, signal: unknown, addressText: string): AppError {
   if (isAppError(error)) return error;
   if (signal instanceof AbortSignal && signal.aborted && isAppError(signal.reason)) return signal.reason;
-  return fromFault(error, addressText);
+  return toConsulConnectionError(error, addressText);
 }
 
 const parameter = "nocache=";

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { FreshAnswer } from "./client-types.ts";
+import type { ConsulJsonResponse } from "./client-types.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
 
 /** Sends a GET to one address, with a timeout of a few seconds. */
-export type AskAddress = (path: string) => Promise<FreshAnswer>;
+export type AddressQuery = (path: string) => Promise<ConsulJsonResponse>;
 export const statusTimeoutMs = 3_000;
 
 /** What one address says about a datacenter. A client agent forwards the questions to any server. */
@@ -31,7 +31,7 @@ type AgentSelf = z.infer<typeof agentSelf>;
 
 /** These two endpoints need neither a token nor a leader. @param query such as `?dc=dc1` */
 export async function readRaftStatus(
-  queryAddress: AskAddress,
+  queryAddress: AddressQuery,
   query: string,
 ): Promise<Pick<ServerStatus, "peers" | "hasLeader">> {
   const [peers, leader] = await Promise.all([
@@ -42,7 +42,10 @@ export async function readRaftStatus(
 }
 
 /** @throws AppError if no server runs behind the address. */
-export async function readServerStatus(queryAddress: AskAddress, datacenter: string): Promise<ServerStatus> {
+export async function readServerStatus(
+  queryAddress: AddressQuery,
+  datacenter: string,
+): Promise<ServerStatus> {
   const query = `?dc=${encodeURIComponent(datacenter)}`;
   const staleRead = queryAddress(`/v1/catalog/service/consul${query}&stale`).then(
     ({ lastContactMs }) => ({ lastContactMs, needsLeader: false }),

@@ -4,19 +4,19 @@ import { explainRefusal } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
 import { type createAddressOrder, createNoAddressError, pickMoreUsefulError } from "./address-order.ts";
 import { bodyBufferBytes, createRefusalReader } from "./answer-bodies.ts";
-import type { RestoreRequest, SnapshotAnswer, SnapshotRequest } from "./client-types.ts";
+import type { ConsulRestoreRequest, ConsulSnapshotResponse, SnapshotRequest } from "./client-types.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
+import type { ConsulTextResponse } from "./gateway-answers.ts";
 import { type HeaderPair, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
-import { isBeforeWork, isNeverSent } from "./no-work.ts";
+import { isRefusedBeforeWork, isNeverSent } from "./no-work.ts";
 import { RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
-import { type Answer, type createSender, toFailure } from "./sender.ts";
-import type { AskAddress } from "./server-status.ts";
+import { type RawConsulResponse, type createSender, toConsulRequestError } from "./sender.ts";
+import type { AddressQuery } from "./server-status.ts";
 import { explainRestart, isAboutOneServer, orderForStaleSnapshot } from "./snapshot-sources.ts";
 
 type SnapshotOrRefusal =
-  | { snapshot: SnapshotAnswer; refusal?: never }
-  | { snapshot?: never; refusal: ConsulAnswer };
+  | { snapshot: ConsulSnapshotResponse; refusal?: never }
+  | { snapshot?: never; refusal: ConsulTextResponse };
 
 const buildSnapshotPath = (request: SnapshotRequest): string =>
   `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
@@ -27,11 +27,14 @@ export function createSnapshotEndpoint(deps: {
   addressOrder: ReturnType<typeof createAddressOrder>;
   /** Whether an address responds within a few seconds. */
   isResponding: (address: ConsulAddress) => Promise<boolean>;
-  createAddressQuery: (address: ConsulAddress, token: string | undefined) => AskAddress;
+  createAddressQuery: (address: ConsulAddress, token: string | undefined) => AddressQuery;
 }) {
   const { sender, addressOrder, isResponding, createAddressQuery } = deps;
   const { readRefusal } = createRefusalReader(sender);
-  const readSnapshotRefusal = async (response: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
+  const readSnapshotRefusal = async (
+    response: RawConsulResponse,
+    token: string | undefined,
+  ): Promise<ConsulTextResponse> => ({
     ...(await readRefusal(response, token)),
     isSnapshot: true,
   });
@@ -42,8 +45,8 @@ export function createSnapshotEndpoint(deps: {
     datacenter,
     token,
   }: SnapshotRequest): Promise<ConsulAddress[]> {
-    const inUse = stale ? addressOrder.inUse() : addressOrder.inOrder(datacenter);
-    const candidateAddresses = address === undefined ? inUse : addressOrder.only(address);
+    const inUse = stale ? addressOrder.listInUse() : addressOrder.listInOrder(datacenter);
+    const candidateAddresses = address === undefined ? inUse : addressOrder.selectAddress(address);
     const resolved = (await Promise.all(candidateAddresses.map(sender.resolve))).flat();
     if (!stale) return resolved;
     const ordered = await orderForStaleSnapshot(
@@ -52,14 +55,19 @@ export function createSnapshotEndpoint(deps: {
       datacenter,
     );
     // If this snapshot never starts, `explainSnapshotNotStarted` asks the datacenter's first address why.
-    if (address === undefined && ordered[0] !== undefined) addressOrder.answered(datacenter, ordered[0].text);
+    if (address === undefined && ordered[0] !== undefined)
+      addressOrder.recordResponder(datacenter, ordered[0].text);
     return ordered;
   }
 
-  async function toSnapshotFailure(refusal: ConsulAnswer, address: ConsulAddress, request: SnapshotRequest) {
+  async function toSnapshotFailure(
+    refusal: ConsulTextResponse,
+    address: ConsulAddress,
+    request: SnapshotRequest,
+  ) {
     const ask = createAddressQuery(address, request.token);
     const failure = await explainRefusal(refusal, ask, buildSnapshotPath(request));
-    const mayTryNext = isBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
+    const mayTryNext = isRefusedBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
     if (!mayTryNext || !request.stale || failure instanceof RateLimitError) return { failure, mayTryNext };
     return {
       failure: await explainRestart(failure, ask, request.datacenter),
@@ -67,7 +75,7 @@ export function createSnapshotEndpoint(deps: {
     };
   }
 
-  async function requestFromEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
+  async function requestFromEachAddress(request: SnapshotRequest): Promise<ConsulSnapshotResponse> {
     const path = buildSnapshotPath(request);
     const requestOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
       const startedAt = performance.now();
@@ -79,7 +87,7 @@ export function createSnapshotEndpoint(deps: {
         signal: request.signal,
       });
       if (response.statusCode !== 200) return { refusal: await readSnapshotRefusal(response, request.token) };
-      const clean = (text: string) => sender.clean(text, request.token);
+      const clean = (text: string) => sender.redactCredentials(text, request.token);
       return { snapshot: toSnapshot(response, address, path, { startedAt, clean }) };
     };
     let lastFailure: AppError | null = null;
@@ -89,14 +97,14 @@ export function createSnapshotEndpoint(deps: {
       try {
         const { snapshot, refusal } = await retryIfOvertaken(() => requestOnce(address), request.signal);
         if (snapshot !== undefined) {
-          if (request.address === undefined) addressOrder.answered(request.datacenter, address.text);
+          if (request.address === undefined) addressOrder.recordResponder(request.datacenter, address.text);
           return snapshot;
         }
         const { failure, mayTryNext } = await toSnapshotFailure(refusal, address, request);
         lastFailure = pickMoreUsefulError(lastFailure, failure);
         if (!mayTryNext) break;
       } catch (error) {
-        const failure = toFailure(error, request.signal, address.text);
+        const failure = toConsulRequestError(error, request.signal, address.text);
         // Consul may have started this snapshot. An earlier address's RateLimitError would make the caller request it again.
         if (lastFailure instanceof RateLimitError && !isNeverSent(error)) throw failure;
         lastFailure = pickMoreUsefulError(lastFailure, failure);
@@ -104,7 +112,7 @@ export function createSnapshotEndpoint(deps: {
       }
     }
     const failure = lastFailure ?? createNoAddressError();
-    throw request.address === undefined ? addressOrder.explain(failure) : failure;
+    throw request.address === undefined ? addressOrder.explainFailure(failure) : failure;
   }
 
   return {
@@ -120,8 +128,8 @@ export function createSnapshotEndpoint(deps: {
      * there was none, rejects with the original error: its meaning depends on how much of the body was sent, which only
      * the caller knows.
      */
-    putSnapshot: async (request: RestoreRequest, addressText: string): Promise<ConsulAnswer> => {
-      const [address] = addressOrder.only(addressText);
+    putSnapshot: async (request: ConsulRestoreRequest, addressText: string): Promise<ConsulTextResponse> => {
+      const [address] = addressOrder.selectAddress(addressText);
       if (address === undefined) throw createNoAddressError();
       const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}`;
       const response = await sender.send(address, path, {
@@ -144,11 +152,11 @@ export function createSnapshotEndpoint(deps: {
 }
 
 function toSnapshot(
-  response: Answer,
+  response: RawConsulResponse,
   address: ConsulAddress,
   path: string,
   { startedAt, clean }: { startedAt: number; clean: (text: string) => string },
-): SnapshotAnswer {
+): ConsulSnapshotResponse {
   // A gateway's cookie gives access to its session, and all users who see the snapshot see its headers.
   const headers = toHeaderPairs(response).map(([name, value]): HeaderPair => {
     return [name, name.toLowerCase() === "set-cookie" ? "[redacted]" : clean(value)];
@@ -172,7 +180,7 @@ const triesMax = 4;
 const longestPauseMs = 600;
 
 /** Retries while parallel snapshots get in the way. Returns the last response in any case. */
-async function retryIfOvertaken<Outcome extends { refusal?: ConsulAnswer }>(
+async function retryIfOvertaken<Outcome extends { refusal?: ConsulTextResponse }>(
   ask: () => Promise<Outcome>,
   signal: AbortSignal,
 ): Promise<Outcome> {

@@ -1,7 +1,7 @@
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import type { ConsulAddress } from "./address.ts";
 import { hasConsulErrorText } from "./consul-texts.ts";
-import { type AskAddress, readServerStatus, restartedText } from "./server-status.ts";
+import { type AddressQuery, readServerStatus, restartedText } from "./server-status.ts";
 
 /**
  * Orders the addresses for a stale snapshot. The first one that responds is used, so users can spare the leader by saving
@@ -10,7 +10,7 @@ import { type AskAddress, readServerStatus, restartedText } from "./server-statu
  */
 export async function orderForStaleSnapshot(
   addresses: ConsulAddress[],
-  createAddressQuery: (address: ConsulAddress) => AskAddress,
+  createAddressQuery: (address: ConsulAddress) => AddressQuery,
   datacenter: string,
 ): Promise<ConsulAddress[]> {
   if (addresses.length < 2) return addresses;
@@ -26,7 +26,7 @@ export async function orderForStaleSnapshot(
 
 async function orderByFetchedIndex(
   addresses: ConsulAddress[],
-  createAddressQuery: (address: ConsulAddress) => AskAddress,
+  createAddressQuery: (address: ConsulAddress) => AddressQuery,
   datacenter: string,
 ): Promise<ConsulAddress[]> {
   const ranked = await Promise.all(
@@ -47,7 +47,7 @@ export const isAboutOneServer = (failure: AppError, isStale: boolean): boolean =
 /** If a restarted server refuses a stale snapshot, neither another token nor another attempt helps. */
 export async function explainRestart(
   failure: AppError,
-  queryAddress: AskAddress,
+  queryAddress: AddressQuery,
   datacenter: string,
 ): Promise<AppError> {
   const status = await readServerStatus(queryAddress, datacenter).catch(nullIfExpected);

@@ -1,7 +1,7 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { ConsulClient } from "./client.ts";
-import { fromAnswer, isClosed } from "./errors.ts";
+import { toConsulResponseError, isConnectionClosedError } from "./errors.ts";
 import { extractHtmlTitle } from "./server-text.ts";
 import {
   describeHowToRaiseLimit,
@@ -29,32 +29,32 @@ export function createTransfer(client: ConsulClient, response: SnapshotAnswer, t
   let tookMs = 0;
 
   /** @returns null if the agent's limit isn't the reason. */
-  async function cutByLimit(cause?: unknown): Promise<AppError | null> {
+  async function findTimeLimitError(cause?: unknown): Promise<AppError | null> {
     const writeMs = (await limits)?.writeMs;
     return isPastLimit(tookMs, writeMs) ? createTimeLimitError(address, tookMs, writeMs, cause) : null;
   }
 
-  async function* bytes(): AsyncGenerator<Buffer> {
+  async function* streamBytes(): AsyncGenerator<Buffer> {
     let isFirst = true;
     try {
       for await (const chunk of response.body as AsyncIterable<Buffer>) {
-        if (isFirst) assertNotHtmlPage(response, chunk, (text) => client.withoutSecrets(text, token));
+        if (isFirst) assertNotHtmlPage(response, chunk, (text) => client.redactCredentials(text, token));
         isFirst = false;
         yield chunk;
       }
     } catch (error) {
       if (isAppError(error)) throw error;
       tookMs = performance.now() - startedMs;
-      throw (await cutByLimit(error)) ?? createInterruptedError(address, error);
+      throw (await findTimeLimitError(error)) ?? createInterruptedError(address, error);
     }
     tookMs = performance.now() - startedMs;
   }
 
   return {
-    bytes,
-    cutByLimit,
+    streamBytes,
+    findTimeLimitError,
     /** The duration and the time limit of the transfer. Call it after the last byte. */
-    facts: async () => {
+    readTransferFacts: async () => {
       const writeMs = (await limits)?.writeMs ?? null;
       return {
         transferMs: Math.round(tookMs),
@@ -73,7 +73,7 @@ function assertNotHtmlPage(
   const text = start.subarray(0, pageBytesMax).toString("utf8");
   if (extractHtmlTitle(text) === null) return;
   const server = headers.find(([name]) => name.toLowerCase() === "server")?.[1];
-  throw fromAnswer({ status, text: clean(text), server, isSnapshot: true });
+  throw toConsulResponseError({ status, text: clean(text), server, isSnapshot: true });
 }
 
 /** Errors of the stream contain the address, like errors of the connection. */
@@ -103,13 +103,13 @@ const refusedWithinMs = 5_000;
  * the connection ends in the meantime, that looks like a refused connection.
  * @returns the original error, unless more is known.
  */
-export async function explainSilence(
+export async function explainSnapshotNotStarted(
   client: ConsulClient,
   failure: unknown,
   request: { datacenter: string; address: string | undefined; token: string | undefined; elapsedMs: number },
 ): Promise<unknown> {
   const { elapsedMs, token } = request;
-  const address = request.address ?? client.addressesInOrder(request.datacenter)[0];
+  const address = request.address ?? client.listAddressesInOrder(request.datacenter)[0];
   const isSilence =
     isAppError(failure) &&
     (failure.code === "consul_unreachable" || failure.code === "consul_tls") &&
@@ -117,7 +117,7 @@ export async function explainSilence(
   if (!isSilence || address === undefined || elapsedMs < refusedWithinMs) return failure;
   const writeMs = (await readTransferLimits(client, { address, token }))?.writeMs;
   if (isPastLimit(elapsedMs, writeMs)) return createTimeLimitError(address, elapsedMs, writeMs, failure);
-  if (!isClosed(failure.cause)) return failure;
+  if (!isConnectionClosedError(failure.cause)) return failure;
   return new AppError({
     code: "consul_unreachable",
     userMessage: `The connection to ${address} was closed after ${formatTransferDuration(elapsedMs)}, before the first byte of the snapshot. Consul sends nothing while it writes the archive. Either Consul was stopped, or a proxy in between timed out.`,

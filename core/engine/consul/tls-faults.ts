@@ -1,4 +1,4 @@
-import { readTlsFault, type TlsFault, type TlsProblem } from "#core/kernel/tls-faults.ts";
+import { diagnoseTlsFault, type TlsFault, type TlsProblem } from "#core/kernel/tls-faults.ts";
 
 /** How to fix a TLS error of a connection to Consul. */
 const help: Record<Exclude<TlsProblem, "other_name">, string> = {
@@ -27,7 +27,7 @@ export const closedAfterHandshake =
 
 /** @returns null if it isn't a TLS error. */
 export function describeConsulTlsFault(fault: TlsFault): string | null {
-  const diagnosis = readTlsFault(fault);
+  const diagnosis = diagnoseTlsFault(fault);
   if (diagnosis === null) return null;
   const { problem, what, names } = diagnosis;
   if (problem !== "other_name") return `${what}. ${help[problem]}`;

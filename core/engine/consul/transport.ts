@@ -26,22 +26,22 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
     dispatchers.set(name, dispatcher);
     return dispatcher;
   };
-  const proxyFor = (url: URL, { socketPath }: ConsulAddress) =>
+  const findProxy = (url: URL, { socketPath }: ConsulAddress) =>
     socketPath === null ? chooseProxy(url) : null;
 
   return {
-    proxyFor,
+    findProxy,
 
     /** One address for each IP address of a name. A proxy resolves names itself, so behind one, the name stays whole. */
     async resolve(address: ConsulAddress): Promise<ConsulAddress[]> {
       const url = new URL(address.base);
       const isName = address.socketPath === null && parseIpLiteral(url.hostname) === null;
       const ips =
-        isName && proxyFor(url, address) === null ? await resolveAllowedIps(url.hostname, targets) : [];
+        isName && findProxy(url, address) === null ? await resolveAllowedIps(url.hostname, targets) : [];
       return ips.length > 1 ? ips.map((ip) => ({ ...address, ip })) : [address];
     },
 
-    dispatcherFor(url: URL, address: ConsulAddress): Dispatcher {
+    getDispatcher(url: URL, address: ConsulAddress): Dispatcher {
       const { socketPath, ip } = address;
       const connect = connectOptions.consul(url);
       if (socketPath !== null)
@@ -50,7 +50,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
           `unix:${socketPath}`,
           () => new Agent({ ...pool, connect: { ...connect, socketPath } }),
         );
-      const proxy = proxyFor(url, address);
+      const proxy = findProxy(url, address);
       // A redirect can lead to another host.
       if (proxy === null && ip !== undefined && url.hostname === new URL(address.base).hostname)
         return getOrCreateDispatcher(
@@ -82,7 +82,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
      * @throws AppError if the policy refuses an address.
      */
     async assertAllowed(url: URL, address: ConsulAddress): Promise<void> {
-      const proxy = proxyFor(url, address);
+      const proxy = findProxy(url, address);
       if (proxy === null) return;
       for (const host of [proxy.hostname, url.hostname]) {
         const refusal = refusalsByHost.get(host) ?? lookUpHostRefusal(host, targets);

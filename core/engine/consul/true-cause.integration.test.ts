@@ -9,8 +9,8 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { createAuthority, type Issued, type IssuedBy } from "#testing/servers/certificates.ts";
 import { createConsulClient } from "./client.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { fromAnswer } from "./errors.ts";
-import { explainSilence } from "./snapshot-transfer.ts";
+import { toConsulResponseError } from "./errors.ts";
+import { explainSnapshotNotStarted } from "./snapshot-transfer.ts";
 
 /** The error shown for this address, with its code. */
 async function wordsOf(
@@ -109,7 +109,7 @@ describe("a 403 of Consul that isn't about the token", () => {
 
   it("a write from a network that may only read", async () => {
     const write = async (client: ReturnType<typeof createConsulClient>) => {
-      throw fromAnswer(await client.change("/v1/kv/a", { method: "PUT", body: "1" }));
+      throw toConsulResponseError(await client.change("/v1/kv/a", { method: "PUT", body: "1" }));
     };
     expect(await wordsOf(plain(), management(), write)).toMatch(
       /^consul_error: Access is restricted\. .*http_config\.allow_write_http_from/,
@@ -252,7 +252,7 @@ describe("a gateway in front of Consul", () => {
       const asked = client.getSnapshot({ datacenter: "dc1", stale: false, ...limits, signal });
       const waited = { datacenter: "dc1", address: undefined, token: undefined, elapsedMs: 60_000 };
       await asked.catch(async (error: unknown) => {
-        throw await explainSilence(client, error, waited);
+        throw await explainSnapshotNotStarted(client, error, waited);
       });
     };
     expect(await wordsOf(address, {}, take)).toMatch(

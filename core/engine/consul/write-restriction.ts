@@ -13,7 +13,7 @@ import { statusTimeoutMs } from "./server-status.ts";
 export async function findWriteRestriction(
   client: ConsulClient,
   { datacenter, token }: { datacenter: string; token?: string | undefined },
-  addresses: readonly string[] = client.addressesInOrder(datacenter),
+  addresses: readonly string[] = client.listAddressesInOrder(datacenter),
 ): Promise<{ title: string; detail: string; todo: string } | null> {
   const path = `/v1/txn?stale&dc=${encodeURIComponent(datacenter)}`;
   const request = { method: "PUT", body: "[]", token, timeoutMs: statusTimeoutMs } as const;

@@ -1,13 +1,13 @@
 import { stat } from "node:fs/promises";
 import { expect, it } from "vitest";
-import { createBreaks } from "./breaks.ts";
+import { createEventLoopBreaks } from "./breaks.ts";
 
 function blockFor(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
 it("a timer that is due runs between any two slow statements", async () => {
-  const letOthersRun = createBreaks();
+  const letOthersRun = createEventLoopBreaks();
   const events: string[] = [];
   // Like a request, the statements start from an I/O callback.
   await stat(".");

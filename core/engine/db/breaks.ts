@@ -7,7 +7,7 @@ const workMs = 10;
  * be served until its end.
  * @returns a function that waits for the next turn of the event loop if the current one has lasted too long
  */
-export function createBreaks(): () => Promise<void> | undefined {
+export function createEventLoopBreaks(): () => Promise<void> | undefined {
   let turn: { beganMs: number; end: Promise<void> } | null = null;
 
   function getOrStartTurn() {

@@ -3,9 +3,9 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/owner.ts";
-import { syncNow } from "#core/kernel/sync-folder.ts";
+import { flushToDiskSync } from "#core/kernel/sync-folder.ts";
 import { collapseToOneLine } from "./check.ts";
-import { isDamaged, openFault, toCauseMessage } from "./open-fault.ts";
+import { isSqliteDamaged, toFileOpenError, toCauseMessage } from "./open-fault.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 /**
@@ -31,12 +31,12 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
     closeSync(openSync(partial, "wx", 0o600));
     inheritFolderOwner(partial);
     db.prepare("VACUUM INTO ?").run(partial);
-    syncNow(partial);
+    flushToDiskSync(partial);
     renameSync(partial, to);
-    syncNow(path.dirname(to));
+    flushToDiskSync(path.dirname(to));
   } catch (cause) {
     rmSync(partial, { force: true });
-    if (!isDamaged(cause)) throw openFault(to, cause);
+    if (!isSqliteDamaged(cause)) throw toFileOpenError(to, cause);
     throw new AppError({
       code: "conflict",
       userMessage: `${db.name} is damaged and can't be copied (${toCauseMessage(cause)}). Restore a backup.`,
@@ -83,7 +83,7 @@ export function readSnapshotIdsFromCopy(copy: string): ReadonlySet<string> {
 }
 
 /** Reads a whole copy. `damage`: the first problem that SQLite finds. `installation`: the ID that its markers carry. */
-export function examineCopy(copy: string): { damage: string | null; installation: string | null } {
+export function examineDatabaseCopy(copy: string): { damage: string | null; installation: string | null } {
   // A read-only connection would leave its log files behind.
   const db = new Sqlite(copy, { fileMustExist: true });
   try {
@@ -93,7 +93,7 @@ export function examineCopy(copy: string): { damage: string | null; installation
     return { damage: null, installation: typeof id === "string" ? id : null };
   } catch (error) {
     const isNotOurs = error instanceof Sqlite.SqliteError && error.code === "SQLITE_ERROR";
-    if (!isDamaged(error) && !isNotOurs) throw openFault(copy, error);
+    if (!isSqliteDamaged(error) && !isNotOurs) throw toFileOpenError(copy, error);
     return { damage: toCauseMessage(error), installation: null };
   } finally {
     db.close();
@@ -101,7 +101,7 @@ export function examineCopy(copy: string): { damage: string | null; installation
 }
 
 /** Stores a setting for the next start with this copy. Does nothing for a database from before there were settings. */
-export function noteInCopy(copy: string, key: string, value: string): void {
+export function writeSettingToCopy(copy: string, key: string, value: string): void {
   const db = new Sqlite(copy, { fileMustExist: true });
   try {
     const hasSettings = db.prepare(`SELECT 1 FROM "sqlite_schema" WHERE "name" = 'Setting'`).get();

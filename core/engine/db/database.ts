@@ -7,7 +7,7 @@ import { type Prisma, PrismaClient } from "./generated/client.ts";
 import { addStatementCache } from "./kept-statements.ts";
 import { applyMigrations, assertMigrated } from "./migrations.ts";
 import { busyTimeoutMs } from "./once-unlocked.ts";
-import { createGate, gateStatements, gateTransactions } from "./one-at-a-time.ts";
+import { createTransactionGate, gateStatements, gateTransactions } from "./one-at-a-time.ts";
 import type { SqlDialect } from "./sql-dialect.ts";
 import { sqliteDialect } from "./sqlite-dialect.ts";
 
@@ -15,7 +15,7 @@ import { sqliteDialect } from "./sqlite-dialect.ts";
 export type Tx = Prisma.TransactionClient;
 export type TableName = Prisma.ModelName;
 /** The context for the `run` function of every operation. */
-export type ActContext = OperationContext<Tx>;
+export type OperationRunContext = OperationContext<Tx>;
 
 export type Database = {
   prisma: PrismaClient;
@@ -48,7 +48,7 @@ export async function openDatabase(options: {
   const migration = applyMigrations(options.file, options.migrationsFolder, options.assertKey);
   // The file contains encrypted tokens and password hashes, so only its owner may read it.
   makePrivateIfOwn(options.file);
-  const gate = createGate(options.onWritten);
+  const gate = createTransactionGate(options.onWritten);
   const adapter = gateTransactions(
     addStatementCache(new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: busyTimeoutMs })),
     gate,
@@ -68,7 +68,7 @@ export async function openDatabase(options: {
     prisma,
     dialect: sqliteDialect,
     transaction: (work) => prisma.$transaction(work),
-    isInTransaction: () => gate.current() === "transaction",
+    isInTransaction: () => gate.getCurrentTurnKind() === "transaction",
     migration,
     close: () => prisma.$disconnect(),
   };

@@ -3,13 +3,13 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import {
-  isKeyFileOf,
+  hasMatchingKeyFile,
   listOldKeyFiles,
   prepareKeyFile,
   resolveOldKeyFile,
   toKeyFilePath,
 } from "./key-file.ts";
-import { markOfKey } from "./key-mark.ts";
+import { computeMarkFromKey } from "./key-mark.ts";
 import { applyMigrations } from "./migrations.ts";
 
 const keyOf = (name: string) => name.padEnd(40, "-");
@@ -23,9 +23,9 @@ it.each([
   (inDatabase, inFile) => {
     const folder = folderWith({ "secret.key": keyOf("old") });
     prepareKeyFile(folder, { old: keyOf("old"), next: keyOf("next") });
-    expect(isKeyFileOf(folder, markOfKey(keyOf(inDatabase)))).toBe(inDatabase === inFile);
+    expect(hasMatchingKeyFile(folder, computeMarkFromKey(keyOf(inDatabase)))).toBe(inDatabase === inFile);
     expect(readFileSync(toKeyFilePath(folder), "utf8").trim()).toBe(keyOf(inFile));
-    expect(listOldKeyFiles(folder)).toEqual([resolveOldKeyFile(folder, markOfKey(keyOf("old")))]);
+    expect(listOldKeyFiles(folder)).toEqual([resolveOldKeyFile(folder, computeMarkFromKey(keyOf("old")))]);
   },
 );
 

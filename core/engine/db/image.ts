@@ -17,7 +17,7 @@ export type DatabaseImage = {
   lastEntry: number;
   read(from: number, to: number): Promise<Buffer>;
   /** The first problem that SQLite finds in the database, or null. */
-  damage(signal: AbortSignal): Promise<string | null>;
+  findDamage(signal: AbortSignal): Promise<string | null>;
 };
 
 /**
@@ -61,7 +61,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
     }
   }
 
-  async function damage(signal: AbortSignal): Promise<string | null> {
+  async function findDamage(signal: AbortSignal): Promise<string | null> {
     signal.throwIfAborted();
     const { fault, end } = checkDatabase(file, { isAwaited: true });
     signal.addEventListener("abort", end);
@@ -81,7 +81,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
           bytes: fstatSync(handle).size,
           keyMark: readSqliteKeyMark(reader),
           lastEntry: Number(reader.prepare(`SELECT "entry" FROM "AuditHead"`).pluck().get() ?? 0),
-          damage,
+          findDamage,
           async read(from, to) {
             const piece = Buffer.allocUnsafe(to - from);
             for (let filledBytes = 0; filledBytes < piece.length; ) {

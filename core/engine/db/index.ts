@@ -1,39 +1,45 @@
-export { createBreaks } from "./breaks.ts";
+export { createEventLoopBreaks } from "./breaks.ts";
 export { checkDatabase, describeDamagedDatabase, explainDamage } from "./check.ts";
 export {
   copyDatabase,
-  examineCopy,
-  noteInCopy,
+  examineDatabaseCopy,
+  writeSettingToCopy,
   readDatabaseCopyFacts,
   readSnapshotIdsFromCopy,
 } from "./copy.ts";
-export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
+export {
+  type OperationRunContext,
+  type Database,
+  openDatabase,
+  type TableName,
+  type Tx,
+} from "./database.ts";
 export { postgresqlMarkName, readDatabaseUrl, saveDatabaseUrl } from "./database-url.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
 export { readInPages } from "./in-pages.ts";
 export { lockInstance } from "./instance-lock.ts";
 export {
-  isKeyFileOf,
+  hasMatchingKeyFile,
   listOldKeyFiles,
-  markInFile,
+  readKeyFileMark,
   prepareKeyFile,
-  settleKeyFile,
+  finishKeyFileRotation,
   toKeyFilePath,
 } from "./key-file.ts";
-export { computeKeyMark, markOfKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
-export { openFault, toDatabaseFullError } from "./open-fault.ts";
+export { computeKeyMark, computeMarkFromKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
+export { toFileOpenError, toDatabaseFullError } from "./open-fault.ts";
 export { defineOperation } from "./operation.ts";
-export type { Source } from "./postgresql/connect.ts";
-export { type Contents, readContents } from "./postgresql/contents.ts";
+export type { PostgresqlSource } from "./postgresql/connect.ts";
+export { type PostgresqlContents, readPostgresqlContents } from "./postgresql/contents.ts";
 export { postgresqlDialect } from "./postgresql/dialect.ts";
 export { examinePostgresql } from "./postgresql/examine.ts";
 export { hashedNull } from "./postgresql/hashed-null.ts";
 export { readPostgresqlIdentity } from "./postgresql/identity.ts";
-export { holdLease, type Seen } from "./postgresql/lease.ts";
+export { holdLease, type ActiveInstanceStatus } from "./postgresql/lease.ts";
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
-export { checkPostgresql, openPostgresql } from "./postgresql/open.ts";
+export { assertCanTakeOverPostgresql, openPostgresql } from "./postgresql/open.ts";
 export { describeIgnoredParameters } from "./postgresql/parameters.ts";
 export { withSavepoint } from "./savepoint.ts";
 export { createSeenTime } from "./seen-time.ts";

@@ -1,7 +1,7 @@
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/owner.ts";
-import { isLocked, openFault } from "./open-fault.ts";
+import { isSqliteLocked, toFileOpenError } from "./open-fault.ts";
 
 /**
  * Stops a second process from using the same data folder: it would treat rows in progress as leftovers of a crash. The
@@ -21,7 +21,7 @@ export function lockInstance(file: string): () => void {
     db.exec("BEGIN EXCLUSIVE");
   } catch (cause) {
     db?.close();
-    if (!isLocked(cause)) throw openFault(file, cause);
+    if (!isSqliteLocked(cause)) throw toFileOpenError(file, cause);
     throw new AppError({
       code: "conflict",
       userMessage: `Another Snapkeep process is using this data folder (${file} is locked). Stop it first, or set SNAPKEEP_DATA to another folder.`,

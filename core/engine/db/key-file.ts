@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeF
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/owner.ts";
-import { syncNow } from "#core/kernel/sync-folder.ts";
-import { markOfKey } from "./key-mark.ts";
-import { openFault } from "./open-fault.ts";
+import { flushToDiskSync } from "#core/kernel/sync-folder.ts";
+import { computeMarkFromKey } from "./key-mark.ts";
+import { toFileOpenError } from "./open-fault.ts";
 
 export const toKeyFilePath = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 
@@ -22,9 +22,9 @@ export const resolveOldKeyFile = (dataFolder: string, mark: string): string =>
   `${resolveOldKeyPrefix(dataFolder)}${mark.slice(0, 8)}`;
 
 /** The mark of the key in a file; null if it can't be read. */
-export function markInFile(file: string): string | null {
+export function readKeyFileMark(file: string): string | null {
   try {
-    return markOfKey(readFileSync(file, "utf8").trim());
+    return computeMarkFromKey(readFileSync(file, "utf8").trim());
   } catch {
     return null;
   }
@@ -40,7 +40,7 @@ export function listOldKeyFiles(dataFolder: string): string[] {
 
 /** Saves the new key and a copy of the old one, before the database changes. @throws AppError */
 export function prepareKeyFile(dataFolder: string, keys: { old: string; next: string }): void {
-  writeKey(resolveOldKeyFile(dataFolder, markOfKey(keys.old)), keys.old);
+  writeKey(resolveOldKeyFile(dataFolder, computeMarkFromKey(keys.old)), keys.old);
   writeKey(resolveNextKeyFile(dataFolder), keys.next);
 }
 
@@ -49,16 +49,16 @@ export function prepareKeyFile(dataFolder: string, keys: { old: string; next: st
  * @param storedKeyMark the mark in the database
  * @throws AppError `storage_failed` with the command that does it.
  */
-export function settleKeyFile(dataFolder: string, storedKeyMark: string | null): void {
+export function finishKeyFileRotation(dataFolder: string, storedKeyMark: string | null): void {
   const next = resolveNextKeyFile(dataFolder);
   const file = resolveKeyFile(dataFolder);
-  if (storedKeyMark === null || markInFile(next) !== storedKeyMark) return;
+  if (storedKeyMark === null || readKeyFileMark(next) !== storedKeyMark) return;
   try {
     renameSync(next, file);
-    syncNow(path.dirname(file));
+    flushToDiskSync(path.dirname(file));
   } catch (cause) {
     // Another process has moved it.
-    if (markInFile(file) === storedKeyMark) return;
+    if (readKeyFileMark(file) === storedKeyMark) return;
     throw new AppError({
       code: "storage_failed",
       userMessage: `The instance key was rotated, but ${file} can't be replaced. Put the contents of ${next} into it, then delete ${next}.`,
@@ -71,18 +71,18 @@ export function settleKeyFile(dataFolder: string, storedKeyMark: string | null):
  * Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake. Finishes an
  * interrupted rotation first.
  */
-export function isKeyFileOf(dataFolder: string, storedKeyMark: string | null): boolean {
-  settleKeyFile(dataFolder, storedKeyMark);
-  return storedKeyMark !== null && markInFile(toKeyFilePath(dataFolder)) === storedKeyMark;
+export function hasMatchingKeyFile(dataFolder: string, storedKeyMark: string | null): boolean {
+  finishKeyFileRotation(dataFolder, storedKeyMark);
+  return storedKeyMark !== null && readKeyFileMark(toKeyFilePath(dataFolder)) === storedKeyMark;
 }
 
 function writeKey(file: string, key: string): void {
   try {
     writeFileSync(file, `${key}\n`, { mode: 0o600 });
     inheritFolderOwner(file);
-    syncNow(file);
-    syncNow(path.dirname(file));
+    flushToDiskSync(file);
+    flushToDiskSync(path.dirname(file));
   } catch (cause) {
-    throw openFault(file, cause);
+    throw toFileOpenError(file, cause);
   }
 }

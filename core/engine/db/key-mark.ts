@@ -13,4 +13,4 @@ export const writeKeyMark = ({ prisma }: Database, value: string): Promise<void>
 
 /** A fingerprint of the instance key, which the database stores. */
 export const computeKeyMark = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
-export const markOfKey = (key: string): string => computeKeyMark(createSecretBox(key));
+export const computeMarkFromKey = (key: string): string => computeKeyMark(createSecretBox(key));

@@ -4,7 +4,7 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { copyOpenDatabase } from "./copy.ts";
-import { isDamaged, openFault, toCauseMessage } from "./open-fault.ts";
+import { isSqliteDamaged, toFileOpenError, toCauseMessage } from "./open-fault.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 type Migration = { name: string; sql: string; checksum: string };
@@ -33,7 +33,11 @@ export function readMigrations(folder: string): Migration[] {
     });
 }
 
-export function assertKnown(applied: AppliedRow[], knownMigrations: Migration[], file: string): void {
+export function assertKnownMigrations(
+  applied: AppliedRow[],
+  knownMigrations: Migration[],
+  file: string,
+): void {
   const names = new Map(knownMigrations.map((migration) => [migration.name, migration]));
   for (const row of applied) {
     const migration = names.get(row.migration_name);
@@ -93,7 +97,7 @@ export function applyMigrations(
         `SELECT migration_name, checksum FROM "_prisma_migrations" WHERE rolled_back_at IS NULL ORDER BY migration_name`,
       )
       .all();
-    assertKnown(applied, knownMigrations, file);
+    assertKnownMigrations(applied, knownMigrations, file);
     const appliedNames = new Set(applied.map((row) => row.migration_name));
     const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
     if (pending.length === 0) return { applied: [], copy: null };
@@ -112,7 +116,7 @@ function prepareForMigrations(db: Sqlite.Database, file: string): void {
     db.pragma("synchronous = FULL");
     db.exec(migrationsTable);
   } catch (cause) {
-    if (!isDamaged(cause)) throw openFault(file, cause);
+    if (!isSqliteDamaged(cause)) throw toFileOpenError(file, cause);
     throw new AppError({
       code: "conflict",
       userMessage: `${file} is damaged or isn't a Snapkeep database (${toCauseMessage(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,

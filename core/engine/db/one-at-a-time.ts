@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import { noteProgress } from "#core/kernel/round-state.ts";
-import { createBreaks } from "./breaks.ts";
+import { createEventLoopBreaks } from "./breaks.ts";
 import type { Prisma, PrismaClient } from "./generated/client.ts";
 import { retryWhileLocked } from "./once-unlocked.ts";
 import { findWrittenTable } from "./written-table.ts";
@@ -30,10 +30,10 @@ const turns = new AsyncLocalStorage<Turn>();
  * undo them, too. This gate makes them wait until its end, unless they belong to the transaction.
  * @param onWritten gets the names of the written tables after the commit
  */
-export function createGate(onWritten: (tables: ReadonlySet<string>) => void = () => undefined) {
+export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) => void = () => undefined) {
   const gate = Symbol("gate");
   let tail: Promise<void> = Promise.resolve();
-  const letOthersRun = createBreaks();
+  const letOthersRun = createEventLoopBreaks();
 
   function acquire(): Promise<() => void> {
     const previousTurn = tail;
@@ -48,13 +48,13 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
     const turn = turns.getStore();
     return turn?.gate === gate ? turn : null;
   };
-  const current = () => {
+  const getCurrentTurnKind = () => {
     const turn = findOwnTurn();
     return turn?.open === true ? turn.kind : null;
   };
 
   /** Runs `work`. Everything it starts belongs to the same turn until it ends. */
-  async function within<T>(
+  async function runInTurn<T>(
     kind: Turn["kind"],
     work: () => Promise<T>,
     written: Set<string> = new Set(),
@@ -75,19 +75,20 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
 
   return {
     acquire,
-    current,
-    openTransaction: () => (current() === "transaction" ? (findOwnTurn()?.transaction ?? null) : null),
-    within,
-    tell: reportWritten,
+    getCurrentTurnKind,
+    getOpenTransaction: () =>
+      getCurrentTurnKind() === "transaction" ? (findOwnTurn()?.transaction ?? null) : null,
+    runInTurn,
+    reportWrittenTables: reportWritten,
     /** Records that the current turn has written to a table. */
-    note: (table: string) => void findOwnTurn()?.written.add(table),
+    recordWrittenTable: (table: string) => void findOwnTurn()?.written.add(table),
     /** Runs a statement: immediately inside a transaction, otherwise when it is its turn. */
-    async statement<T>(work: () => Promise<T>): Promise<T> {
-      if (current() !== null) return work();
+    async runStatement<T>(work: () => Promise<T>): Promise<T> {
+      if (getCurrentTurnKind() !== null) return work();
       const release = await acquire();
       const written = new Set<string>();
       try {
-        return await within("statement", work, written);
+        return await runInTurn("statement", work, written);
       } finally {
         release();
         reportWritten(written);
@@ -96,20 +97,20 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
   };
 }
 
-export type Gate = ReturnType<typeof createGate>;
+export type TransactionGate = ReturnType<typeof createTransactionGate>;
 
 /** Makes every transaction of a driver wait for the gate. */
-export function gateTransactions(factory: Factory, gate: Gate): Factory {
+export function gateTransactions(factory: Factory, gate: TransactionGate): Factory {
   const connect = factory.connect.bind(factory);
   factory.connect = async () => guardAdapter(await connect(), gate);
   return factory;
 }
 
-function guardAdapter(adapter: Adapter, gate: Gate): Adapter {
+function guardAdapter(adapter: Adapter, gate: TransactionGate): Adapter {
   const startTransaction = startWithWriteLock(adapter);
   adapter.startTransaction = async (isolation) => {
     // Prisma creates transactions for some statements itself. Those already have their turn.
-    if (gate.current() !== null) return startTransaction.call(adapter, isolation);
+    if (gate.getCurrentTurnKind() !== null) return startTransaction.call(adapter, isolation);
     return retryWhileLocked(async () => {
       const release = await gate.acquire();
       try {
@@ -158,34 +159,34 @@ type TransactionOptions = Parameters<PrismaClient["$transaction"]>[1];
  * turn of the event loop, so a transaction's own query could look like one from outside, and the transaction would wait
  * for itself.
  */
-export function gateStatements(prisma: PrismaClient, gate: Gate): PrismaClient {
+export function gateStatements(prisma: PrismaClient, gate: TransactionGate): PrismaClient {
   const guarded = prisma.$extends({
     query: {
       $allOperations: ({ model, operation, args, query }) => {
         noteProgress();
         const table = findWrittenTable(model, operation, args);
         const run = () =>
-          gate.statement(async () => {
+          gate.runStatement(async () => {
             const result = await query(args);
-            if (table !== null) gate.note(table);
+            if (table !== null) gate.recordWrittenTable(table);
             return result;
           });
         // A transaction already has the lock, and part of it can't be repeated.
-        return gate.current() === null ? retryWhileLocked(run) : run();
+        return gate.getCurrentTurnKind() === null ? retryWhileLocked(run) : run();
       },
     },
   });
   const inTurns = guarded.$extends({
     client: {
       async $transaction<T>(work: Work<T>, options?: TransactionOptions): Promise<T> {
-        if (gate.current() !== null)
+        if (gate.getCurrentTurnKind() !== null)
           throw new Error("A transaction can't begin inside another; use the open one.");
         const written = new Set<string>();
         const result = await guarded.$transaction(
-          (tx) => gate.within("transaction", () => work(tx as Prisma.TransactionClient), written),
+          (tx) => gate.runInTurn("transaction", () => work(tx as Prisma.TransactionClient), written),
           options,
         );
-        gate.tell(written);
+        gate.reportWrittenTables(written);
         return result;
       },
     },

@@ -8,16 +8,17 @@ import { readProcessUserName } from "#core/kernel/owner.ts";
 const getSqliteCode = (cause: unknown): string =>
   cause instanceof Error && "code" in cause && typeof cause.code === "string" ? cause.code : "";
 
-export const isLocked = (cause: unknown): boolean => /^SQLITE_(BUSY|LOCKED)/.test(getSqliteCode(cause));
+export const isSqliteLocked = (cause: unknown): boolean => /^SQLITE_(BUSY|LOCKED)/.test(getSqliteCode(cause));
 
 /** Whether the data is damaged, as opposed to a problem with the disk or permissions. */
-export const isDamaged = (cause: unknown): boolean => /^SQLITE_(CORRUPT|NOTADB)/.test(getSqliteCode(cause));
+export const isSqliteDamaged = (cause: unknown): boolean =>
+  /^SQLITE_(CORRUPT|NOTADB)/.test(getSqliteCode(cause));
 
 export const toCauseMessage = (cause: unknown): string =>
   cause instanceof Error ? cause.message : String(cause);
 
 /** Explains why a file in the data folder can't be used, except for locks and damage. */
-export function openFault(file: string, cause: unknown): AppError {
+export function toFileOpenError(file: string, cause: unknown): AppError {
   if (isDiskFull(file, cause))
     return new AppError({
       code: "storage_full",

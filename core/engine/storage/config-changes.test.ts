@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { applyConfigChanges, type ConfigFields, hasSecret, toConfigFormFields } from "./config-changes.ts";
+import {
+  applyConfigChanges,
+  type DestinationFormFields,
+  hasDestinationSecret,
+  toConfigFormFields,
+} from "./config-changes.ts";
 import { parseDestinationAddress } from "./driver-address.ts";
 import { driverConfig } from "./driver-config.ts";
 
@@ -61,9 +66,9 @@ describe("a location with changed fields", () => {
   it("has a session token only with the keys that it came with", () => {
     const temporary = { ...bucket, sessionToken: "token" };
     expect(toConfigFormFields(temporary)).toEqual(toConfigFormFields(bucket));
-    expect(hasSecret({ sessionToken: "token" })).toBe(true);
+    expect(hasDestinationSecret({ sessionToken: "token" })).toBe(true);
     expect(applyConfigChanges(temporary, { prefix: "" })).toMatchObject({ sessionToken: "token" });
-    const others: ConfigFields[] = [
+    const others: DestinationFormFields[] = [
       { secretAccessKey: "new" },
       { accessKeyId: "AKIA2", secretAccessKey: "new" },
       { accessKeyId: "" },
@@ -87,15 +92,16 @@ describe("a location with changed fields", () => {
     });
   });
 
-  it.each<ConfigFields>([{ endpoint: "https://s3.example.org" }, { endpoint: "" }, { accessKeyId: "AKIA2" }])(
-    "needs the secret again for another endpoint or access key: %j",
-    (changes) => {
-      expect(() => applyConfigChanges(bucket, changes)).toThrow("Enter the secret again");
-      expect(applyConfigChanges(bucket, { ...changes, secretAccessKey: "new" })).toMatchObject({
-        secretAccessKey: "new",
-      });
-    },
-  );
+  it.each<DestinationFormFields>([
+    { endpoint: "https://s3.example.org" },
+    { endpoint: "" },
+    { accessKeyId: "AKIA2" },
+  ])("needs the secret again for another endpoint or access key: %j", (changes) => {
+    expect(() => applyConfigChanges(bucket, changes)).toThrow("Enter the secret again");
+    expect(applyConfigChanges(bucket, { ...changes, secretAccessKey: "new" })).toMatchObject({
+      secretAccessKey: "new",
+    });
+  });
 
   it("uses a stored key of Azure for no other account", () => {
     expect(() => applyConfigChanges(container, { account: "evil" })).toThrow("Enter the secret again");
@@ -121,7 +127,7 @@ it("knows which fields are secret", () => {
       ["key", ""],
       ["key", "a"],
       ["secretAccessKey", "a"],
-    ].map(([name = "", text = ""]) => hasSecret({ [name]: text })),
+    ].map(([name = "", text = ""]) => hasDestinationSecret({ [name]: text })),
   ).toEqual([false, false, true, true]);
 });
 

@@ -1,11 +1,11 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
+import { describeInputFault, tryParseInput } from "#core/kernel/input-words.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { type AzureAccess, readAccess } from "./azure/access.ts";
+import { type AzureAccess, parseAzureAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 
 /** The entered settings of a destination, by field name. */
-export type ConfigFields = Record<string, string>;
+export type DestinationFormFields = Record<string, string>;
 type AzureConfig = DriverConfig & { kind: "azure" };
 
 /** The field without which a destination can't be used. A session token belongs to its secret key. */
@@ -13,11 +13,11 @@ const secretFields = { folder: null, s3: "secretAccessKey", azure: "key" } as co
 const hiddenFields = ["secretAccessKey", "sessionToken", "key"];
 
 /** Whether the entered settings contain a value that is never shown again. */
-export const hasSecret = (fields: ConfigFields): boolean =>
+export const hasDestinationSecret = (fields: DestinationFormFields): boolean =>
   hiddenFields.some((name) => Boolean(fields[name]));
 
 /** The settings of a destination for a form, without its secrets. */
-export function toConfigFormFields(config: DriverConfig): ConfigFields {
+export function toConfigFormFields(config: DriverConfig): DestinationFormFields {
   const { kind, ...typed } = config.kind === "azure" ? normalizeAzureFields(config) : config;
   const visibleEntries = Object.entries(typed).filter(([name]) => !hiddenFields.includes(name));
   return Object.fromEntries(visibleEntries.map(([name, value]) => [name, String(value)]));
@@ -35,7 +35,7 @@ export function extractConfigSecrets(config: DriverConfig): Record<string, unkno
  *
  * @throws AppError `invalid_input` with the field.
  */
-export function applyConfigChanges(saved: DriverConfig, changes: ConfigFields): DriverConfig {
+export function applyConfigChanges(saved: DriverConfig, changes: DestinationFormFields): DriverConfig {
   const secret = secretFields[saved.kind];
   // A destination that now uses the host's credentials keeps no secret.
   const dropped = {
@@ -44,7 +44,7 @@ export function applyConfigChanges(saved: DriverConfig, changes: ConfigFields): 
     ...(changes.accessKeyId === undefined && !changes.secretAccessKey ? {} : { sessionToken: "" }),
   };
   const base = saved.kind === "azure" ? normalizeAzureFields(saved) : saved;
-  const parsed = readInput(driverConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
+  const parsed = tryParseInput(driverConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
   if (parsed.fault !== null)
     throw createInvalidFieldError(parsed.fault.path[0] ?? "place", describeInputFault(parsed.fault));
   const isKept = secret !== null && !changes[secret] && getConfigSecret(parsed.data) !== "";
@@ -78,18 +78,18 @@ const getConfigSecret = (config: DriverConfig): string => {
 function identifySecretRecipient(config: DriverConfig): string {
   if (config.kind === "folder") return "";
   if (config.kind === "s3") return `${config.accessKeyId} ${config.endpoint}`;
-  const access = readAccess(config);
+  const access = parseAzureAccess(config);
   return "problem" in access ? "" : access.endpoint;
 }
 
 /** The parts of an account can be entered in any field. This puts each into its own. */
 function normalizeAzureFields(config: AzureConfig): AzureConfig {
-  const access = readAccess(config);
+  const access = parseAzureAccess(config);
   if ("problem" in access) return { ...config, account: "", container: "" };
   const { container, accountKey, sas } = access;
   const tidy = { ...config, account: toAccountField(access), container, key: accountKey || sas };
   // With a custom address, only a connection string contains the account.
-  return "problem" in readAccess(tidy) ? { ...tidy, account: "", key: config.key } : tidy;
+  return "problem" in parseAzureAccess(tidy) ? { ...tidy, account: "", key: config.key } : tidy;
 }
 
 const toAccountField = ({ account, endpoint }: AzureAccess): string =>

@@ -3,15 +3,20 @@ import type { Readable } from "node:stream";
 export {
   applyConfigChanges,
   extractConfigSecrets,
-  hasSecret,
+  hasDestinationSecret,
   keepSavedAddressingStyle,
   toConfigFormFields,
 } from "./config-changes.ts";
-export { type DriverConfig, driverConfig, formatDestinationLocation, storedConfig } from "./driver-config.ts";
+export {
+  type DriverConfig,
+  driverConfig,
+  formatDestinationLocation,
+  parseStoredDriverConfig,
+} from "./driver-config.ts";
 export * from "./names.ts";
 
 /** Bytes `start` to `end`, both counted in, as in an HTTP range. */
-export type ByteRange = { start: number; end: number };
+export type ArchiveByteRange = { start: number; end: number };
 
 /** The files of an ID: the archive itself, and the index of its contents, which can be created again. */
 export type ArchivePart = "archive" | "contents";
@@ -54,9 +59,9 @@ export type ArchiveStore = {
   /** @returns null if the archive doesn't exist. `changedAtMs`: the last change of its file. */
   stat(id: string, part?: ArchivePart): Promise<{ bytes: number; changedAtMs: number } | null>;
   /** Opens the bytes of a range, or of all. Destroying the stream closes the file. */
-  open(id: string, range?: ByteRange, part?: ArchivePart): Promise<Readable>;
+  open(id: string, range?: ArchiveByteRange, part?: ArchivePart): Promise<Readable>;
   /** The bytes of a range at once. For short ranges, where a stream would take most of the time. */
-  read(id: string, range: ByteRange, part?: ArchivePart): Promise<Buffer>;
+  read(id: string, range: ArchiveByteRange, part?: ArchivePart): Promise<Buffer>;
   /** Removes the index of an archive's contents, which can be made again. */
   removeContents(id: string): Promise<void>;
   list(): Promise<string[]>;
@@ -66,12 +71,12 @@ export type ArchiveStore = {
    */
   removePartials(elsewhere?: ReadonlySet<string>): Promise<number>;
   /** null if the store doesn't know. */
-  freeBytes(): Promise<number | null>;
+  readFreeBytes(): Promise<number | null>;
   /** The size of the disk, or null if the store doesn't know. */
-  diskBytes(): Promise<number | null>;
+  readDiskBytes(): Promise<number | null>;
   /** The mark that distinguishes this store from an empty folder at the same path, or null if there is none. */
-  mark(): Promise<string | null>;
-  setMark(mark: string): Promise<void>;
+  readMark(): Promise<string | null>;
+  writeMark(mark: string): Promise<void>;
 };
 /**
  * A store that can also delete archives. Only `core/backup/deletion` has it for the archives of the history. Other stores,
@@ -95,7 +100,7 @@ export type Driver = {
    * Writes an object of exactly this size, and replaces an existing one. Destroys the source, however it ends.
    * @throws AppError `conflict` if the existing one is locked and objects have no versions.
    */
-  put(name: string, source: Readable, options: PutOptions): Promise<Stored>;
+  put(name: string, source: Readable, options: PutOptions): Promise<StoredObject>;
   /**
    * Opens an object, or returns null if there is none. With the version of `put`, opens exactly that one, even if it
    * was overwritten or hidden since.
@@ -107,7 +112,7 @@ export type Driver = {
    * @param canSkip without it, a folder that Snapkeep has no permission to read fails the list.
    * @throws AppError if the list is incomplete.
    */
-  list(start?: string, canSkip?: CanSkip): AsyncIterable<Listed>;
+  list(start?: string, canSkip?: CanSkipFolder): AsyncIterable<ListedObject>;
   /**
    * Extends the lock of an object. @returns the end of the lock according to the destination, or null if it has no
    * locks.
@@ -130,7 +135,7 @@ export type Driver = {
   close(): void;
 };
 /** Whether a list can do without an unreadable folder, such as the recycle bin of a share. Its name has no final slash. */
-export type CanSkip = (folder: string) => boolean | Promise<boolean>;
+export type CanSkipFolder = (folder: string) => boolean | Promise<boolean>;
 /** The result of `openDriver`. Only `core/backup/deletion` uses the parts that delete. */
 export type RemovableDriver = Driver & {
   /**
@@ -143,15 +148,15 @@ export type RemovableDriver = Driver & {
    * later.
    * @throws AppError also if the object doesn't have the lock of the settings.
    */
-  endTrial?(name: string, stored: Stored): Promise<void>;
+  endTrial?(name: string, stored: StoredObject): Promise<void>;
   /** Removes Snapkeep's own leftovers. @returns how many unfinished uploads there were. */
-  tidyUp?(leftovers: Leftovers): Promise<number>;
+  tidyUp?(leftovers: LeftoverCriteria): Promise<number>;
 };
 /**
  * What `tidyUp` removes. `isOwn`: whether the name is that of a Snapkeep copy. `before`: newer objects can still be in
  * use.
  */
-export type Leftovers = { isOwn: (name: string) => boolean; trialPrefix: string; before: Date };
+export type LeftoverCriteria = { isOwn: (name: string) => boolean; trialPrefix: string; before: Date };
 /**
  * `lock`: `none` for objects that are written again, `day` for a connection test, otherwise according to the settings.
  * `lockUntil`: how long the copy will certainly be kept, for destinations whose locks follow the retention rules.
@@ -159,7 +164,7 @@ export type Leftovers = { isOwn: (name: string) => boolean; trialPrefix: string;
 export type PutOptions = { bytes: number; lock?: "none" | "day"; lockUntil?: Date };
 /** `isFinal`: nobody can remove the lock, not even with a special permission. */
 export type DriverLock = { until: Date; isFinal: boolean };
-export type Stored = { version: string | null; lockedUntil: Date | null };
+export type StoredObject = { version: string | null; lockedUntil: Date | null };
 /** `isArchived`: its storage class can only be read after a request that takes hours. */
-export type Listed = { name: string; bytes: number; changedAt: Date; isArchived?: boolean };
-export type HiddenObject = Listed & { version: string };
+export type ListedObject = { name: string; bytes: number; changedAt: Date; isArchived?: boolean };
+export type HiddenObject = ListedObject & { version: string };

@@ -1,8 +1,8 @@
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
+import { describeInputFault, tryParseInput } from "#core/kernel/input-words.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatAccountForAddress, readAccess } from "./azure/access.ts";
+import { formatAccountForAddress, parseAzureAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 import { defaultPrefix } from "./names.ts";
 import { toListablePrefix } from "./s3/address.ts";
@@ -43,7 +43,7 @@ export function parseDestinationAddress(
     toListablePrefix(typed) === typed ? [toFolderPrefix(typed), typed] : [typed, toFolderPrefix(typed)];
   const prefixes = new Set(prefix === undefined ? meanings : [prefix]);
   const readings = [...prefixes].map((candidatePrefix) =>
-    readInput(driverConfig, { ...settings, prefix: candidatePrefix }),
+    tryParseInput(driverConfig, { ...settings, prefix: candidatePrefix }),
   );
   const configs = readings.filter((reading) => reading.fault === null).map(({ data }) => data);
   const fault = readings[0]?.fault;
@@ -85,6 +85,6 @@ function toAccountSettings(name: string, environment: Environment) {
 }
 
 function isAccountEndpoint(name: string, endpoint: string): boolean {
-  const access = readAccess({ account: endpoint, container: "any", key: "sig=any" });
+  const access = parseAzureAccess({ account: endpoint, container: "any", key: "sig=any" });
   return !("problem" in access) && formatAccountForAddress(access) === name;
 }

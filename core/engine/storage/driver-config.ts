@@ -2,7 +2,7 @@ import path from "node:path";
 import { z } from "zod";
 import { caFileSetting } from "#core/kernel/ca-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { readAccess } from "./azure/access.ts";
+import { parseAzureAccess } from "./azure/access.ts";
 import { addressingStyles, defaultPrefix } from "./names.ts";
 import { formatS3ServiceHost, inferLegacyAddressingStyle } from "./s3/address.ts";
 
@@ -87,7 +87,7 @@ export const driverConfig = z.discriminatedUnion("kind", [
       caFile: caFileSetting,
     })
     .superRefine((config, context) => {
-      const access = readAccess(config);
+      const access = parseAzureAccess(config);
       if ("problem" in access)
         context.addIssue({ code: "custom", path: [access.field], message: access.problem });
     }),
@@ -107,7 +107,7 @@ function withAddressingStyle(stored: unknown): unknown {
 }
 
 /** Parses stored settings, also from versions without addressing styles. */
-export const storedConfig = defineStoredJson(
+export const parseStoredDriverConfig = defineStoredJson(
   "the location of a destination",
   z.preprocess(withAddressingStyle, driverConfig),
 ).read;
@@ -120,7 +120,7 @@ export function formatDestinationLocation(config: DriverConfig): string {
     case "s3":
       return `s3://${config.bucket}/${config.prefix} at ${formatS3ServiceHost(config)}`;
     case "azure": {
-      const access = readAccess(config);
+      const access = parseAzureAccess(config);
       return "problem" in access ? access.problem : `${access.endpoint}/${access.container}/${config.prefix}`;
     }
     default:

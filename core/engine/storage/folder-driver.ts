@@ -4,7 +4,7 @@ import { lstat, readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
-import type { CanSkip, Listed, RemovableDriver } from "./contract.ts";
+import type { CanSkipFolder, ListedObject, RemovableDriver } from "./contract.ts";
 import { callsPerFolder, createFolderCalls, type FolderCalls } from "./folder-calls.ts";
 import { partialSuffix, readFolderFile, writeFolderFile } from "./folder-streams.ts";
 
@@ -126,8 +126,8 @@ async function statEntry(file: string): Promise<Stats | null> {
 async function* listFolder(
   calls: FolderCalls,
   root: string,
-  { isWanted, canSkip }: { isWanted: (name: string) => boolean; canSkip: CanSkip },
-): AsyncGenerator<Listed> {
+  { isWanted, canSkip }: { isWanted: (name: string) => boolean; canSkip: CanSkipFolder },
+): AsyncGenerator<ListedObject> {
   const skipIfDenied = (name: string) => async (error: unknown) => {
     if (isDenied(error) && (await canSkip(name))) return null;
     throw error;
@@ -140,7 +140,7 @@ async function* listFolder(
     stats: await calls.run(() => statEntry(path.join(root, name))).catch(skipIfDenied(name)),
   });
 
-  async function* walkFiles(entries: string[]): AsyncGenerator<Listed> {
+  async function* walkFiles(entries: string[]): AsyncGenerator<ListedObject> {
     // Only root can read lost+found, which the root of a file system has.
     const names = entries.filter((name) => name !== "lost+found" && isWanted(name)).sort();
     for (let at = 0; at < names.length; at += callsPerFolder)

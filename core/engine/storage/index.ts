@@ -2,15 +2,15 @@ export { decrypt } from "./age.ts";
 export type {
   ArchiveStore,
   ArchiveWriter,
-  ByteRange,
+  ArchiveByteRange,
   Driver,
   GrowingFile,
   HiddenObject,
-  Leftovers,
-  Listed,
+  LeftoverCriteria,
+  ListedObject,
   RemovableDriver,
   RemovableStore,
-  Stored,
+  StoredObject,
 } from "./contract.ts";
 export { type AddressOptions, parseDestinationAddress } from "./driver-address.ts";
 export { createEncryptingDriver, type DriverKeys, encryptedSuffix } from "./encrypting-driver.ts";
@@ -20,6 +20,6 @@ export {
   isNoResponse,
   resolveRealFolder,
 } from "./folder-calls.ts";
-export { openDriver, withOwnRegion } from "./open-driver.ts";
+export { openDriver, resolveBucketRegion } from "./open-driver.ts";
 export { createReadOnlyDriver } from "./read-only-driver.ts";
 export { toRestoreLocation } from "./restore-location.ts";

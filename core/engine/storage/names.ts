@@ -10,7 +10,7 @@ export const defaultPrefix = "snapkeep/";
 export const addressingStyles = ["auto", "virtual", "path"] as const;
 
 /** The permissions that a SAS needs, by the service's letters. */
-export const azureRights = [
+export const azureSasPermissions = [
   { letter: "r", word: "read" },
   { letter: "w", word: "write" },
   { letter: "d", word: "delete" },

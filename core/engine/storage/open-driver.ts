@@ -26,7 +26,10 @@ async function createDriver(config: DriverConfig, { targets, signal }: Connectio
 }
 
 /** For an address without a region, or with that of the new host: the settings with the bucket's own region. */
-export async function withOwnRegion(config: DriverConfig, targets: TargetPolicy): Promise<DriverConfig> {
+export async function resolveBucketRegion(
+  config: DriverConfig,
+  targets: TargetPolicy,
+): Promise<DriverConfig> {
   if (config.kind !== "s3") return config;
-  return { ...config, region: await (await import("./s3/region.ts")).findRegion(config, targets) };
+  return { ...config, region: await (await import("./s3/region.ts")).fetchBucketRegion(config, targets) };
 }

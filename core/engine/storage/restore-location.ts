@@ -1,5 +1,5 @@
 import { quoteForShell } from "#core/kernel/words.ts";
-import { formatAccountForAddress, readAccess } from "./azure/access.ts";
+import { formatAccountForAddress, parseAzureAccess } from "./azure/access.ts";
 import { toFolderPrefix } from "./driver-address.ts";
 import type { DriverConfig } from "./driver-config.ts";
 import { formatS3ServiceHost, resolveBucketAddress } from "./s3/address.ts";
@@ -65,7 +65,7 @@ function toBucketParts(config: DriverConfig & { kind: "s3" }): Parts {
 }
 
 function toContainerLocation(config: DriverConfig & { kind: "azure" }): RestoreLocation | null {
-  const access = readAccess(config);
+  const access = parseAzureAccess(config);
   if ("problem" in access) return null;
   const { endpoint, container } = access;
   const name = formatAccountForAddress(access);

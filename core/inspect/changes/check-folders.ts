@@ -40,6 +40,6 @@ export function createFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
 async function findPrefixesWithKeys({ kv }: ContentsIndex, folder: string): Promise<string[]> {
   const prefixes: string[] = [];
   for (const prefix of toWatchedPrefixes([folder]))
-    if ((await kv.stats(prefix)).keys > 0) prefixes.push(prefix);
+    if ((await kv.readTotals(prefix)).keys > 0) prefixes.push(prefix);
   return prefixes;
 }

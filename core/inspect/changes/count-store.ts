@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { defineStoredJson, parseTransientJson } from "#core/kernel/stored-json.ts";
@@ -117,7 +117,7 @@ export function createCountStore({ prisma, dialect }: Database) {
         return counts === null || sample === null ? [] : [{ dc, id: latestVerified[0], counts, sample }];
       });
     },
-    async readRecordCounts(id: string): Promise<RecordCounts | null> {
+    async readRecordCounts(id: string): Promise<LastingRecordCounts | null> {
       const row = await prisma.snapshotChange.findUnique({ where: { id }, select: { countsJson: true } });
       return storedCounts.readOr(row?.countsJson ?? null, null);
     },

@@ -1,4 +1,4 @@
-import type { Earlier, KeyPath } from "#core/engine/archive/changes/index.ts";
+import type { SnapshotBeforeRemoval, KeyPath } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -17,7 +17,7 @@ type SnapshotsBeforeDeletions = {
   /** null: its index can't be read. */
   openLatest: () => Promise<ContentsIndex | null>;
   /** Snapshots before a removal, newest first, with the removed folders and keys. */
-  earlier: readonly Earlier<Good>[];
+  earlier: readonly SnapshotBeforeRemoval<Good>[];
   /** False: there were too many. */
   isWhole: boolean;
 };

@@ -8,7 +8,7 @@ export async function listChildFolders({ kv }: ContentsIndex, prefix: string): P
   const folders: KvChild[] = [];
   let after: string | undefined;
   for (let page = 0; page < pagesMax; page += 1) {
-    const { items, next } = await kv.children(prefix, { limit: 1_000, after });
+    const { items, next } = await kv.listChildren(prefix, { limit: 1_000, after });
     folders.push(...items.filter(({ isFolder, path }) => isFolder && path.isUtf8));
     if (next === null) break;
     after = next;

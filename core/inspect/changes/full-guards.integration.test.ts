@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from "vitest";
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
@@ -8,7 +8,7 @@ import { createLossStore } from "./losses/store.ts";
 import { createUsualCounts, type UsualCounts } from "./usual-counts.ts";
 
 /** A snapshot by its age in days. Its ID ends in that age. */
-type Taken = { counts: RecordCounts; isDeleted?: true; isUpload?: true; removalId?: string };
+type Taken = { counts: LastingRecordCounts; isDeleted?: true; isUpload?: true; removalId?: string };
 type Row = {
   taken: Record<number, Taken>;
   /** The ages of the latest full snapshot, and of the latest one that doesn't even lack a few. */

@@ -1,4 +1,4 @@
-import type { ContentsIndex, KeyName, KvTotals } from "#core/engine/archive/contents-index/index.ts";
+import type { ContentsIndex, IndexedKeyName, KvTotals } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
@@ -8,7 +8,7 @@ import type { ChangeStore } from "./store.ts";
 
 export type Growth = ReturnType<typeof createGrowth>;
 /** The record type that takes the most space. `folder`: the deepest one with most of the keys' bytes. */
-export type Largest = { kind: RecordKind; count: number; percent: number; folder: KeyName | null };
+export type Largest = { kind: RecordKind; count: number; percent: number; folder: IndexedKeyName | null };
 type LatestSnapshot = Datacenter & { id: string; takenAt: string; archiveBytes: number | null };
 
 const depthMax = 4;
@@ -56,9 +56,12 @@ async function findLargestPart(index: ContentsIndex): Promise<Largest | null> {
   );
   if (kind !== "kv") return { kind, count, percent, folder: null };
   // The index only knows the values' bytes by folder, so each key gets an equal share of the rest.
-  const bytesPerKey = (bytes - (await index.kv.stats("")).valueBytes) / count;
+  const bytesPerKey = (bytes - (await index.kv.readTotals("")).valueBytes) / count;
   const hasMostBytes = ({ keys, valueBytes }: KvTotals) => valueBytes + keys * bytesPerKey > bytes / 2;
-  const findDominantFolder = async (folder: KeyName | null, depth: number): Promise<KeyName | null> => {
+  const findDominantFolder = async (
+    folder: IndexedKeyName | null,
+    depth: number,
+  ): Promise<IndexedKeyName | null> => {
     const childFolders = depth === depthMax ? [] : await listChildFolders(index, folder?.text ?? "");
     const dominantFolder = childFolders.find(hasMostBytes);
     return dominantFolder === undefined ? folder : findDominantFolder(dominantFolder.path, depth + 1);

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
@@ -45,7 +45,7 @@ export function createChangeService(
     async page(input: z.output<typeof changesInput>, reach: Reach): Promise<ChangesPage> {
       const { clusterId, datacenter, cursor, limit } = input;
       const filter = { clusterId, datacenter, reach, since: parseSince(input.since, clock.nowMs()) };
-      const changeRecords = await store.page(filter, readTimeCursor(cursor), limit);
+      const changeRecords = await store.page(filter, parseTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(changeRecords, limit, ({ takenAt }) => takenAt);
       const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter) };
       const dc = findSingleDatacenter(input, reach);

@@ -1,4 +1,4 @@
-import { type FoundMissing, findLastHolders } from "#core/engine/archive/changes/index.ts";
+import { type MissingKeySearch, findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { createAnswers } from "./answers.ts";
 import type { MissingKeys } from "./contract.ts";
@@ -9,7 +9,7 @@ const pathsMax = 100;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
 export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
-  const getCachedAnswer = createAnswers<FoundMissing<Good>>(({ isWhole }) => isWhole);
+  const getCachedAnswer = createAnswers<MissingKeySearch<Good>>(({ isWhole }) => isWhole);
   const findEarlierSnapshots = createEarlierSnapshots(deps);
 
   return async (filter: ChangeFilter & Datacenter): Promise<MissingKeys | null> => {
@@ -19,7 +19,7 @@ export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
     const question = [latest.id, ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths])];
     const lastHolders = await getCachedAnswer(question, async () => {
       const index = await openLatest();
-      return index && findLastHolders(index, earlier);
+      return index && findLastSnapshotsWithKeys(index, earlier);
     });
     if (lastHolders === null) return null;
     return {

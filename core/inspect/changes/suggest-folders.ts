@@ -52,7 +52,7 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
 
 /** The folders of the first two levels that lie beside one with most of the keys. */
 async function findOvershadowedFolders(index: ContentsIndex): Promise<Suggestion[]> {
-  const totals = await index.kv.stats("");
+  const totals = await index.kv.readTotals("");
   const hasMost = ({ keys }: KvChild): boolean => keys > totals.keys / 2;
   const topFolders = await listChildFolders(index, "");
   const largeFolder = topFolders.find(hasMost);

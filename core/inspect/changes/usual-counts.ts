@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
+import { countRecords, type LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
@@ -22,13 +22,13 @@ export type OwnWrites = {
   /** The latest restore that may have replaced all data. */
   restored: { id: string; snapshotId: string; at: Date } | null;
   /** Undone partial restores, with the maximum number of records that each removed. */
-  undone: readonly { at: Date; removed: RecordCounts }[];
+  undone: readonly { at: Date; removed: LastingRecordCounts }[];
   /** Partial restores that deleted up to `count` keys and config entries which their snapshot lacks. */
   deletions: readonly { at: Date; snapshotId: string; count: number }[];
 };
 
 /** A fleet that has come back without a restore was only scaled down, and can do that again. */
-const toScaledDownCounts = ({ lostCounts, counts }: StoredLoss): RecordCounts =>
+const toScaledDownCounts = ({ lostCounts, counts }: StoredLoss): LastingRecordCounts =>
   Object.fromEntries(
     lostCounts
       .filter(({ name }) => scaling.includes(name))
@@ -48,7 +48,7 @@ export function createUsualCounts(deps: {
   const { store, contents } = deps;
 
   /** Also works for an uploaded archive without a datacenter. Returns null if it can't be read any more. */
-  async function readRecordCounts(snapshotId: string): Promise<RecordCounts | null> {
+  async function readRecordCounts(snapshotId: string): Promise<LastingRecordCounts | null> {
     const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.earlyCountsOf(snapshotId);
     if (counts !== null) return counts;
     const index = await contents.openWhole(snapshotId, null).catch(() => null);
@@ -56,7 +56,7 @@ export function createUsualCounts(deps: {
   }
 
   /** The counts and explanations that give the usual counts at a time. The last explanation is that of `restoreId`, if there is one. */
-  async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
+  async function usualBefore(dc: Datacenter, at: Date, counts: LastingRecordCounts | null = null) {
     const { since } = getUsualPeriod(at);
     const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
@@ -94,7 +94,7 @@ export function createUsualCounts(deps: {
 
   async function findLatestWithUsualCounts(
     dc: Datacenter,
-    usual: RecordCounts,
+    usual: LastingRecordCounts,
     mayLackFew = false,
   ): Promise<string | null> {
     for await (const { id, counts } of store.kept(dc)) if (hasUsual(counts, usual, mayLackFew)) return id;

@@ -8,7 +8,7 @@ import {
   maskedInput,
   revealReason,
 } from "#core/inspect/contents/contract.ts";
-import { flag } from "#core/kernel/flag.ts";
+import { booleanInput } from "#core/kernel/flag.ts";
 import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
@@ -91,7 +91,7 @@ export const differencesInput = z.object({
   /** For keys, a prefix or a pattern. For other records, a text in the identity. */
   pattern: z.string().max(2_000).optional(),
   /** Include changes that Consul makes automatically, and records that were written again with the same content. */
-  churn: flag.default(false),
+  churn: booleanInput.default(false),
   cursor: z.string().max(4096).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),
 });

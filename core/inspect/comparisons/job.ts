@@ -1,7 +1,7 @@
 import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
-import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
+import { type ConsulPrimary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
-import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
@@ -25,7 +25,7 @@ export type LiveOptions = {
   token?: string | undefined;
   onOutline?: OnOutline;
   /** Gets the servers that wrote the snapshot of a live side. */
-  onServers?: (servers: Servers) => void;
+  onServers?: (servers: RaftServers) => void;
   /** Asked once both archives are there. If true, they are only compared when someone opens the comparison. */
   canWait?: () => boolean;
 };
@@ -69,7 +69,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
    * The primary datacenter of the live side. null if both sides are snapshots: replicated changes then count like all
    * others.
    */
-  async function fetchLivePrimary({ a, b }: ComparisonRequest["input"]): Promise<Primary | null> {
+  async function fetchLivePrimary({ a, b }: ComparisonRequest["input"]): Promise<ConsulPrimary | null> {
     const side = "clusterId" in a ? a : b;
     if (!("clusterId" in side)) return null;
     const client = await clusters.client(side.clusterId);

@@ -1,5 +1,9 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import { type CompareSummary, compareArchives, type Primary } from "#core/engine/archive/compare/index.ts";
+import {
+  type CompareSummary,
+  compareArchives,
+  type ReplicatingDatacenter,
+} from "#core/engine/archive/compare/index.ts";
 import {
   createDifferenceLines,
   type DifferenceSection,
@@ -12,7 +16,7 @@ export type RunOptions = {
   readonly id: string;
   readonly sides: readonly [StoredArchive, StoredArchive];
   /** The primary datacenter of a live side. */
-  readonly primary: Primary | null;
+  readonly primary: ReplicatingDatacenter | null;
   /** The store for the differences. */
   readonly results: ArchiveStore;
   readonly signal: AbortSignal;

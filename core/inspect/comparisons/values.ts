@@ -1,5 +1,5 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import { diffFields } from "#core/engine/archive/compare/index.ts";
+import { diffRecordFields } from "#core/engine/archive/compare/index.ts";
 import type { RecordFields, RecordKind } from "#core/engine/archive/index.ts";
 import { formatNamespace } from "#core/inspect/contents/contract.ts";
 import {
@@ -56,7 +56,7 @@ export function createValues(contents: ContentsService) {
       const after = await readRecordFields(b, identityNow);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this record." });
-      const differences = diffFields(before ?? {}, after ?? {}, { kind, identity });
+      const differences = diffRecordFields(before ?? {}, after ?? {}, { kind, identity });
       return { fields: differences.map(toFieldDifference) };
     },
   };

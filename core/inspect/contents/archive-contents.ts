@@ -2,14 +2,14 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
   ignoreDamagedIndex,
-  type KvEntry,
+  type IndexedKvEntry,
   openContentsIndex,
   parseKeyId,
   shortenLongKey,
 } from "#core/engine/archive/contents-index/index.ts";
 import {
   ArchiveFormatError,
-  decodeRecord,
+  decodeStateRecord,
   isKvRecord,
   type OtherRecord,
   readStateRange,
@@ -95,7 +95,7 @@ async function createIndex(
 }
 
 /** Reads the value of a key out of the archive. Null for nil. */
-export async function readValue(archive: StoredArchive, entry: KvEntry): Promise<Uint8Array | null> {
+export async function readValue(archive: StoredArchive, entry: IndexedKvEntry): Promise<Uint8Array | null> {
   const record = await readRecord(archive, entry);
   if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortenLongKey(record.key))) {
     throw createDamagedArchiveError("the index names another key at this offset");
@@ -121,7 +121,7 @@ async function readRecord(
     throw new AppError({ code: "too_large", userMessage: "This record is too large to display." });
   }
   try {
-    return decodeRecord(await readStateRange(await archive.store.open(archive.id), range));
+    return decodeStateRecord(await readStateRange(await archive.store.open(archive.id), range));
   } catch (error) {
     throw error instanceof ArchiveFormatError ? createDamagedArchiveError(error.message) : error;
   }

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { flag } from "#core/kernel/flag.ts";
+import { booleanInput } from "#core/kernel/flag.ts";
 import { folderCharsMax, reasonCharsMax, reasonCharsMin } from "./names.ts";
 
 export * from "./names.ts";
@@ -70,7 +70,7 @@ const pageInput = {
 };
 /** Pages always set it. */
 export const maskedInput = {
-  masked: flag
+  masked: booleanInput
     .default(false)
     .describe("Also redact the secrets that Snapkeep recognizes inside values and texts."),
 };

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { FieldDifference } from "#core/engine/archive/compare/index.ts";
+import type { ArchiveFieldDifference } from "#core/engine/archive/compare/index.ts";
 import { toPlainJson } from "#core/engine/archive/index.ts";
 import type { fieldDifference } from "./contract.ts";
 
@@ -8,7 +8,7 @@ export function toFieldDifference({
   before,
   after,
   churn,
-}: FieldDifference): z.infer<typeof fieldDifference> {
+}: ArchiveFieldDifference): z.infer<typeof fieldDifference> {
   return {
     path: path.reduce<string>((text, part) => text + toStep(part, text === ""), ""),
     ...(before !== undefined && { before: toPlainJson(before) }),

@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { describeMixedPartitions, exportKeys, importFault } from "#core/engine/archive/index.ts";
+import { describeMixedPartitions, exportKeys, findKvImportFault } from "#core/engine/archive/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
@@ -19,7 +19,7 @@ export function createFolderExport(
     const { kv } = await loadIndex(id);
     // Consul ignores a slash at the start, but a transaction can write keys that have one. Those are another folder.
     for (const folder of new Set([path, path.replace(/^\/(?=.)/, "")])) {
-      const { keys } = await kv.stats(folder);
+      const { keys } = await kv.readTotals(folder);
       if (keys > 0) return { archive, kv, folder, keys };
     }
     const userMessage = `This snapshot has no keys in the folder ${quoteName(path)}.`;
@@ -37,7 +37,7 @@ export function createFolderExport(
       for await (const entries of kv.scan(folder)) {
         for (const entry of entries.slice(0, remaining)) {
           partitions.add(entry.partition);
-          const fault = importFault(entry);
+          const fault = findKvImportFault(entry);
           if (fault !== null && leftOutCount++ < namedMax)
             faultTexts.push(describeKeyFault(Buffer.from(entry.key).toString("utf8"), fault));
         }

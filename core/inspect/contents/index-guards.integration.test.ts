@@ -2,8 +2,8 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import type { KvEntry } from "#core/engine/archive/contents-index/index.ts";
-import { verifyArchive } from "#core/engine/archive/index.ts";
+import type { IndexedKvEntry } from "#core/engine/archive/contents-index/index.ts";
+import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/data/archive-writer.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
@@ -18,17 +18,17 @@ const node: TestRecord = { type: 0, value: { Node: "a" } };
 async function storeRecord(record: TestRecord) {
   const content = writeArchive({ records: [record] });
   const folder = folderWith({ "s-1.snap": content });
-  const { digests } = await verifyArchive(Readable.from([content]));
+  const { digests } = await verifySnapshotArchive(Readable.from([content]));
   const offset = writeState({ records: [] }).length;
   const bytes = writeState({ records: [record] }).length - offset;
   return {
     archive: { id: "s-1", store: createLocalStore(folder), stateSha256: digests.stateSha256 ?? "" },
-    entry: { keyId: Buffer.from("a").toString("base64url"), offset, bytes } as KvEntry,
+    entry: { keyId: Buffer.from("a").toString("base64url"), offset, bytes } as IndexedKvEntry,
     damage: () => writeFileSync(path.join(folder, "s-1.snap"), content.subarray(0, -4)),
   };
 }
 
-it.each<[string, RegExp, TestRecord, Partial<KvEntry>]>([
+it.each<[string, RegExp, TestRecord, Partial<IndexedKvEntry>]>([
   ["its key", /^ok$/, key("a"), {}],
   ["another key", /names another key/, key("b"), {}],
   ["a node", /names another key/, node, {}],

@@ -1,4 +1,4 @@
-import { findLastHolders } from "#core/engine/archive/changes/index.ts";
+import { findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import type { HistoryStep, KeyHistory } from "./contract.ts";
 import { type FolderState, findWrites, smallFolderKeys, sumOfIndexes } from "./folder-writes.ts";
@@ -105,7 +105,7 @@ async function findMissingFolderKeys(
     }));
   if (earlier.length === 0) return { missing: null, isMissingWhole: changes.length === 0 };
   const index = await openIndexById(latest.snapshotId);
-  const losses = index && (await findLastHolders(index, earlier).catch(() => null));
+  const losses = index && (await findLastSnapshotsWithKeys(index, earlier).catch(() => null));
   const loss = losses?.keyPaths[0];
   return {
     missing: loss === undefined ? null : { keys: loss.keys, of: loss.of, last: loss.source },
@@ -117,7 +117,7 @@ async function readKeyState(name: string, { id, takenAt, open }: Looked): Promis
   const index = await open();
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
-  const below = await index.kv.stats(name);
+  const below = await index.kv.readTotals(name);
   return {
     snapshot: { snapshotId: id, takenAt: takenAt.toISOString() },
     keys,

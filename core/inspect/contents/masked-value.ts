@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import { describeValue } from "#core/engine/archive/compare/index.ts";
-import { type Fingerprinter, findSecrets, type Span } from "#core/engine/archive/redaction/index.ts";
+import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
+import { type Fingerprinter, findSecrets, type TextSpan } from "#core/engine/archive/redaction/index.ts";
 import { type MaskedValue, maskText, shownValueBytesMax } from "./contract.ts";
 
 const maskBytes = Buffer.from(maskText);
@@ -55,12 +55,12 @@ export function maskValue(value: Uint8Array, computeFingerprint: Fingerprinter):
     secrets: secrets.length,
     fingerprint: computeFingerprint(value),
     isCut: isCut || shownBytes.length < masked.length,
-    form: describeValue(shownBytes),
+    form: classifyValueBytes(shownBytes),
   };
 }
 
 /** The lines of each span, without their indentation and their line ends. */
-function* splitIntoLines(text: string, spans: readonly Span[]): Generator<Span> {
+function* splitIntoLines(text: string, spans: readonly TextSpan[]): Generator<TextSpan> {
   for (const [start, end] of spans) {
     const secret = text.slice(start, end);
     for (const line of secret.matchAll(/(?:^|(?![ \t]))[^\r\n]+/g)) {

@@ -1,6 +1,6 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
 import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { requireTicketOwnerId } from "#core/kernel/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import {
@@ -40,7 +40,7 @@ export function createContentsOperations(deps: {
 }) {
   const { contents, snapshots, tickets } = deps;
   const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
-  const loadTargetFromInput = (_: ActContext, { id }: { id: string }) => loadAuditTarget(id);
+  const loadTargetFromInput = (_: OperationRunContext, { id }: { id: string }) => loadAuditTarget(id);
   const seenWith = "snapshot.read" as const;
   const reading = {
     audit: "none" as const,

@@ -1,10 +1,10 @@
 import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
-import { describeValue } from "#core/engine/archive/compare/index.ts";
+import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import type {
   ContentsIndex,
   IndexedRecord,
   KvChild,
-  KvEntry,
+  IndexedKvEntry,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/archive/index.ts";
 import { findCredentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
@@ -45,7 +45,7 @@ export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
   };
 }
 
-export function toKeyEntry(entry: KvEntry): KeyEntry {
+export function toKeyEntry(entry: IndexedKvEntry): KeyEntry {
   const { keyId, text, isUtf8, valueBytes, flags, lockIndex, session, createIndex, modifyIndex } = entry;
   const { partition, namespace } = entry;
   return {
@@ -115,7 +115,7 @@ export function toRevealed(value: Uint8Array | null): RevealedValue {
     base64: Buffer.from(shownBytes).toString("base64"),
     isCut,
     isNil: value === null,
-    form: describeValue(shownBytes),
+    form: classifyValueBytes(shownBytes),
   };
 }
 

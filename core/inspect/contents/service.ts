@@ -9,7 +9,7 @@ import {
   isLongKey,
   isSameNamespace,
   type KvChild,
-  type KvEntry,
+  type IndexedKvEntry,
   parseKeyId,
   shortenLongKey,
 } from "#core/engine/archive/contents-index/index.ts";
@@ -75,7 +75,7 @@ export function createContentsService(deps: {
   }
 
   /** The index of an earlier version lists long keys in full. It is created again when a query meets one. */
-  async function queryIndex<Page extends { items: readonly (KvEntry | KvChild)[] }>(
+  async function queryIndex<Page extends { items: readonly (IndexedKvEntry | KvChild)[] }>(
     archive: StoredArchive,
     query: (index: ContentsIndex) => Promise<Page>,
   ): Promise<Page> {
@@ -92,14 +92,14 @@ export function createContentsService(deps: {
     archive: StoredArchive,
     keyId: string,
     whatToDo: string,
-  ): Promise<KvEntry | null> {
+  ): Promise<IndexedKvEntry | null> {
     const prefix = await translateQueryErrors(async () => getLongKeyStart(parseKeyId(keyId).key));
     if (prefix !== null) await queryIndex(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
     const index = await indexes.open(archive);
     return translateQueryErrors(() => findKey(index, keyId, whatToDo));
   }
 
-  async function requireKeyEntry(archive: StoredArchive, keyId: string): Promise<KvEntry> {
+  async function requireKeyEntry(archive: StoredArchive, keyId: string): Promise<IndexedKvEntry> {
     const entry = await findKeyEntry(archive, keyId, "Select the key in the key list.");
     if (entry !== null) return entry;
     throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this key." });
@@ -136,7 +136,7 @@ export function createContentsService(deps: {
 
     async children(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
       const page = await queryIndex(await snapshots.stored(input.id), ({ kv }) =>
-        kv.children(input.path ?? decodeKeyId(input.prefix), {
+        kv.listChildren(input.path ?? decodeKeyId(input.prefix), {
           limit: input.limit,
           after: input.cursor,
         }),
@@ -259,7 +259,11 @@ const namespacesMax = 5;
  * select one.
  * @throws AppError `conflict`
  */
-async function findKey(index: ContentsIndex, keyId: string, whatToDo: string): Promise<KvEntry | null> {
+async function findKey(
+  index: ContentsIndex,
+  keyId: string,
+  whatToDo: string,
+): Promise<IndexedKvEntry | null> {
   const { key, ns } = parseKeyId(keyId);
   const entries = await index.kv.findAll(shortenLongKey(key));
   if (ns !== null) return entries.find((entry) => isSameNamespace(entry, ns)) ?? null;

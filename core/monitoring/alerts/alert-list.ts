@@ -1,7 +1,7 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import type { Rights } from "#core/kernel/operation.ts";
+import type { CallerRoles } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
@@ -22,7 +22,7 @@ const factsWaitMs = 2_000;
 export type AlertListDeps = {
   store: AlertStore;
   facts: () => Promise<SystemStatus>;
-  supervisor: Pick<Supervisor, "states">;
+  supervisor: Pick<Supervisor, "listWorkerStates">;
   clock: SeenClock;
 };
 
@@ -31,7 +31,7 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
   /** The saved alerts. If the check of alerts has stalled, the alert about that is added, even if it couldn't be saved. */
   async function listOpenAlerts(): Promise<AlertRecord[]> {
     const saved = await store.openAlerts();
-    const stalled = findStalledAlertCheck(supervisor.states());
+    const stalled = findStalledAlertCheck(supervisor.listWorkerStates());
     if (stalled === null) return saved;
     const { action, ...words } = stalled;
     const unsaved = {
@@ -51,13 +51,13 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
   /** The check of alerts reads the same status. If that read hangs, the page that reports it must still load. */
   function readDatacenters(): Promise<DatacenterStatus[]> {
     const reading = facts().then(({ datacenters }) => datacenters);
-    if (findStalledAlertCheck(supervisor.states()) === null) return reading;
+    if (findStalledAlertCheck(supervisor.listWorkerStates()) === null) return reading;
     return Promise.race([reading.catch(() => []), after(factsWaitMs, [], { ref: false })]);
   }
 
   return {
     /** @param viewer null: Snapkeep itself, which can see everything. */
-    async list(viewer: Rights | null): Promise<AlertList> {
+    async list(viewer: CallerRoles | null): Promise<AlertList> {
       const nowMs = clock.nowMs();
       const datacenters = await readDatacenters();
       const records = await listOpenAlerts();
@@ -89,7 +89,7 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       };
     },
     /** The open alerts, worst first, without their notifications. */
-    async open(viewer: Rights | null): Promise<AlertView[]> {
+    async open(viewer: CallerRoles | null): Promise<AlertView[]> {
       const findSilence = createSilenceFinder(await store.silences(), clock);
       const seen = (await listOpenAlerts()).filter(isSeenBy(viewer));
       return seen.map((alert) => toAlert(alert, [], findSilence(alert))).sort(compareBySeverity);

@@ -3,7 +3,7 @@ import type { createListingTimes, DestinationRecord } from "#core/backup/destina
 import type { DatabaseUse } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Growth, Losses } from "#core/inspect/changes/index.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
@@ -85,8 +85,8 @@ export type ConditionContext = SystemStatus & {
     databaseUses: () => Promise<
       readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
     >;
-    managed: Pick<Managed, "doubt">;
-    supervisor: Pick<Supervisor, "states">;
+    managed: Pick<ManagedSettings, "getSettingsFileWarning">;
+    supervisor: Pick<Supervisor, "listWorkerStates">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */
     isChecked: () => boolean;

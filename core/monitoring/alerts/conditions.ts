@@ -376,7 +376,7 @@ export const conditions = {
     label: "Settings file",
     seenWith: "cluster.manage",
     find: ({ ask }) => {
-      const doubt = ask.managed.doubt();
+      const doubt = ask.managed.getSettingsFileWarning();
       const content = {
         severity: "warning",
         title: "Part of the settings file has no effect.",
@@ -405,6 +405,6 @@ export const conditions = {
     label: "Background work stopped",
     isShared: true,
     hasSpread: hasMoreStalledTasks,
-    find: ({ ask }) => findStalledWork(ask.supervisor.states()),
+    find: ({ ask }) => findStalledWork(ask.supervisor.listWorkerStates()),
   },
 } as const satisfies Record<string, ConditionKind>;

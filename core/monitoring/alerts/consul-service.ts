@@ -1,8 +1,8 @@
 import {
-  assertTarget,
+  assertEnteredAddressAllowed,
   type ConsulClient,
   createConsulClient,
-  fromAnswer,
+  toConsulResponseError,
   hasConsulErrorText,
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
@@ -73,7 +73,7 @@ const spreadText =
 
 /** Uses its own token, because a cluster's token is only sent to the cluster's addresses. */
 function createAgentClient({ address, token, caFile }: Config & { address: string }, targets: TargetPolicy) {
-  assertTarget(parseConsulAddress(address), targets);
+  assertEnteredAddressAllowed(parseConsulAddress(address), targets);
   const connection = {
     addresses: [address],
     token: token ?? null,
@@ -118,13 +118,13 @@ async function reportServiceChecks(
         DeregisterCriticalServiceAfter: deregisterAfter,
       })),
     });
-    if (answer.status !== 200) throw fromAnswer(answer);
+    if (answer.status !== 200) throw toConsulResponseError(answer);
   }
   for (const check of [alive, saving]) {
     const answer = await update(check);
     // The registration existed a moment ago, so requests go to different agents.
     if (hasConsulErrorText("checkNotFound", answer.text)) throw createConflictError(spreadText);
-    if (answer.status !== 200) throw fromAnswer(answer);
+    if (answer.status !== 200) throw toConsulResponseError(answer);
   }
   const filter = encodeURIComponent(`CheckID == "${alive.CheckID}"`);
   const registeredChecks = (await client.getJson(`/v1/agent/checks?filter=${filter}`)) as Record<

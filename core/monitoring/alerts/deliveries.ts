@@ -1,14 +1,14 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
-import { type Clock, hasCome } from "#core/kernel/clock.ts";
+import { type Clock, isPlannedTimeDue } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
-import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
@@ -33,7 +33,7 @@ export function tryDecryptChannelConfig(
   box: SecretBox,
   { id, sealedConfig }: ChannelRecord,
 ): ChannelConfig | null {
-  const text = openIfFits(box, sealedConfig, configContext(id));
+  const text = tryDecryptSecret(box, sealedConfig, configContext(id));
   return storedConfig.readOr(text, null);
 }
 
@@ -41,7 +41,7 @@ export function tryDecryptChannelConfig(
 export function createDeliveries(deps: {
   store: AlertStore;
   box: SecretBox;
-  managed: Pick<Managed, "withRenewed">;
+  managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   targets: TargetPolicy;
   isRehearsal: boolean;
   clock: Clock;
@@ -53,7 +53,7 @@ export function createDeliveries(deps: {
   const getNow = () => new Date(clock.nowMs());
 
   const readChannelConfig = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
-    deps.managed.withRenewed(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
+    deps.managed.applyRenewedCredentials(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
 
   async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal)
@@ -144,7 +144,8 @@ export function createDeliveries(deps: {
     while (!stopping.signal.aborted) {
       await withdrawObsoleteMessages(channelId);
       const next = (await store.waiting(channelId)).find(
-        ({ id, nextTryAt }) => !lanes.isBusy(id) && hasCome(nextTryAt, getNow(), Math.max(...waitsMs)),
+        ({ id, nextTryAt }) =>
+          !lanes.isBusy(id) && isPlannedTimeDue(nextTryAt, getNow(), Math.max(...waitsMs)),
       );
       if (next === undefined) return;
       await sendDelivery(next);

@@ -1,5 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
@@ -40,7 +40,7 @@ export function createHeartbeats(deps: {
   async function sendPing(
     channel: ChannelRecord,
     datacenters: readonly DatacenterStatus[],
-    formatLabel: LabelOf,
+    formatLabel: DatacenterLabeler,
   ): Promise<string | null> {
     // The pings of a copy would hide that production is dead.
     if (deps.isRehearsal) throw createRehearsalError("messages");
@@ -109,7 +109,7 @@ export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" 
 /** Why a datacenter doesn't meet its RPO, with or without a leader, or null. */
 function describeHeartbeatFault(
   datacenters: readonly DatacenterStatus[],
-  formatLabel: LabelOf,
+  formatLabel: DatacenterLabeler,
   nowMs: number,
 ): string | null {
   const late = datacenters.filter(({ health, objectiveMinutes, removal, lastGood }) => {

@@ -1,7 +1,7 @@
 // Without zod, because the browser imports this file.
 
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { type LabelOf, withLabel } from "#core/kernel/datacenter-label.ts";
+import { type DatacenterLabeler, insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { compareBySeverity, type Severity } from "#core/monitoring/channels/names.ts";
 
@@ -37,10 +37,12 @@ export const toCauseKey = (key: string): string => key.replace(/^(listing|backup
 /** A stored title says `dc1 in production`, so that it stays clear when clusters are added or removed. */
 export function formatLabelledTitle(
   alert: Scope & { clusterName: string; title: string },
-  formatLabel: LabelOf,
+  formatLabel: DatacenterLabeler,
 ): string {
   const { title, datacenter } = alert;
-  return datacenter === null ? title : withLabel(title, alert, formatLabel({ ...alert, datacenter }));
+  return datacenter === null
+    ? title
+    : insertDatacenterLabel(title, alert, formatLabel({ ...alert, datacenter }));
 }
 
 type AlertTexts = { severity: Severity; title: string; detail: string };

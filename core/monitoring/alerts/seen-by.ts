@@ -1,15 +1,15 @@
-import type { Rights } from "#core/kernel/operation.ts";
+import type { CallerRoles } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import { computeReach, isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { AlertView } from "./contract.ts";
 import { getConditionKind } from "./find-conditions.ts";
 
 /** @param viewer null: Snapkeep itself, which can see everything. */
-export const getViewerReach = (viewer: Rights | null, permission: Permission): Reach =>
+export const getViewerReach = (viewer: CallerRoles | null, permission: Permission): Reach =>
   viewer === null ? null : computeReach(viewer, permission);
 
 export const isSeenBy =
-  (viewer: Rights | null) =>
+  (viewer: CallerRoles | null) =>
   (alert: Pick<AlertView, "clusterId" | "condition" | "datacenter">): boolean => {
     const { seenWith = "snapshot.read", isShared } = getConditionKind(alert.condition);
     const reach = getViewerReach(viewer, seenWith);

@@ -1,12 +1,12 @@
 import type { z } from "zod";
-import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
+import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import { describeSmtpHostFault, type Message, send } from "#core/monitoring/channels/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -36,7 +36,7 @@ type Deps = AlertListDeps & {
   heartbeats: Heartbeats;
   clusters: ClusterService;
   box: SecretBox;
-  managed: Managed;
+  managed: ManagedSettings;
   /** The URL of the alerts page. */
   link: string;
   targets: TargetPolicy;
@@ -49,7 +49,7 @@ export function createAlertService(deps: Deps) {
   async function toView(channel: ChannelRecord): Promise<ChannelView> {
     return toChannel(channel, {
       config: tryDecryptChannelConfig(box, channel),
-      fixed: managed.why(channel.id),
+      fixed: managed.getManagedReason(channel.id),
       last: deps.heartbeats.lastPing(channel.id) ?? toLast(await store.lastDelivery(channel.id)),
     });
   }
@@ -119,7 +119,7 @@ export function createAlertService(deps: Deps) {
     async save(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findChannel(input.id, tx);
       if (input.id !== undefined && before === null) throw createNotFoundError("channel");
-      if (before !== null) managed.assertFree(before.id);
+      if (before !== null) managed.assertNotManaged(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       assertAgent(input.config, deps.targets);
       const id = before?.id ?? newChannelId();
@@ -149,7 +149,7 @@ export function createAlertService(deps: Deps) {
     },
 
     async remove(id: string, tx: Tx) {
-      managed.assertFree(id);
+      managed.assertNotManaged(id);
       return store.removeChannel(id, tx);
     },
 
@@ -184,7 +184,7 @@ export function createAlertService(deps: Deps) {
     },
 
     async deliveries({ cursor, limit }: z.output<typeof deliveryListInput>): Promise<DeliveryPage> {
-      const deliveryRecords = await store.deliveries(readTimeCursor(cursor), limit);
+      const deliveryRecords = await store.deliveries(parseTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(deliveryRecords, limit, ({ at }) => at);
       return { rows: rows.map(toDelivery), nextCursor };
     },
@@ -200,5 +200,5 @@ export function assertSmtpHost(config: ChannelConfig | undefined): void {
 /** @throws AppError `invalid_input` for an agent's address that can't be used. */
 function assertAgent(config: ChannelConfig | undefined, targets: TargetPolicy): void {
   if (config?.kind === "consul" && config.address !== undefined)
-    assertTarget(parseConsulAddress(config.address), targets);
+    assertEnteredAddressAllowed(parseConsulAddress(config.address), targets);
 }

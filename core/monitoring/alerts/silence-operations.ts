@@ -1,7 +1,7 @@
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Caller, Rights } from "#core/kernel/operation.ts";
+import type { Caller, CallerRoles } from "#core/kernel/operation.ts";
 import { everywhere, toScopeKey } from "#core/kernel/scope.ts";
 import { formatInUnits } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -22,7 +22,7 @@ type Deps = {
   onChanged: () => void;
 };
 
-const toViewer = (caller: Caller): Rights | null => (caller.kind === "system" ? null : caller);
+const toViewer = (caller: Caller): CallerRoles | null => (caller.kind === "system" ? null : caller);
 
 function toSilenceTarget(id: string | null, scopes: readonly SilenceScope[]) {
   const byKey = new Map(
@@ -48,7 +48,7 @@ function assertAllowed(caller: Caller, { clusterId }: CreateSilenceInput): void 
  */
 async function holdForApproval(
   { approvals, clusters }: Deps,
-  context: ActContext,
+  context: OperationRunContext,
   input: CreateSilenceInput,
 ) {
   if (input.alerts !== undefined) return null;

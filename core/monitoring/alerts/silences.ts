@@ -3,7 +3,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newSilenceId } from "#core/kernel/ids.ts";
-import type { Rights } from "#core/kernel/operation.ts";
+import type { CallerRoles } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
@@ -38,7 +38,10 @@ export function createSilences(deps: {
   }
 
   /** Leaves out alerts that were resolved a moment ago, so that the rest of their group is silenced. */
-  async function readAlertScopes(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
+  async function readAlertScopes(
+    ids: ReadonlySet<string>,
+    viewer: CallerRoles | null,
+  ): Promise<SilenceScope[]> {
     const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
     if (open.length === 0) throw createNotFoundError("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
@@ -52,7 +55,7 @@ export function createSilences(deps: {
   return {
     find,
 
-    async list(viewer: Rights | null): Promise<SilenceView[]> {
+    async list(viewer: CallerRoles | null): Promise<SilenceView[]> {
       const reach = getViewerReach(viewer, "snapshot.read");
       const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
         alert === undefined
@@ -71,7 +74,7 @@ export function createSilences(deps: {
         }));
     },
 
-    async resolveScopes(input: CreateSilenceInput, viewer: Rights | null): Promise<SilenceScope[]> {
+    async resolveScopes(input: CreateSilenceInput, viewer: CallerRoles | null): Promise<SilenceScope[]> {
       const { alerts, clusterId = null, datacenter } = input;
       if (alerts !== undefined) return readAlertScopes(new Set(alerts), viewer);
       if (clusterId === null) return [{ ...everywhere, clusterName: "" }];

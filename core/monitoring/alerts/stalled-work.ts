@@ -78,7 +78,7 @@ export function findStalledAlertCheck(workers: readonly WorkerState[]) {
 /** A restart forgets which workers had stopped, but the alert still names their tasks. */
 export const judgeStallOutcome: OutcomeRule = (alert, { ask }) => {
   const unproven = ask.supervisor
-    .states()
+    .listWorkerStates()
     .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
   if (unproven.length === 0) return "works";
   return {

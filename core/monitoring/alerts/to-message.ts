@@ -1,4 +1,4 @@
-import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -15,7 +15,7 @@ export function toMessage(
   kind: Message["kind"],
   alerts: readonly AlertRecord[],
   alertsUrl: string,
-  formatLabel: LabelOf,
+  formatLabel: DatacenterLabeler,
 ): Message {
   return {
     id: newDeliveryId(),

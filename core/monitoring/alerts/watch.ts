@@ -91,7 +91,7 @@ export function createWatch(deps: WatchDeps) {
 
   /** A check that hangs or fails can't report itself. This needs neither its turn nor its facts. */
   async function reportStalledCheck(): Promise<void> {
-    const stalled = findStalledAlertCheck(deps.ask.supervisor.states());
+    const stalled = findStalledAlertCheck(deps.ask.supervisor.listWorkerStates());
     if (stalled === null) return;
     const now = new Date(clock.nowMs());
     await store.transaction(async (tx) => {

@@ -6,11 +6,11 @@ import { readCaFile } from "#core/kernel/ca-file.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError, withoutSecrets } from "#core/kernel/foreign-text.ts";
+import { createForeignError, redactSentSecrets } from "#core/kernel/foreign-text.ts";
 import { explainConnectionFault } from "#core/kernel/network-faults.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import { readTlsFault } from "#core/kernel/tls-faults.ts";
+import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
 import { loadSecureContext, noteOtherCa } from "#core/kernel/trust.ts";
 import { parseMailboxes } from "./mailboxes.ts";
 import {
@@ -176,7 +176,7 @@ function describeRefusedRecipients(
 ): string | null {
   if (sent.rejected.length === 0) return null;
   const said = sent.rejectedErrors?.map(({ message }) => message).join("; ") ?? "";
-  const why = cleanText(withoutSecrets(said, [password]));
+  const why = cleanText(redactSentSecrets(said, [password]));
   return `${host} refused ${sent.rejected.map(String).join(", ")}. ${ensureFullStop(why)}`.trim();
 }
 
@@ -186,7 +186,7 @@ function createSmtpError(config: EmailConfig, cause: unknown, ca: string | undef
   // The library puts a code of its own over that of the network.
   const fault = { ...(cause as SmtpFault), message, code: originalCode ?? code };
   // The usual advice, to connect without TLS, would expose the password on a port that offers STARTTLS.
-  if (encryption === "tls" && readTlsFault(fault)?.problem === "plain")
+  if (encryption === "tls" && diagnoseTlsFault(fault)?.problem === "plain")
     return createConflictError(
       `${host} doesn't use TLS from the start on port ${port}. Set the encryption to STARTTLS, or use port 465 with TLS.`,
     );

@@ -27,7 +27,7 @@ async function listen(status: number, headers: Record<string, string> = {}): Pro
 const open = createTargetPolicy(true);
 const closed = createTargetPolicy(false);
 /** Refuses an own server as the policy refuses metadata services; target-policy.test.ts has their addresses. */
-const metadata = { ...open, refusal: () => "it is a metadata service" };
+const metadata = { ...open, findRefusalReason: () => "it is a metadata service" };
 const words = (work: Promise<void>) =>
   work.then(
     () => "posted",

@@ -12,7 +12,7 @@ import {
 } from "#core/kernel/network-faults.ts";
 import { formatProxyHint } from "#core/kernel/proxies.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import { readTlsFault } from "#core/kernel/tls-faults.ts";
+import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
 import { noteOtherCa } from "#core/kernel/trust.ts";
 
 const timeoutMs = 10_000;
@@ -45,7 +45,7 @@ export async function sendHttp(
 ): Promise<void> {
   const { protocol, hostname, host } = new URL(url);
   const literal = parseIpLiteral(hostname);
-  const reason = literal === null ? null : targets.refusal(literal);
+  const reason = literal === null ? null : targets.findRefusalReason(literal);
   if (reason !== null || !/^https?:$/.test(protocol))
     throw createSendError(host, reason ?? "only HTTP and HTTPS are supported");
   const ca = readCaFile(caFile);
@@ -107,4 +107,4 @@ const createSendError = (host: string, why: string): AppError =>
   new AppError({ code: "conflict", userMessage: `Can't send to ${host}: ${why}.` });
 
 /** Nothing is sent before the certificate is checked. */
-const isTls = (cause: unknown): boolean => readTlsFault(findInnermostFault(cause)) !== null;
+const isTls = (cause: unknown): boolean => diagnoseTlsFault(findInnermostFault(cause)) !== null;

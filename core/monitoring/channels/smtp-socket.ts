@@ -31,7 +31,7 @@ export async function openSmtpSocket(
   if (hostFault !== null) throw createConflictError(hostFault);
   // Node doesn't look up an IP address.
   const literal = parseIpLiteral(host);
-  const refusal = literal === null ? null : targets.refusal(literal);
+  const refusal = literal === null ? null : targets.findRefusalReason(literal);
   if (refusal !== null) throw createConflictError(`Connections to ${host} are not allowed: ${refusal}.`);
   const socket = net.connect({
     host: literal ?? host,

@@ -1,6 +1,6 @@
 import { formatUtcShort, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import type { Zone } from "#core/kernel/zone.ts";
+import type { TimeZoneConverter } from "#core/kernel/zone.ts";
 import type { TimelineRow } from "./contract.ts";
 import { say } from "./phrase.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
@@ -28,7 +28,7 @@ export function fold(
   rows: readonly TimelineRow[],
   isRoutine: (timelineRow: TimelineRow) => boolean,
   nowMs: number,
-  zone: Zone,
+  zone: TimeZoneConverter,
 ): Folded[] {
   const toGroupKey = (timelineRow: TimelineRow): string | null =>
     isRoutine(timelineRow)

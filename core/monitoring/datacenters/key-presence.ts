@@ -17,7 +17,7 @@ export async function readKeyPresence(
     const exists = hasKey(prefix);
     return { isKey: true, keys: 1, present: Number(exists === true), missing: Number(exists === false) };
   }
-  const presence = { isKey: false, keys: (await index.kv.stats(name)).keys, present: 0, missing: 0 };
+  const presence = { isKey: false, keys: (await index.kv.readTotals(name)).keys, present: 0, missing: 0 };
   for await (const entries of index.kv.scan(name)) {
     for (const { key } of entries) {
       const isInside =

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import {
   type ConsulClient,
-  parseAs,
+  parseConsulResponse,
   readGossipMembers,
   type ServerStatus,
   statusTimeoutMs,
@@ -46,8 +46,11 @@ async function readRaftServers(
   datacenter: string,
 ): Promise<RaftServer[]> {
   const path = `/v1/operator/raft/configuration?dc=${encodeURIComponent(datacenter)}&stale`;
-  return parseAs(raftConfiguration, await client.getJson(path, { address, timeoutMs: statusTimeoutMs }), path)
-    .Servers;
+  return parseConsulResponse(
+    raftConfiguration,
+    await client.getJson(path, { address, timeoutMs: statusTimeoutMs }),
+    path,
+  ).Servers;
 }
 
 async function readServerMembers(

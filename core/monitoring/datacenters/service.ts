@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Losses } from "#core/inspect/changes/index.ts";
-import type { Rights } from "#core/kernel/operation.ts";
+import type { CallerRoles } from "#core/kernel/operation.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type {
@@ -69,10 +69,10 @@ export function createDatacenterService(deps: Deps) {
   const readPickedSnapshot = createPick(deps);
 
   return {
-    list: async (viewer: Rights | null, limit?: number) =>
+    list: async (viewer: CallerRoles | null, limit?: number) =>
       buildFleetOverview(await situations.all(viewer), limit),
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
-    async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
+    async kinds(viewer: CallerRoles | null): Promise<(dc: Datacenter) => VerdictKind> {
       const visibleSituations = await situations.allWithoutChoice(viewer);
       const kinds = new Map(
         visibleSituations.map((situation) => [
@@ -82,17 +82,17 @@ export function createDatacenterService(deps: Deps) {
       );
       return (dc) => kinds.get(toScopeKey(dc)) ?? "unknown";
     },
-    get: async (viewer: Rights | null, dc: Datacenter) =>
+    get: async (viewer: CallerRoles | null, dc: Datacenter) =>
       buildDatacenterPage(await situations.of(viewer, dc), builds.of(dc)),
     /** Speeds up the deletion check, and asks the servers if there is no leader. */
-    async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
+    async check(viewer: CallerRoles | null, dc: Datacenter): Promise<DatacenterPage> {
       await situations.askServers(dc);
       const page = buildDatacenterPage(await situations.of(viewer, dc), builds.of(dc));
       if (page.health.state === "ok") builds.refresh(dc);
       deps.losses.watch(dc);
       return page;
     },
-    async timeline(viewer: Rights | null, input: z.output<typeof timelineInput>) {
+    async timeline(viewer: CallerRoles | null, input: z.output<typeof timelineInput>) {
       const { key = "" } = input;
       if (key !== "") return readKeyTimeline(input, key);
       return readTimeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
@@ -100,7 +100,7 @@ export function createDatacenterService(deps: Deps) {
     liveKey: createLiveKey(deps),
     neededSnapshots: createNeededSnapshots(deps),
     /** In one answer, because a request for each card after every change would soon reach the rate limit. */
-    async cards(viewer: Rights | null, timeZone?: string): Promise<CardList> {
+    async cards(viewer: CallerRoles | null, timeZone?: string): Promise<CardList> {
       const visible = await situations.visible(viewer);
       if (visible.length > cardsMax) return { datacenters: null };
       const cards: DatacenterCard[] = [];

@@ -4,7 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import type { Rights } from "#core/kernel/operation.ts";
+import type { CallerRoles } from "#core/kernel/operation.ts";
 import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
@@ -67,7 +67,7 @@ export function createSituations(deps: SituationDeps) {
   const { losses, clock } = deps;
 
   /** @param viewer null: Snapkeep itself, which can see everything */
-  async function listVisibleHealth(viewer: Rights | null) {
+  async function listVisibleHealth(viewer: CallerRoles | null) {
     const reach = viewer === null ? null : computeReach(viewer, "snapshot.read");
     const list = await deps.health.datacenters();
     const seen = list.datacenters.filter((datacenterHealth) => isPartlyInReach(reach, datacenterHealth));
@@ -82,7 +82,7 @@ export function createSituations(deps: SituationDeps) {
     };
   }
 
-  async function readSituations(viewer: Rights | null, only?: Datacenter) {
+  async function readSituations(viewer: CallerRoles | null, only?: Datacenter) {
     const { list, seen, unreached, formatLabel } = await listVisibleHealth(viewer);
     const wanted =
       only === undefined
@@ -183,21 +183,21 @@ export function createSituations(deps: SituationDeps) {
   }
 
   return {
-    async all(viewer: Rights | null) {
+    async all(viewer: CallerRoles | null) {
       const fleet = await readSituations(viewer);
       for (const situation of fleet.situations.filter(mayLackRecords)) await chooseToRestore(situation);
       return fleet;
     },
     /** For a caller that suggests no snapshot. Its `toRestore` is always the latest, so it waits for no index. */
-    allWithoutChoice: async (viewer: Rights | null) => (await readSituations(viewer)).situations,
+    allWithoutChoice: async (viewer: CallerRoles | null) => (await readSituations(viewer)).situations,
     /** @throws AppError `not_found` */
-    async of(viewer: Rights | null, dc: Datacenter): Promise<FullSituation> {
+    async of(viewer: CallerRoles | null, dc: Datacenter): Promise<FullSituation> {
       const situation = (await readSituations(viewer, dc)).situations[0] as FullSituation;
       await chooseToRestore(situation);
       return situation;
     },
-    visible: async (viewer: Rights | null) => (await listVisibleHealth(viewer)).seen,
-    labels: async (viewer: Rights | null) => (await listVisibleHealth(viewer)).formatLabel,
+    visible: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).seen,
+    labels: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).formatLabel,
     lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(toScopeKey(dc)) ?? null,
     suggested: async (dc: Datacenter) =>
       (await deps.snapshots.lastSuggested([dc])).get(toScopeKey(dc)) ?? null,

@@ -1,6 +1,6 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
-import { withLabel } from "#core/kernel/datacenter-label.ts";
+import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
@@ -164,7 +164,7 @@ export function buildAlertRow(alert: AlertEntry, label: string, nowMs: number): 
     kind: "alert",
     at: alert.since,
     href: "/alerts",
-    title: say(withLabel(withoutStop(alert.title), alert, label)),
+    title: say(insertDatacenterLabel(withoutStop(alert.title), alert, label)),
     tone: alert.endedAt === null ? open[alert.severity] : "neutral",
     detail:
       alert.endedAt === null ? "" : `Alert resolved at ${formatUtcShort(alert.endedAt.getTime(), nowMs)}`,

@@ -10,7 +10,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { createZone, normalizeTimeZone, type Zone } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter, normalizeTimeZone, type TimeZoneConverter } from "#core/kernel/zone.ts";
 import { buildChangeRow } from "./change-row.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { fold, type Position, readCursor, takeFirstRows, toCursor } from "./fold.ts";
@@ -144,7 +144,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     dc: Datacenter,
     at: Position,
     limit: number,
-    now: { latest: Latest | null; losses: Loss[]; zone: Zone; label: string },
+    now: { latest: Latest | null; losses: Loss[]; zone: TimeZoneConverter; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
     const { period, snapshots, changes, next, uncompared } = await scanPeriod(dc, wanted);
@@ -227,7 +227,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),
     );
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
-    const zone = createZone(normalizeTimeZone(input.timeZone));
+    const zone = createTimeZoneConverter(normalizeTimeZone(input.timeZone));
     const { period, foldedRows } = await loadTimelineRows(input, at, limit, {
       latest: latest && { id: latest.id, hasNewer: await hasNewerSnapshot(input, latest.takenAt) },
       losses: openLosses,

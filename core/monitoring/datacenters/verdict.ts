@@ -1,5 +1,5 @@
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
-import { withLabel } from "#core/kernel/datacenter-label.ts";
+import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { formatElapsedTime, formatRpo } from "#core/kernel/time-words.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
@@ -163,7 +163,7 @@ const warning: Rule = (situation) => {
     );
   }
   if (worst === undefined) return null;
-  const title = withLabel(withoutStop(worst.title), worst, name);
+  const title = insertDatacenterLabel(withoutStop(worst.title), worst, name);
   const isThisPage = worst.action?.kind === "link" && worst.action.href === buildDatacenterHref(health);
   // The alert of an outage that is left here waits for a good snapshot, unless a request is still failing.
   const awaitsSnapshot =

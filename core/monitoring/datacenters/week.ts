@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { createZone, normalizeTimeZone, startOfDay } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter, normalizeTimeZone, findStartOfLocalDay } from "#core/kernel/zone.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { daysPerWeek, type Week, type WeekBlock } from "./contract.ts";
 import type { WeekStore } from "./week-store.ts";
@@ -12,11 +12,11 @@ const chooseBlockMs = ({ objectiveMinutes }: Subject): number =>
 
 /** Blocks go by the zone's clocks, so a day on which they change has as many as any other. */
 function createEmptyBlocks(blockMs: number, nowMs: number, timeZone: string): WeekBlock[] {
-  const zone = createZone(timeZone);
+  const zone = createTimeZoneConverter(timeZone);
   const localNow = zone.toLocal(nowMs);
   const firstDay = (Math.floor(localNow / dayMs) - daysPerWeek + 1) * dayMs;
   const getBlockStart = (block: number) =>
-    new Date(startOfDay(zone, firstDay + block * blockMs)).toISOString();
+    new Date(findStartOfLocalDay(zone, firstDay + block * blockMs)).toISOString();
   return Array.from({ length: Math.floor((localNow - firstDay) / blockMs) + 1 }, (_, block) => ({
     from: getBlockStart(block),
     until: getBlockStart(block + 1),

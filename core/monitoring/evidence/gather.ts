@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
@@ -142,7 +142,7 @@ function toChange(row: Entries[number], findApproval: ApprovalOf): Evidence["cha
 }
 
 /** Some targets name no cluster. */
-const formatReportLabel: LabelOf = ({ clusterName, datacenter }) =>
+const formatReportLabel: DatacenterLabeler = ({ clusterName, datacenter }) =>
   clusterName ? formatEvidenceLabel({ clusterName, datacenter }) : datacenter;
 
 function extractSilencePeriod({ changes }: Told): Evidence["changes"][number]["silenced"] {

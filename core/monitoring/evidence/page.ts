@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { withLabel } from "#core/kernel/datacenter-label.ts";
+import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { formatAuditEdit } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
@@ -131,7 +131,7 @@ ${renderHtmlTable(
   ["Datacenter", "Alert", "Raised", "Closed", "Marked as intended"],
   losses.map((loss) => [
     formatEvidenceLabel(loss),
-    withLabel(loss.title, loss, formatEvidenceLabel(loss)),
+    insertDatacenterLabel(loss.title, loss, formatEvidenceLabel(loss)),
     ...formatAlertTimes(loss),
     loss.intended
       .map(({ byName, reason }) => `by ${byName}${reason === "" ? "" : `: ${reason}`}`)
@@ -143,7 +143,7 @@ ${renderHtmlTable(
   ["Where", "Alert", "Count", "First raised", "Last closed"],
   criticalAlerts.map((alert) => [
     formatEvidenceLabel(alert),
-    withLabel(alert.title, alert, formatEvidenceLabel(alert)),
+    insertDatacenterLabel(alert.title, alert, formatEvidenceLabel(alert)),
     alert.count,
     ...formatAlertTimes(alert),
   ]),

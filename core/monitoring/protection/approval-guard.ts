@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { type ActContext, withSavepoint } from "#core/engine/db/index.ts";
+import { type OperationRunContext, withSavepoint } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Operation } from "#core/kernel/operation.ts";
@@ -10,7 +10,7 @@ import type { Settings } from "./protection.ts";
 import { hashRequestState, listLegacyRequestStates } from "./request-state.ts";
 import { findWeakenings, type Weakening } from "./weakenings.ts";
 
-type AnyOperation = Operation<z.ZodType, z.ZodType, ActContext>;
+type AnyOperation = Operation<z.ZodType, z.ZodType, OperationRunContext>;
 type Declared = Pick<AnyOperation, "audit" | "name" | "permission"> & { whileWaiting?: unknown };
 
 /**
@@ -46,14 +46,19 @@ export function createApprovalGuard(deps: {
   }
 
   /** @throws AppError `conflict`, which ends the transaction, unless the change does what was approved. */
-  async function runApproved(operation: AnyOperation, context: ActContext, input: object, approved: string) {
+  async function runApproved(
+    operation: AnyOperation,
+    context: OperationRunContext,
+    input: object,
+    approved: string,
+  ) {
     const { output, before, state } = await runAndCompareSettings(() => operation.run(context, input));
     if (![state, ...listLegacyRequestStates(operation.name, input, before)].includes(approved))
       throw createSettingsChangedError();
     return output;
   }
 
-  async function runOrHold(operation: AnyOperation, context: ActContext, input: object) {
+  async function runOrHold(operation: AnyOperation, context: OperationRunContext, input: object) {
     const guarded = await listClusterIdsNeedingApproval();
     if (guarded.length === 0) return operation.run(context, input);
     const afterCommitWork: (() => unknown)[] = [];

@@ -1,4 +1,4 @@
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { gapRef, markNotNeededInput } from "./contract.ts";
 import { type FactName, factLabels } from "./names.ts";
@@ -18,7 +18,7 @@ export function createProtectionOperations(deps: {
     auditFields: ["notNeeded"],
     seenWith: "cluster.read",
     detail: ({ fact }: { fact: FactName }) => factLabels[fact],
-    target: async (_: ActContext, { clusterId }: { clusterId: string }) => {
+    target: async (_: OperationRunContext, { clusterId }: { clusterId: string }) => {
       const { name } = await clusters.get(clusterId);
       return { kind: "cluster", id: clusterId, label: name, scopes: [{ clusterId, datacenter: null }] };
     },

@@ -1,5 +1,5 @@
 import type { Rules } from "#core/backup/retention/index.ts";
-import type { Timetable } from "#core/kernel/cron.ts";
+import type { CronSchedule } from "#core/kernel/cron.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { holdsFor, type MonitoringSettings } from "#core/platform/clusters/names.ts";
@@ -18,7 +18,7 @@ export type ClusterSettings = Stored &
     requiresApproval: boolean;
     watchedFolders: readonly string[];
   };
-export type ScheduleSettings = InCluster & Timetable & { enabled: boolean };
+export type ScheduleSettings = InCluster & CronSchedule & { enabled: boolean };
 export type RetentionSettings = InCluster & Rules & { enabled: boolean };
 
 /** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */

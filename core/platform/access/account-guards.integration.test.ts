@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { ActContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { address, everywhere, password, sessionOf } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
@@ -17,7 +17,7 @@ const run = (r: AccountFixture, name: keyof ReturnType<typeof createAccountOpera
       request: { address },
       tx,
       changed: (_before, _after) => {},
-    } as ActContext;
+    } as OperationRunContext;
     await createAccountOperations(r)[name].run(context, input as never);
   });
 

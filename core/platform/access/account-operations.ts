@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { ActContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
@@ -31,13 +31,13 @@ const readDefaults = { permission: null, audit: "none", input: z.object({}) } as
 
 export function createAccountOperations(deps: { access: AccessService }) {
   const { account, secondFactor, passkeys, passwords, store, confirmation } = deps.access.own;
-  const target = ({ caller }: ActContext) => ({
+  const target = ({ caller }: OperationRunContext) => ({
     kind: "person",
     id: caller.kind === "person" ? caller.userId : null,
     label: caller.name,
   });
   const confirmPassword = async (
-    { caller, request, tx }: ActContext,
+    { caller, request, tx }: OperationRunContext,
     password: string,
     field = "password",
   ) => {
@@ -251,7 +251,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
 }
 
 /** @throws AppError `forbidden` for a program, which has no password, code or passkey. */
-function requireUserCaller(caller: ActContext["caller"]): UserCaller {
+function requireUserCaller(caller: OperationRunContext["caller"]): UserCaller {
   if (caller.kind === "person") return caller;
   throw new AppError({ code: "forbidden", userMessage: "Only a signed-in user can do this." });
 }

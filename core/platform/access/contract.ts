@@ -1,5 +1,5 @@
-import type { Caller, Rights } from "#core/kernel/operation.ts";
-import { covers, type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
+import type { Caller, CallerRoles } from "#core/kernel/operation.ts";
+import { isRoleValidInScope, type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { formatOrList } from "#core/kernel/words.ts";
 import { type Role, roles } from "./names.ts";
@@ -62,7 +62,7 @@ export const formatNeededRoles = (permission: Permission): string =>
  * @param scopes all of them must allow it; null: any scope is enough.
  */
 export function evaluateAccess(
-  rights: Rights,
+  rights: CallerRoles,
   permission: Permission | null,
   scopes: readonly Scope[] | null = null,
 ): AccessDecision {
@@ -81,7 +81,7 @@ export function evaluateAccess(
   }
   if (scopes === null) return { allowed: true };
   const uncoveredScope = scopes.find(
-    (scope) => !permittingLists.every((grants) => grants.some((grant) => covers(grant, scope))),
+    (scope) => !permittingLists.every((grants) => grants.some((grant) => isRoleValidInScope(grant, scope))),
   );
   if (uncoveredScope === undefined) return { allowed: true };
   const where =
@@ -103,7 +103,7 @@ export const canReadForeignMessages = (caller: Caller): boolean =>
 /** The scopes where a caller has a permission; null: everywhere. Lists only show objects in these scopes. */
 export type Reach = readonly Scope[] | null;
 
-export function computeReach(rights: Rights, permission: Permission): Reach {
+export function computeReach(rights: CallerRoles, permission: Permission): Reach {
   const filterPermitting = (grants: readonly Grant[]) =>
     grants.filter((grant) => hasPermission(grant, permission));
   const ownGrants = filterPermitting(rights.grants);
@@ -117,8 +117,8 @@ export function computeReach(rights: Rights, permission: Permission): Reach {
 function intersectGrants(grants: readonly Grant[], other: readonly Grant[]): Grant[] {
   return grants.flatMap((a) =>
     other.flatMap((b) => {
-      if (covers(a, b)) return [b];
-      return covers(b, a) ? [a] : [];
+      if (isRoleValidInScope(a, b)) return [b];
+      return isRoleValidInScope(b, a) ? [a] : [];
     }),
   );
 }
@@ -139,7 +139,7 @@ export function isPartlyInReach(reach: Reach, scope: Scope): boolean {
   if (reach === null) return true;
   return reach.some(
     (grant) =>
-      covers(grant, scope) ||
+      isRoleValidInScope(grant, scope) ||
       (scope.datacenter === null && scope.clusterId !== null && grant.clusterId === scope.clusterId),
   );
 }

@@ -1,4 +1,4 @@
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import {
   createUserInput,
@@ -14,7 +14,7 @@ import type { AccessService } from "./service.ts";
 
 const scopes = [everywhere];
 /** Where roles were assigned, for the users page. */
-const describeGrantSource = ({ request }: ActContext) =>
+const describeGrantSource = ({ request }: OperationRunContext) =>
   request.door === "cli" ? "command line" : "console";
 /** The common settings of all changes to users, who belong to no cluster. */
 const changeDefaults = {
@@ -26,7 +26,7 @@ const changeDefaults = {
 
 export function createUserOperations(deps: { access: AccessService }) {
   const { users, offer } = deps.access;
-  const target = async (_: ActContext, input: { id: string }) => ({
+  const target = async (_: OperationRunContext, input: { id: string }) => ({
     kind: "person",
     id: input.id,
     label: await users.readDisplayName(input.id),

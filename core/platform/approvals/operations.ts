@@ -1,4 +1,4 @@
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { approvalList, approvalRef, declineInput } from "./contract.ts";
 import type { ApprovalService } from "./service.ts";
 
@@ -10,7 +10,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     permission: "alert.silence",
     audit: "act",
     seenWith: "snapshot.read",
-    target: async (_: ActContext, { id }: { id: string }) => {
+    target: async (_: OperationRunContext, { id }: { id: string }) => {
       const { text, clusterId, datacenter } = await approvals.find(id);
       return { kind: "request", id, label: text, scopes: [{ clusterId, datacenter }] };
     },

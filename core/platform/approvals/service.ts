@@ -1,7 +1,7 @@
 import { z } from "zod";
-import type { ActContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler, withLabel } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
@@ -106,7 +106,10 @@ export function createApprovalService(deps: {
   }
 
   /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
-  async function request({ caller, subject, tx }: ActContext, change: ChangeRequest): Promise<string> {
+  async function request(
+    { caller, subject, tx }: OperationRunContext,
+    change: ChangeRequest,
+  ): Promise<string> {
     const { operation, clusterId, datacenter, state, alsoIn } = change;
     const { name } = await clusters.get(clusterId);
     // The log must not say that the change was made.
@@ -159,7 +162,7 @@ export function createApprovalService(deps: {
      * @returns the ID of the waiting request; null: the change can be made now.
      * @throws AppError `conflict` if the state has changed since the request.
      */
-    async hold(context: ActContext, change: ChangeRequest): Promise<string | null> {
+    async hold(context: OperationRunContext, change: ChangeRequest): Promise<string | null> {
       const { caller } = context;
       const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
       if (approved !== null && approved.state !== change.state) throw createSettingsChangedError();
@@ -177,7 +180,7 @@ export function createApprovalService(deps: {
       const addDatacenterLabel = (text: string, clusterId: string, datacenter: string | null): string => {
         if (datacenter === null) return text;
         const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
-        return withLabel(text, dc, formatDatacenter(dc));
+        return insertDatacenterLabel(text, dc, formatDatacenter(dc));
       };
       const rows: ApprovalList["waiting"] = [];
       for (const record of waitingRequests) {
@@ -217,7 +220,7 @@ export function createApprovalService(deps: {
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
-    async approve(id: string, context: Pick<ActContext, "caller" | "request">): Promise<void> {
+    async approve(id: string, context: Pick<OperationRunContext, "caller" | "request">): Promise<void> {
       const { caller } = context;
       const record = await find(id);
       const { operation, byUserId, state } = record;

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/turns.ts";
@@ -208,7 +208,7 @@ function selectAnchorsToCheck(anchors: readonly Anchor[]): readonly Anchor[] {
 }
 
 async function appendLine(file: string, line: string): Promise<void> {
-  await makeFolder(path.dirname(file));
+  await makePrivateFolder(path.dirname(file));
   const handle = await open(file, "a+", 0o600);
   try {
     inheritFolderOwner(file);

@@ -1,10 +1,10 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { ActSubject } from "#core/kernel/operation.ts";
+import type { AuditedAction } from "#core/kernel/operation.ts";
 import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import { type AuditOutcome, secretActions } from "./names.ts";
 import type { AuditStore } from "./store.ts";
 
-type Target = ActSubject["target"];
+type Target = AuditedAction["target"];
 /** The datacenter whose servers wrote a file. null: it is the one of its label, or unknown. */
 type FindWriter = (snapshotId: string) => Promise<Scope | null>;
 
@@ -19,7 +19,7 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
       findWriter = lookup;
     },
 
-    async resolveTarget({ action, target }: ActSubject, tx?: Tx): Promise<Target> {
+    async resolveTarget({ action, target }: AuditedAction, tx?: Tx): Promise<Target> {
       // A restore also names a snapshot, but is about its target. The source gets `restore.send`.
       if (!target.id?.startsWith("s-") && !action.startsWith("drill.")) return target;
       const ids = [target.id, target.snapshotId].filter((id) => id != null);
@@ -37,7 +37,7 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
 }
 
 /** An entry has one datacenter, but a comparison can show the secrets of two. The second gets an entry of its own. */
-export function findSecondScope({ action, target }: ActSubject, outcome: AuditOutcome): Scope | null {
+export function findSecondScope({ action, target }: AuditedAction, outcome: AuditOutcome): Scope | null {
   if (outcome !== "ok" || !secretActions.split(",").includes(action)) return null;
   const [first, second] = target.scopes?.filter(({ clusterId }) => clusterId !== null) ?? [];
   return first && second && toScopeKey(first) !== toScopeKey(second) ? second : null;

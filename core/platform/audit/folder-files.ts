@@ -4,7 +4,7 @@ import { hostname } from "node:os";
 import path from "node:path";
 import { z } from "zod";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { AuditStore } from "./store.ts";
 
@@ -50,7 +50,7 @@ export function createFolderFiles({
     const idInFile = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? "";
     const id = idInFile || before?.hosts[host] || randomUUID();
     if (idInFile === "") {
-      await makeFolder(folder);
+      await makePrivateFolder(folder);
       await writeFile(file, `${id}\n`, { mode: 0o600 });
       inheritFolderOwner(file);
     }

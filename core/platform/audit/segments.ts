@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
-import { makeFolder } from "#core/kernel/owner.ts";
+import { makePrivateFolder } from "#core/kernel/owner.ts";
 import {
   checkArchive,
   findFirstChangedEntry,
@@ -104,7 +104,7 @@ export function createSegments(deps: Deps) {
 
     /** @throws AppError `conflict` if the chain is broken in the segment. */
     async archive(keepDays: number): Promise<ArchiveReport> {
-      await makeFolder(folder);
+      await makePrivateFolder(folder);
       const cutoff = toStoredTime(new Date(clock.nowMs() - keepDays * dayMs));
       const segments = (await store.segments()).filter((segment) => segment.archivedAt !== null);
       let removed = await removeArchived(segments);

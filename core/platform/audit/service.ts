@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ActSubject, Caller } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller } from "#core/kernel/operation.ts";
 import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
@@ -32,7 +32,7 @@ import { createSystemSubject } from "./system-subject.ts";
 import { listAuditTokens } from "./tokens.ts";
 import { verifyChain } from "./verify.ts";
 
-export type AuditSubject = ActSubject;
+export type AuditSubject = AuditedAction;
 export type AuditService = ReturnType<typeof createAuditService>;
 
 export type AuditDeps = {

@@ -1,5 +1,5 @@
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import type { ActSubject, RequestContext } from "#core/kernel/operation.ts";
+import type { AuditedAction, RequestContext } from "#core/kernel/operation.ts";
 
 /** The request context of Snapkeep's own actions. */
 export const createSystemRequest = (): RequestContext => ({
@@ -13,11 +13,11 @@ export const createSystemRequest = (): RequestContext => ({
 export function createSystemSubject(act: {
   action: string;
   by: string;
-  target: ActSubject["target"];
+  target: AuditedAction["target"];
   reason?: string | null;
   /** The correlation ID of the action that this ends. If unset, it is a new action. */
   correlationId?: string;
-}): ActSubject {
+}): AuditedAction {
   const { action, by, target, reason = null, correlationId = newCorrelationId() } = act;
   return {
     action,

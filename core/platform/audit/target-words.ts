@@ -1,11 +1,15 @@
-import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { Approval, AuditCluster, SentencePart, Told } from "./contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and
 // show a label of an unknown form as it is.
 
 /** Without `labelOf`, a sentence names datacenters as they are stored. */
-export type Shown = Told & { cluster?: AuditCluster | null; labelOf?: LabelOf; approval?: Approval | null };
+export type Shown = Told & {
+  cluster?: AuditCluster | null;
+  labelOf?: DatacenterLabeler;
+  approval?: Approval | null;
+};
 
 type Parts = SentencePart[];
 type Target = { unknown: string; read: (label: string, entry: Shown) => Parts };

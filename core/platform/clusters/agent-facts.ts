@@ -1,7 +1,7 @@
 import { z } from "zod";
 import {
   type ConsulClient,
-  parseAs,
+  parseConsulResponse,
   readAgentSelf,
   readAutopilot,
   readLeader,
@@ -36,13 +36,13 @@ export async function askAgent(
     return { json: await readLeaderAsAgent(client, datacenter), ...noStalenessHeaders };
   if (path === "agent/members") await assertAgentInDatacenter(client, datacenter);
   const url = `/v1/${path}?${new URLSearchParams([["dc", datacenter], ...query])}`;
-  const { json, index, knownLeader, lastContactMs } = await client.getFresh(url, {
+  const { json, index, knownLeader, lastContactMs } = await client.getJsonWithStaleness(url, {
     // Autopilot's status if a server is unhealthy.
     acceptStatuses: path === "operator/autopilot/health" ? [429] : [],
     keepOfItem: path === "agent/members" ? (member) => member : undefined,
     isPoor: (responseJson) => responseJson === "",
   });
-  parseAs(responseSchemas[path], json, url);
+  parseConsulResponse(responseSchemas[path], json, url);
   return { json, index, knownLeader, lastContactMs };
 }
 
@@ -63,7 +63,7 @@ async function readLeaderAsAgent(client: ConsulClient, datacenter: string) {
   if (address === null)
     return { Config: { Datacenter: datacenter }, Stats: { consul: { leader: "false", leader_addr: "" } } };
   const url = `/v1/operator/raft/configuration?${new URLSearchParams({ dc: datacenter, stale: "" })}`;
-  const { Servers } = parseAs(raftConfiguration, await client.getJson(url), url);
+  const { Servers } = parseConsulResponse(raftConfiguration, await client.getJson(url), url);
   const leader = Servers.find(({ Address }) => Address === address);
   if (leader === undefined)
     throw new AppError({ code: "consul_no_leader", userMessage: "The leader is changing. Try again." });

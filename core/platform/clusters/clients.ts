@@ -1,5 +1,5 @@
 import { type ConsulClient, createConsulClient } from "#core/engine/consul/index.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { Credentials } from "./credentials.ts";
@@ -15,7 +15,7 @@ export function createClients(deps: {
   readConnection: Credentials["readConnection"];
   row: (id: string) => Promise<ClusterRow>;
   targets: TargetPolicy;
-  managed: Pick<Managed, "withRenewed">;
+  managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   /** With several instances: resolves while this one is certainly the active one. */
   whenActive?: (() => Promise<void>) | undefined;
   isRehearsal?: boolean;
@@ -26,14 +26,14 @@ export function createClients(deps: {
   /** A running restore keeps its client, so the client itself has to notice renewed files. */
   function createConnectionReader(clusterRow: ClusterRow) {
     const first = readConnection(clusterRow);
-    return () => deps.managed.withRenewed(clusterRow.id, first);
+    return () => deps.managed.applyRenewedCredentials(clusterRow.id, first);
   }
 
   function forget(id: string): void {
     const cachedClient = clients.get(id);
     clients.delete(id);
     // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
-    cachedClient?.client.closeGently().catch(() => undefined);
+    cachedClient?.client.closeAfterRequests().catch(() => undefined);
   }
 
   return {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul-token.ts";
-import { tidyAddress, tidyPem } from "#core/kernel/typed-text.ts";
+import { tidyAddress, repairPastedPem } from "#core/kernel/typed-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
 export * from "./names.ts";
@@ -16,7 +16,7 @@ export const consulAddressSchema = z
 const pem = z
   .string()
   .max(64 * 1024, "The certificate file must be 64 KB or smaller")
-  .overwrite(tidyPem);
+  .overwrite(repairPastedPem);
 
 export const clusterInput = z.object({
   name: z

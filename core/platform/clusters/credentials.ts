@@ -1,7 +1,7 @@
 import type { ConsulConnection } from "#core/engine/consul/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
-import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseTexts } from "./view.ts";
 
@@ -41,7 +41,7 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
   /** For comparing. A secret whose key is lost is left encrypted. */
   function decryptSecrets({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
     const decryptIfSet = (encrypted: string | null, context: (id: string) => string) =>
-      encrypted === null ? null : (openIfFits(box, encrypted, context(id)) ?? encrypted);
+      encrypted === null ? null : (tryDecryptSecret(box, encrypted, context(id)) ?? encrypted);
     return {
       token: decryptIfSet(sealedToken, contexts.sealedToken),
       httpAuth: decryptIfSet(sealedHttpAuth, contexts.sealedHttpAuth),

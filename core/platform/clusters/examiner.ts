@@ -6,7 +6,7 @@ import {
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ClusterOf } from "./connection-test/agent-checks.ts";
@@ -23,7 +23,7 @@ export function createExaminer(deps: {
   environment: ReturnType<typeof createEnvironmentCluster>;
   readConnection: Credentials["readConnection"];
   row: (id: string) => Promise<ClusterRow>;
-  managed: Pick<Managed, "withRenewed">;
+  managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   clock: Clock;
   targets: TargetPolicy;
   proxies: Proxies;
@@ -61,7 +61,8 @@ export function createExaminer(deps: {
     async examine(id: string): Promise<ConnectionReport> {
       const clusterRow = await row(id);
       return runTest(
-        environment.renewed(clusterRow)?.read() ?? managed.withRenewed(id, readConnection(clusterRow)),
+        environment.renewed(clusterRow)?.read() ??
+          managed.applyRenewedCredentials(id, readConnection(clusterRow)),
         () => null,
       );
     },

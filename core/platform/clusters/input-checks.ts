@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { z } from "zod";
-import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
+import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
@@ -73,7 +73,7 @@ export function checkInput(
   environmentAddresses: readonly string[] = [],
 ): void {
   const entered = input.addresses.filter((address) => !environmentAddresses.includes(address));
-  for (const address of entered) assertTarget(parseConsulAddress(address), targets);
+  for (const address of entered) assertEnteredAddressAllowed(parseConsulAddress(address), targets);
   for (const field of ["caPem", "clientCertPem"] as const) {
     const pem = input[field];
     if (pem === undefined || pem === "") continue;

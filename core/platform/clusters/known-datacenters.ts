@@ -1,6 +1,6 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { areOtherServers, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
+import { areDisjointServerIds, type RaftServers, toServerIds } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { findRestoreObstacle } from "./names.ts";
@@ -12,7 +12,7 @@ import { advanceServerTrail, type ServerTrail } from "./servers/trail.ts";
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
   stateBefore: DatacenterHealth["state"];
-  raftServers: Servers;
+  raftServers: RaftServers;
   trail?: ServerTrail | undefined;
 } & Pick<HealthReading, "indexAskedMs">;
 export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
@@ -50,7 +50,7 @@ export function createKnownDatacenters(clock: Clock) {
       : before?.stateBefore === lastState;
     const sinceMs = before !== undefined && continues ? before.sinceMs : nowMs;
     // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
-    const newServersSince = areOtherServers(
+    const newServersSince = areDisjointServerIds(
       toServerIds(before?.raftServers),
       toServerIds(reading.raftServers),
     )

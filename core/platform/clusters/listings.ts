@@ -16,7 +16,7 @@ export async function readListings(
   areForeign: (names: readonly unknown[]) => boolean,
 ): Promise<Listings> {
   const names = await readDatacenters(client, { isPoor: (json) => Array.isArray(json) && areForeign(json) });
-  const [firstAddress = "", ...otherAddresses] = client.addressesInOrder();
+  const [firstAddress = "", ...otherAddresses] = client.listAddressesInOrder();
   const listings = new Map([[firstAddress, names]]);
   const missingNames = expectedNames.filter((name) => !names.includes(name));
   if (missingNames.length === 0) return listings;

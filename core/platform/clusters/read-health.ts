@@ -7,7 +7,7 @@ import {
   readLeader,
 } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
@@ -15,7 +15,7 @@ import { toServersFromAutopilot } from "./servers/answering.ts";
 
 export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
-  raftServers?: Servers;
+  raftServers?: RaftServers;
   /** The address that has listed `raftServers`. */
   answeredBy?: string;
   /** When this check asked for `raftIndex`, by `performance.now()`. Without it, the index is from an earlier check. */
@@ -47,7 +47,7 @@ export async function readHealth(
   } catch (error) {
     return toFailedHealthReading(error);
   }
-  if (leader === null) return { state: "no_leader", problem: client.withAsideNote("No cluster leader") };
+  if (leader === null) return { state: "no_leader", problem: client.appendSetAsideNote("No cluster leader") };
   // A server without a leader can still return the old one for a while. Autopilot needs a live leader.
   try {
     const indexAskedMs = performance.now();

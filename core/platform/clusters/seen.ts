@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { serverList } from "#core/kernel/consul-servers.ts";
+import { raftServerList } from "#core/kernel/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
 import { serverTrail } from "./servers/trail.ts";
@@ -20,7 +20,7 @@ const seenDatacenter = datacenterHealth
     unhealthySince: true,
   })
   .extend({
-    raftServers: serverList.optional(),
+    raftServers: raftServerList.optional(),
     trail: serverTrail.optional(),
     /** Up to 1.4, only the IDs were stored. */
     serverIds: z.array(z.string()).default([]),

@@ -22,7 +22,7 @@ export async function askServers(
   datacenter: string,
   nowMs: number,
 ): Promise<{ servers: AskedServer[]; askedAt: string }> {
-  const inUse = client.addresses.filter((address) => client.addressesInOrder().includes(address));
+  const inUse = client.addresses.filter((address) => client.listAddressesInOrder().includes(address));
   const serverAnswers = await Promise.all(inUse.map((address) => askServer(client, address, datacenter)));
   const peers = [...new Set(serverAnswers.flatMap(({ status }) => status?.peers ?? []))];
   const answeredAddresses = new Set(
@@ -61,7 +61,7 @@ async function askServer(client: ConsulClient, address: string, datacenter: stri
     lastContactMs: null,
   };
   try {
-    const ask = (path: string) => client.getFresh(path, { address, timeoutMs: statusTimeoutMs });
+    const ask = (path: string) => client.getJsonWithStaleness(path, { address, timeoutMs: statusTimeoutMs });
     const status = await readServerStatus(ask, datacenter);
     const { server, isRestarted, hasLeader, lastContactMs } = status;
     // Without its own raft statistics, the address can also be a client that forwards to such a server.

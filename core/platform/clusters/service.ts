@@ -4,7 +4,7 @@ import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newClusterId } from "#core/kernel/ids.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
@@ -28,7 +28,7 @@ export function createClusterService(deps: {
   box: SecretBox;
   clock: Clock;
   targets: TargetPolicy;
-  managed: Managed;
+  managed: ManagedSettings;
   /** The proxies of this process, for all clusters. */
   proxies: Proxies;
   /** With several instances: resolves while this one is certainly the active one. */
@@ -39,7 +39,7 @@ export function createClusterService(deps: {
   const credentials = createCredentials(box, proxies);
   const { encrypt, decryptSecrets } = credentials;
   const readConnection = (clusterRow: ClusterRow) =>
-    managed.withRenewed(clusterRow.id, credentials.readConnection(clusterRow));
+    managed.applyRenewedCredentials(clusterRow.id, credentials.readConnection(clusterRow));
   const environment = createEnvironmentCluster({ store, clock, ...credentials });
   const clients = createClients({
     targets,
@@ -51,7 +51,7 @@ export function createClusterService(deps: {
     row: requireRow,
   });
   // Running operations were planned for this connection. They must not continue in another cluster.
-  const { addChangeGuard, assertFree } = createChangeGuards();
+  const { addChangeGuard, assertChangeAllowed } = createChangeGuards();
 
   async function requireRow(id: string): Promise<ClusterRow> {
     const clusterRow = await store.find(id);
@@ -65,18 +65,18 @@ export function createClusterService(deps: {
       clientCertPem: clusterRow.clientCertPem,
       token: clusterRow.sealedToken,
     };
-    const { caPem, clientCertPem, token } = managed.withRenewed(clusterRow.id, stored);
+    const { caPem, clientCertPem, token } = managed.applyRenewedCredentials(clusterRow.id, stored);
     const current = { ...toView({ ...clusterRow, caPem, clientCertPem }), hasToken: token !== null };
-    const filesProblem = managed.filesProblem(clusterRow.id);
+    const filesProblem = managed.getRenewalProblem(clusterRow.id);
     return filesProblem === null ? current : { ...current, filesProblem };
   }
 
   function toCurrentView(clusterRow: ClusterRow): ClusterView {
     const renewed = environment.renewed(clusterRow);
-    const fixed = managed.why(clusterRow.id);
+    const fixed = managed.getManagedReason(clusterRow.id);
     if (renewed === null) return { ...toViewWithRenewedFiles(clusterRow), fixed };
     const { caPem, clientCertPem } = renewed.read();
-    return { ...toView({ ...clusterRow, caPem, clientCertPem }), filesProblem: renewed.problem(), fixed };
+    return { ...toView({ ...clusterRow, caPem, clientCertPem }), filesProblem: renewed.getProblem(), fixed };
   }
 
   async function assertNameFree(name: string, except: string | null): Promise<void> {
@@ -160,10 +160,10 @@ export function createClusterService(deps: {
       const stillFollows =
         before.objectiveFollows && submittedInput.objectiveMinutes === before.objectiveMinutes;
       const input = { ...submittedInput, objectiveFollows: submittedInput.objectiveFollows ?? stillFollows };
-      managed.assertFree(id);
+      managed.assertNotManaged(id);
       if (before.source === "environment") return updateWithoutConnection(before, input, tx);
       checkInput(input, targets);
-      await assertFree(id);
+      await assertChangeAllowed(id);
       assertSecretsStayHome(before, input);
       await assertNameFree(input.name, id);
       const secrets = encrypt(id, input);
@@ -186,8 +186,8 @@ export function createClusterService(deps: {
 
     async remove(id: string, tx: Tx): Promise<void> {
       assertRemovable(await requireRow(id));
-      managed.assertFree(id);
-      await assertFree(id);
+      managed.assertNotManaged(id);
+      await assertChangeAllowed(id);
       await store.remove(id, tx);
       clients.forget(id);
     },

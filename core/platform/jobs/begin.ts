@@ -1,4 +1,4 @@
-import { type ActSubject, findCallerUserId, type OperationContext } from "#core/kernel/operation.ts";
+import { type AuditedAction, findCallerUserId, type OperationContext } from "#core/kernel/operation.ts";
 
 /** The user or program that started a job, as stored in its row. */
 export type StartedBy = { userId: string | null; name: string; requestId: string; correlationId: string };
@@ -7,7 +7,7 @@ export type StartedBy = { userId: string | null; name: string; requestId: string
  * A job whose row is written. Call `start` after the commit. If it returns a promise, the job counts toward the user's
  * limits until then.
  */
-export type Prepared<Id extends string = string> = { id: Id; start: (subject: ActSubject) => unknown };
+export type Prepared<Id extends string = string> = { id: Id; start: (subject: AuditedAction) => unknown };
 
 type Context = Pick<OperationContext<unknown>, "caller" | "request" | "correlationId">;
 

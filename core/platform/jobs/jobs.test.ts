@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { ActSubject } from "#core/kernel/operation.ts";
+import type { AuditedAction } from "#core/kernel/operation.ts";
 import { createCancelledByError, createJobs, type Job, type JobsDeps } from "./jobs.ts";
 
-const subject: ActSubject = {
+const subject: AuditedAction = {
   action: "snapshot.drill",
   caller: { kind: "system", name: "test" },
   request: { requestId: "r", address: "local", userAgent: null, door: "system" },

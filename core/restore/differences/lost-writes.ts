@@ -3,8 +3,8 @@
 import {
   compareHistories,
   createNameSet,
-  type History,
-  listKeys,
+  type SnapshotHistory,
+  listIndexedKeys,
   readIndexRecords,
   rootFolder,
   toRecordVersion,
@@ -22,10 +22,10 @@ import { toRestorableKind } from "./left-out.ts";
  *   brings back old values with higher indexes than the snapshot's, and those are no hotfixes.
  */
 export async function findLostWrites(
-  snapshot: History,
-  live: History,
+  snapshot: SnapshotHistory,
+  live: SnapshotHistory,
   survivorIndex: number | null,
-  earlierHistory: History | null = null,
+  earlierHistory: SnapshotHistory | null = null,
 ): Promise<Focus> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
@@ -64,11 +64,11 @@ export async function findLostWrites(
 }
 
 /** @returns a test for a record that only one side has */
-async function findCreatedAfter(raftIndex: number, sides: readonly History[]) {
+async function findCreatedAfter(raftIndex: number, sides: readonly SnapshotHistory[]) {
   const keys = createNameSet();
   const records = new Set<string>();
   for (const { index } of sides) {
-    for await (const block of listKeys(index, rootFolder))
+    for await (const block of listIndexedKeys(index, rootFolder))
       for (const { bytes, start, end, createIndex } of block)
         if (createIndex > raftIndex) keys.add(bytes, start, end);
     for (const kind of restorableKinds)

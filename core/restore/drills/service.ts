@@ -1,10 +1,15 @@
 import type { z } from "zod";
-import type { ActContext, Tx } from "#core/engine/db/index.ts";
-import { assertTimetable, assertUnambiguousZone, describeCron, findNextRunTime } from "#core/kernel/cron.ts";
+import type { OperationRunContext, Tx } from "#core/engine/db/index.ts";
+import {
+  assertCronSchedule,
+  assertUnambiguousZone,
+  describeCron,
+  findNextRunTime,
+} from "#core/kernel/cron.ts";
 import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newDrillId, newDrillScheduleId } from "#core/kernel/ids.ts";
-import type { Cause } from "#core/kernel/operation.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { OperationCause } from "#core/kernel/operation.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createCancelledByError, createJobs, type Prepared, toStartedBy } from "#core/platform/jobs/index.ts";
@@ -27,7 +32,7 @@ import { type DrillDeps, type DrillProgress, endInterruptedDrills, runDrill, sto
 import { type DrillRecord, type DrillStore, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
 
 export type DrillService = ReturnType<typeof createDrillService>;
-type Slot = Extract<Cause, { kind: "slot" }>;
+type Slot = Extract<OperationCause, { kind: "slot" }>;
 
 /**
  * Restores archives into temporary Consul servers, one at a time, because each needs as much memory and disk as a real
@@ -82,7 +87,7 @@ export function createDrillService(deps: DrillDeps) {
   return {
     /** @param reach where the caller can read; null: everywhere. */
     async page(input: z.output<typeof drillListInput>, reach: Reach = null): Promise<DrillPage> {
-      const records = await store.page(input.snapshotId, readTimeCursor(input.cursor), input.limit, reach);
+      const records = await store.page(input.snapshotId, parseTimeCursor(input.cursor), input.limit, reach);
       const { rows, nextCursor } = toTimePage(records, input.limit, ({ startedAt }) => startedAt);
       const able = await locateConsul(deps.where).then(
         () => true,
@@ -102,7 +107,7 @@ export function createDrillService(deps: DrillDeps) {
     },
 
     /** Writes the row. Call `start` after the commit. */
-    async prepare(snapshotId: string, context: ActContext): Promise<Prepared> {
+    async prepare(snapshotId: string, context: OperationRunContext): Promise<Prepared> {
       const { tx, request } = context;
       const starter = toStartedBy(context);
       const slot = request.cause?.kind === "slot" ? request.cause : null;
@@ -162,7 +167,7 @@ export function createDrillService(deps: DrillDeps) {
       Promise.all((await store.schedules(reach)).map(loadScheduleView)),
     schedule: (id: string) => loadDrillSchedule(store, id),
     async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
-      assertTimetable(input, new Date(clock.nowMs()));
+      assertCronSchedule(input, new Date(clock.nowMs()));
       const { before, after } = await buildScheduleChange(store, input, { byName, nowMs: clock.nowMs(), tx });
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       await store.putSchedule(after, tx);

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { createRestoreTarget } from "#core/backup/snapshots/index.ts";
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
@@ -25,7 +25,7 @@ import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const allRestores = { kind: "restore", id: null, label: "restores" };
-const toRequester = (context: ActContext) => ({ ...toStartedBy(context), subject: context.subject });
+const toRequester = (context: OperationRunContext) => ({ ...toStartedBy(context), subject: context.subject });
 
 export function createRestoreOperations(
   deps: OriginDeps & {

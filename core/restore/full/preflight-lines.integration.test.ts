@@ -154,7 +154,7 @@ describe("disk space for archives", () => {
     snapkeep = await startRuntime({
       consulAddress: fixture.proxy.address,
       token: fixture.consul.managementToken,
-      aroundStore: (store) => ({ ...store, freeBytes: async () => freeBytes }),
+      aroundStore: (store) => ({ ...store, readFreeBytes: async () => freeBytes }),
     });
     const values = Array.from({ length: 20 }, (_, at) => kvsEntry(`big/${at}`, randomBytes(400_000), 12));
     const archive = writeArchive({ records: values.map((value) => ({ type: 2, value })) });

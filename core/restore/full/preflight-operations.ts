@@ -1,6 +1,6 @@
 import { snapshotRef } from "#core/backup/snapshots/contract.ts";
 import { createRestoreTarget, loadSnapshotTarget } from "#core/backup/snapshots/index.ts";
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
@@ -17,7 +17,7 @@ export function createPreflightOperations(
 ) {
   const { preflights, clusters, snapshots } = deps;
   const loadNewRestoreTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
-  const loadPreflightTarget = async (_: ActContext, { id }: { id: string }) => {
+  const loadPreflightTarget = async (_: OperationRunContext, { id }: { id: string }) => {
     const row = await preflights.row(id);
     const { snapshotId, clusterId, datacenter } = row;
     const sourceScope = await snapshots.readScope(snapshotId);

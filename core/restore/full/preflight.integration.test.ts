@@ -356,7 +356,7 @@ describe("three servers without ACLs", () => {
     // Uses a server that stays available, even if the leader changes.
     snapkeep = await startRuntime({
       consulAddress: cluster.target().httpAddress,
-      aroundStore: (store) => ({ ...store, freeBytes: async () => 1_000 }),
+      aroundStore: (store) => ({ ...store, readFreeBytes: async () => 1_000 }),
     });
     snapshotId = (await snapkeep.take()).id;
   });

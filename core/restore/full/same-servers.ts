@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ConsulClient } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { type Servers, serverList } from "#core/kernel/consul-servers.ts";
+import { type RaftServers, raftServerList } from "#core/kernel/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   areOtherThanChecked,
@@ -21,13 +21,13 @@ export type SameServersDeps = {
   health: HealthMonitor;
 };
 
-const storedServers = defineStoredJson("the servers of a preflight", serverList);
+const storedServers = defineStoredJson("the servers of a preflight", raftServerList);
 
 /** A rollback has no preflight. It is meant for the servers of the safety snapshot that it restores. */
 async function readCheckedServers(
   { store, snapshots }: SameServersDeps,
   row: RestoreRecord,
-): Promise<Servers> {
+): Promise<RaftServers> {
   if (row.returnOf !== null) return readSnapshotServers(snapshots, row.snapshotId);
   const preflight = await store.findPreflight(row.preflightId ?? "");
   return storedServers.readOr(preflight?.serversJson ?? null, []);
@@ -37,14 +37,14 @@ async function readCheckedServers(
 async function readSafetyServers(
   { store, snapshots }: SameServersDeps,
   { id }: RestoreRecord,
-): Promise<Servers> {
+): Promise<RaftServers> {
   return readSnapshotServers(snapshots, (await store.find(id))?.safetySnapshotId ?? null);
 }
 
 async function areOtherServers(
   deps: SameServersDeps,
   row: RestoreRecord,
-  answering: Servers,
+  answering: RaftServers,
 ): Promise<boolean> {
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
   for (const servers of [await readCheckedServers(deps, row), await readSafetyServers(deps, row)])
@@ -61,7 +61,7 @@ const createOtherServersError = ({ returnOf }: RestoreRecord): OtherServersError
 export async function assertSameServers(
   deps: SameServersDeps,
   row: RestoreRecord,
-  servers: Servers,
+  servers: RaftServers,
 ): Promise<void> {
   if (await areOtherServers(deps, row, servers)) throw createOtherServersError(row);
 }

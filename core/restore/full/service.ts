@@ -10,7 +10,7 @@ import {
 import type { Caller } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { createCancelledByError, type Prepared } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
@@ -105,7 +105,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     repairs,
 
     async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
-      const restores = await store.page(readTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
+      const restores = await store.page(parseTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
       const { rows, nextCursor } = toTimePage(restores, input.limit, ({ startedAt }) => startedAt);
       const rolledBack = await store.rolledBack(rows.map(({ id }) => id));
       return {

@@ -1,5 +1,5 @@
-import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
-import { isFields } from "#core/engine/archive/index.ts";
+import type { DecodedFieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
+import { isRecordFields } from "#core/engine/archive/index.ts";
 
 /** The record types that `addRecord` needs. */
 export const archivedKinds = ["node", "service", "session", "acl-policy", "acl-role", "acl-token"] as const;
@@ -31,7 +31,11 @@ export function createArchived() {
   const bound: BoundRecord[] = [];
   const servers = new Set<ArchivedNode>();
 
-  function addBoundRecords(kind: BoundRecord["kind"], name: FieldValue | undefined, lists: string[][]): void {
+  function addBoundRecords(
+    kind: BoundRecord["kind"],
+    name: DecodedFieldValue | undefined,
+    lists: string[][],
+  ): void {
     for (const datacenters of lists)
       if (datacenters.length > 0) bound.push({ kind, name: toText(name), datacenters });
   }
@@ -74,6 +78,7 @@ function getIdentityDatacenters(fields: RecordFields): string[][] {
   ];
 }
 
-const toText = (value: FieldValue | undefined): string => (typeof value === "string" ? value : "");
-const toList = (value: FieldValue | undefined): readonly FieldValue[] => (Array.isArray(value) ? value : []);
-const toMap = (value: FieldValue | undefined): RecordFields => (isFields(value) ? value : {});
+const toText = (value: DecodedFieldValue | undefined): string => (typeof value === "string" ? value : "");
+const toList = (value: DecodedFieldValue | undefined): readonly DecodedFieldValue[] =>
+  Array.isArray(value) ? value : [];
+const toMap = (value: DecodedFieldValue | undefined): RecordFields => (isRecordFields(value) ? value : {});

@@ -2,9 +2,9 @@ import { z } from "zod";
 import {
   type ConsulClient,
   type GossipMember,
-  parseAs,
+  parseConsulResponse,
   readGossipMembers,
-  readList,
+  readConsulList,
 } from "#core/engine/consul/index.ts";
 
 /** A datacenter, and the token to use there. undefined is the token of the connection. */
@@ -40,7 +40,7 @@ export type CatalogNode = z.output<typeof catalogNode>;
 
 /** The nodes that the token can read. */
 export const readCatalog = (where: Where): Promise<CatalogNode[]> =>
-  readList(where.client, toConsistentPath(where, "/v1/catalog/nodes"), catalogNode, where.token);
+  readConsulList(where.client, toConsistentPath(where, "/v1/catalog/nodes"), catalogNode, where.token);
 
 const servicesSchema = z.object({
   Services: z.record(z.string(), z.object({ Address: z.string() })).nullish(),
@@ -50,7 +50,7 @@ const servicesSchema = z.object({
 export async function readServiceAddresses(where: Where, node: string): Promise<string[]> {
   const path = `/v1/catalog/node/${encodeURIComponent(node)}`;
   const json = await where.client.getJson(toConsistentPath(where, path), { token: where.token });
-  const catalogEntry = parseAs(servicesSchema.nullable(), json, path);
+  const catalogEntry = parseConsulResponse(servicesSchema.nullable(), json, path);
   return Object.values(catalogEntry?.Services ?? {}).map(({ Address }) => Address);
 }
 
@@ -58,4 +58,4 @@ const session = z.object({ ID: z.string(), Name: z.string(), Node: z.string(), B
 
 /** The sessions that the token can read. */
 export const readSessions = (where: Where): Promise<z.output<typeof session>[]> =>
-  readList(where.client, toConsistentPath(where, "/v1/session/list"), session, where.token);
+  readConsulList(where.client, toConsistentPath(where, "/v1/session/list"), session, where.token);

@@ -1,10 +1,10 @@
 // Without zod, because the browser imports this file.
 
-import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { Origin } from "./contract.ts";
 
 /** What follows "data from" if a snapshot isn't the target's own, such as `production/dc1`. */
-export function describeOriginSource({ kind, source }: Origin, formatLabel: LabelOf): string {
+export function describeOriginSource({ kind, source }: Origin, formatLabel: DatacenterLabeler): string {
   if (kind === "unknown") return "a file of unknown origin";
   if (source === null) return "another datacenter";
   const { clusterName, datacenter } = source;

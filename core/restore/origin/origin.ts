@@ -1,4 +1,4 @@
-import { type ServerIds, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
+import { type RaftServerIds, type RaftServers, toServerIds } from "#core/kernel/consul-servers.ts";
 import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { Origin, Source } from "./contract.ts";
 
@@ -6,9 +6,9 @@ export type SnapshotTraces = {
   /** Where Snapkeep took the snapshot, or where a user has said that a file is from. */
   label: Source;
   /** What the archive says about itself. null: Snapkeep took the snapshot. */
-  file: { serverIds: ServerIds; datacenters: readonly string[] } | null;
+  file: { serverIds: RaftServerIds; datacenters: readonly string[] } | null;
 };
-type ConnectedDatacenter = Source & { servers: Servers };
+type ConnectedDatacenter = Source & { servers: RaftServers };
 
 const same: Origin = { kind: "same", source: null };
 const unknown: Origin = { kind: "unknown", source: null };

@@ -1,4 +1,4 @@
-import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Origin, Source } from "./contract.ts";
 import { describeOriginSource } from "./names.ts";
@@ -8,7 +8,7 @@ export type Route = {
   origin: Origin;
   label: Scope;
   target: Source & { datacenter: string };
-  labelOf: LabelOf;
+  labelOf: DatacenterLabeler;
 };
 type OriginWarning = { name: "same_cluster" | "origin"; title: string; detail: string; sourceName: string };
 

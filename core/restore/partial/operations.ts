@@ -1,5 +1,5 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { formatUtcTime, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contract.ts";
@@ -44,7 +44,7 @@ export function createPartialRestoreOperations(deps: {
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
   const { loadTarget, bothTarget, valuesTarget } = createTargets(deps);
-  async function findValuesObstacle({ caller }: ActContext, id: string): Promise<string | null> {
+  async function findValuesObstacle({ caller }: OperationRunContext, id: string): Promise<string | null> {
     const obstacle = await partialRestores.values.whyUnavailable(await partialRestores.row(id));
     if (obstacle !== null || caller.kind === "system") return obstacle;
     if (evaluateAccess(caller, "snapshot.values", (await valuesTarget(id)).scopes).allowed) return null;
@@ -58,7 +58,7 @@ export function createPartialRestoreOperations(deps: {
     permission: "restore.read" as const,
     seenWith: "restore.read" as const,
     audit: "none" as const,
-    target: (_: ActContext, input: { id: string }) => bothTarget(input.id),
+    target: (_: OperationRunContext, input: { id: string }) => bothTarget(input.id),
   };
 
   return {

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { createLimits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
@@ -80,7 +80,7 @@ function run<Name extends keyof Operations>(
   requestCount += 1;
   const execute = createExecute({
     ...fixture.services,
-    limits: createLimits(),
+    limits: createConcurrencyLimiter(),
     logFailure: toAppError,
     later: () => undefined,
   });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
-import { serverList } from "#core/kernel/consul-servers.ts";
+import { raftServerList } from "#core/kernel/consul-servers.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -51,7 +51,7 @@ const planFacts = z.object({
   snapshotDatacenter: shape.snapshotDatacenter.default(null),
   origin: shape.origin.default(null),
   /** The servers that the plan was created for. */
-  servers: serverList.default([]),
+  servers: raftServerList.default([]),
   /** Where the plan's file has the selection from a list of differences. Only stored if a warning offers a new plan. */
   listedAt: byteRange.nullable().default(null),
   counts: shape.counts,

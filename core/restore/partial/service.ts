@@ -5,7 +5,7 @@ import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/erro
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { RequestedPlan } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
@@ -138,7 +138,10 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       reach: Reach = null,
     ): Promise<PartialRestorePage> {
       const { snapshotId, limit } = input;
-      const storedRows = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
+      const storedRows = await store.page(
+        { snapshotId, before: parseTimeCursor(input.cursor), limit },
+        reach,
+      );
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
       return {
         rows: rows.map((stored) => toCurrentView(stored, reach)).map(await readUsers(rows)),

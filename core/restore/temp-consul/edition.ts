@@ -1,4 +1,4 @@
-import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { isEnterprise } from "#core/kernel/consul-version.ts";
 import type { TempConsulResult } from "./contract.ts";
 
@@ -11,7 +11,7 @@ type DrillResult = Pick<TempConsulResult, "outcome" | "text" | "isProof">;
  */
 export function withEdition(
   result: DrillResult,
-  edition: RestoreFacts["edition"] | null,
+  edition: ArchiveRestoreFacts["edition"] | null,
   version: string,
 ): DrillResult {
   const { outcome, text, isProof } = result;

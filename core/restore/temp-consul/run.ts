@@ -5,7 +5,7 @@ import {
   compareIdentity,
   describeExpectedLosses,
   type IdentityReport,
-  type RestoreFacts,
+  type ArchiveRestoreFacts,
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -77,7 +77,7 @@ export async function runTempConsul(options: RunOptions): Promise<TempConsulResu
 
 type RunState = {
   archiveVersions: readonly string[];
-  edition: RestoreFacts["edition"] | null;
+  edition: ArchiveRestoreFacts["edition"] | null;
   tempConsul: TempConsul | null;
   /** Whether sending the archive to Consul has started. */
   isSent: boolean;
@@ -145,7 +145,7 @@ function omitFoundIndex({ foundIndex: _, ...identity }: IdentityReport): Omit<Id
   return identity;
 }
 
-function assertVerified({ report }: RestoreFacts): void {
+function assertVerified({ report }: ArchiveRestoreFacts): void {
   if (!report.ok)
     throw new DrillFailed(
       `The archive failed verification: ${report.findings[0]?.text ?? "it is incomplete."}`,

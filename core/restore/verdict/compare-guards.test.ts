@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Primary } from "#core/engine/consul/index.ts";
+import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, session, sideOf } from "#testing/data/verdict-sides.ts";
 import { type CompareOptions, compareSides, type Sides } from "./compare.ts";
@@ -7,7 +7,7 @@ import { type CompareOptions, compareSides, type Sides } from "./compare.ts";
 const restored = key("a", "restored", 10);
 const previous = key("a", "previous", 15);
 const added = (index: number) => key("b", "added", index);
-const primary: Primary = { datacenter: "dc1", acls: "tokens", isReplicating: true };
+const primary: ConsulPrimary = { datacenter: "dc1", acls: "tokens", isReplicating: true };
 
 function compare(found: TestRecord[], sides: Partial<Sides> = {}, options: Partial<CompareOptions> = {}) {
   const usual = { sent: sideOf([restored]), before: sideOf([previous]), liveIndex: 20, sentIndex: 10 };

@@ -1,5 +1,5 @@
 import { compareIdentity, type IdentityReport } from "#core/engine/archive/identity/index.ts";
-import type { Primary } from "#core/engine/consul/index.ts";
+import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { decideRestoreVerdict, type RestoreVerdict } from "./verdict.ts";
 
 type Open = () => Promise<AsyncIterable<Buffer>>;
@@ -42,7 +42,7 @@ export type CompareOptions = {
    * The datacenter that replicates ACLs and config entries to the target, which a restore can't change. null: the
    * target owns them.
    */
-  primary: Primary | null;
+  primary: ConsulPrimary | null;
   signal: AbortSignal;
   /** If not set, a worker thread does the work. The single-file program can't start one. */
   inProcess?: boolean | undefined;

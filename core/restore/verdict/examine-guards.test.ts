@@ -1,6 +1,6 @@
 import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import type { Primary } from "#core/engine/consul/index.ts";
+import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
@@ -130,7 +130,7 @@ describe("a second comparison", () => {
 });
 
 describe("a failed comparison", () => {
-  const primary = (acls: Primary["acls"]) => ({
+  const primary = (acls: ConsulPrimary["acls"]) => ({
     readPrimary: async () => ({ datacenter: "dc1", acls, isReplicating: true }),
   });
   const deniedFor = (ms: number): Response[] => [denied, ms - 250, denied];

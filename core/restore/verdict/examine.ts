@@ -1,7 +1,7 @@
 import {
-  applyMayTakeMs,
+  estimateMaxApplyMs,
   deniedAfterRestoreMs,
-  type Primary,
+  type ConsulPrimary,
   replicatedAfterRestoreMs,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -29,7 +29,7 @@ type TemporarySnapshot = {
 export type Examined = Sides & {
   fresh: TemporarySnapshot;
   /** Reads from Consul which datacenter replicates ACLs and config entries to the target. */
-  readPrimary: () => Promise<Primary | null>;
+  readPrimary: () => Promise<ConsulPrimary | null>;
   /** Tried in this order while Consul denies access. undefined is the configured token. */
   tokens: readonly (string | undefined)[];
   /**
@@ -70,7 +70,7 @@ export async function examine(
 ): Promise<ExaminationResult | Unexamined> {
   const { clock, signal, say, sleep } = deps;
   // A large datacenter takes longer to fetch and compare.
-  const forMs = applyMayTakeMs(examineForMs, question.stateBytes);
+  const forMs = estimateMaxApplyMs(examineForMs, question.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
   const compareWithRetries = (pausedMs = 0) =>
     examineUntil((limited) => compareOnce(question, clock, limited), {
@@ -91,7 +91,7 @@ export async function examine(
   if ("problem" in first || question.isAnswered || first.verdict === "snapshot") return first;
   await deps.onFirstResult?.(first);
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
-  const settleMs = applyMayTakeMs(question.settleMs, question.stateBytes);
+  const settleMs = estimateMaxApplyMs(question.settleMs, question.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
   await say(`The datacenter currently has ${dataWords[first.verdict]}. Checking again in ${seconds} s…`);
   await sleepOrThrowOnAbort(settleMs, signal, sleep);
@@ -101,7 +101,7 @@ export async function examine(
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-const fetchPrimaryOrNull = (question: Examined): Promise<Primary | null> =>
+const fetchPrimaryOrNull = (question: Examined): Promise<ConsulPrimary | null> =>
   question.readPrimary().catch(nullIfExpected);
 
 async function compareOnce(

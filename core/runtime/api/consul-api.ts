@@ -3,7 +3,7 @@ import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
-import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import { computeReach, evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
@@ -148,7 +148,7 @@ export function createConsulApi(deps: {
       const dc = await resolveAddressedDatacenter(caller, snapshotRequest);
       const mode = snapshotRequest.isStale ? "stale" : "consistent";
       const { id } = await execute("snapshots.save", caller, { ...dc, mode }, request);
-      const auditSubject: ActSubject = {
+      const auditSubject: AuditedAction = {
         action: "snapshot.download",
         caller,
         request,

@@ -1,8 +1,8 @@
-import type { Api, ApiMethod } from "#core/kernel/operation.ts";
+import type { OperationEndpoint, ApiMethod } from "#core/kernel/operation.ts";
 import type { Operations } from "../operations.ts";
 
 /** An endpoint of the JSON API. Its input and output are those of its operation. */
-export type Endpoint = Pick<NonNullable<Api[2]>, "bytes"> & {
+export type Endpoint = Pick<NonNullable<OperationEndpoint[2]>, "bytes"> & {
   method: ApiMethod;
   path: string;
   operation: keyof Operations;
@@ -50,7 +50,7 @@ export function buildApiEndpoints(operations: Operations): readonly Endpoint[] {
 
 function parseApi(
   operation: keyof Operations,
-  [route, summary, { alsoPost, ...more } = {}]: Api,
+  [route, summary, { alsoPost, ...more } = {}]: OperationEndpoint,
 ): Endpoint[] {
   const [method, path] = route.split(" ") as [ApiMethod, string];
   const { tag } = findApiSection(operation);

@@ -21,7 +21,7 @@ async function open(storeFault: string | null = null) {
   let isLooking = true;
   let lastCheckMs = 0;
   const readiness = createReadiness({
-    supervisor: { states: () => [] },
+    supervisor: { listWorkerStates: () => [] },
     db,
     snapshots: { storeFault: async () => storeFault },
     lastCheckMs: () => {

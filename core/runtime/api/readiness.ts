@@ -15,7 +15,7 @@ type Deps = {
   snapshots: Pick<SnapshotService, "storeFault">;
   /** When the schedules were last looked at. */
   lastCheckMs: () => number;
-  supervisor: Pick<Supervisor, "states">;
+  supervisor: Pick<Supervisor, "listWorkerStates">;
   isStopping: () => boolean;
   clock: Clock;
   log: Logger;
@@ -57,7 +57,9 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
       const isStuck = probe !== null && !probe.isOver && clock.monotonicMs() - probe.sinceMs > stuckMs;
       const isLate = !isStopping() && clock.monotonicMs() - lastCheckMs() > stuckMs;
       // A check that fails would fail after a restart, too.
-      const isHung = supervisor.states().some(({ name, state }) => name === "alerts" && state === "hangs");
+      const isHung = supervisor
+        .listWorkerStates()
+        .some(({ name, state }) => name === "alerts" && state === "hangs");
       return [
         ...(isStuck ? ["The database has not responded for two minutes."] : []),
         ...(isLate ? ["Schedules have not been checked for two minutes."] : []),

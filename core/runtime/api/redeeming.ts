@@ -4,7 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import {
-  type ActSubject,
+  type AuditedAction,
   type RequestContext,
   requireTicketOwnerId,
   type TicketOwner,
@@ -58,7 +58,7 @@ export function createRedeeming(deps: RedeemingDeps) {
     }
   }
 
-  async function writeRefusal(auditSubject: ActSubject, error: unknown): Promise<void> {
+  async function writeRefusal(auditSubject: AuditedAction, error: unknown): Promise<void> {
     const { code, userMessage } = toAppError(error);
     await audit.write(auditSubject, code === "forbidden" ? "denied" : "failed", userMessage);
   }
@@ -89,7 +89,7 @@ export function createRedeeming(deps: RedeemingDeps) {
   }
 
   /** Checks again that the transfer is allowed and possible when the ticket is used. Records a rejection. */
-  async function runAndAuditRefusal<T>(auditSubject: ActSubject, open: () => T | Promise<T>): Promise<T> {
+  async function runAndAuditRefusal<T>(auditSubject: AuditedAction, open: () => T | Promise<T>): Promise<T> {
     try {
       return await open();
     } catch (error) {
@@ -105,9 +105,9 @@ export const createTicketSubject = (
   action: string,
   caller: TicketOwner,
   request: RequestContext,
-  target: Required<Pick<ActSubject["target"], "id" | "label" | "scopes">>,
+  target: Required<Pick<AuditedAction["target"], "id" | "label" | "scopes">>,
   correlationId: string,
-): ActSubject => ({
+): AuditedAction => ({
   action,
   caller,
   request,

@@ -56,10 +56,10 @@ async function start() {
     clock: { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs },
     aroundStore: (store) => ({
       ...store,
-      async freeBytes() {
+      async readFreeBytes() {
         // Retention would hang some minutes after the check of alerts, and cause a second message.
         if (current.getStore() !== "retention") await diskResponds;
-        return store.freeBytes();
+        return store.readFreeBytes();
       },
     }),
   });

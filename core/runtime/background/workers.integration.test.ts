@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { rehearsalName } from "#core/kernel/rehearsal.ts";
+import { rehearsalFileName } from "#core/kernel/rehearsal.ts";
 import { workerNames } from "#core/kernel/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { createHold } from "#testing/faults/hold.ts";
@@ -61,7 +61,7 @@ it("every worker runs without being called, and none is left after the stop", as
 
 it("a rehearsal starts no worker that takes, deletes or sends anything", async () => {
   const dataFolder = newDataFolder();
-  writeFileSync(path.join(dataFolder, rehearsalName), "");
+  writeFileSync(path.join(dataFolder, rehearsalFileName), "");
   const snapkeep = await start({ dataFolder });
   vi.advanceTimersByTime(hourMs);
   await snapkeep.stop();

@@ -2,7 +2,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import { parseInput } from "#core/kernel/input-words.ts";
-import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operation.ts";
 import {
   describeProviderProblem,
   type PasskeySignInInput,
@@ -31,9 +31,9 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
   const createSubject = (
     action: string,
     caller: Caller | null,
-    target: ActSubject["target"],
+    target: AuditedAction["target"],
     request: RequestContext,
-  ): ActSubject => ({ action, caller, request, target, reason: null, correlationId: newCorrelationId() });
+  ): AuditedAction => ({ action, caller, request, target, reason: null, correlationId: newCorrelationId() });
 
   type SignInAttempt = { action: string; label: string; userId: string | null; words: string };
 

@@ -9,7 +9,7 @@ import {
   listSnapshotDatacenters,
   loadSnapshotTarget,
 } from "#core/backup/snapshots/index.ts";
-import { createSeenTime, lockInstance, openFault } from "#core/engine/db/index.ts";
+import { createSeenTime, lockInstance, toFileOpenError } from "#core/engine/db/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import {
   createChangeOperations,
@@ -23,7 +23,7 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import { createLimits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { readProcessUserName } from "#core/kernel/owner.ts";
@@ -130,7 +130,7 @@ export async function openLocal({
     audit,
     log,
     logFailure: createFailureLog(log),
-    limits: createLimits(),
+    limits: createConcurrencyLimiter(),
   };
   const run = createExecute(executing);
   const settingsOperations = createLocalPlans(services);
@@ -254,6 +254,6 @@ async function writeScratchFile(file: string, content: AsyncIterable<Buffer>): P
     await writeFile(file, content, { flag: "wx", mode: 0o600 });
   } catch (error) {
     const { syscall, path: about } = error as NodeJS.ErrnoException;
-    throw syscall === "write" || about === file ? openFault(file, error) : error;
+    throw syscall === "write" || about === file ? toFileOpenError(file, error) : error;
   }
 }

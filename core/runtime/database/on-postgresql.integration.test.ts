@@ -5,7 +5,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Seen } from "#core/engine/db/index.ts";
+import type { ActiveInstanceStatus } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -81,8 +81,8 @@ describe("an installation on PostgreSQL", () => {
       SNAPKEEP_SECRET,
       ...options.env,
     };
-    let seen: Seen | null = null;
-    const onWaiting = (next: Seen) => {
+    let seen: ActiveInstanceStatus | null = null;
+    const onWaiting = (next: ActiveInstanceStatus) => {
       seen = next;
     };
     const waiting = { migrationsFolder, ...options, env: readEnv(settings), log, url, onWaiting };

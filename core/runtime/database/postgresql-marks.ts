@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { postgresqlMarkName, type Source } from "#core/engine/db/index.ts";
+import { postgresqlMarkName, type PostgresqlSource } from "#core/engine/db/index.ts";
 import { type Env, followSecret } from "#core/kernel/env.ts";
 import { inheritFolderOwner } from "#core/kernel/owner.ts";
 
@@ -38,7 +38,7 @@ export function markPostgresqlUsed(env: Env): void {
 }
 
 /** The connection settings for a database, with the list of servers whose certificates were verified before. */
-export function createPostgresqlSource(env: Env, url: string): Source {
+export function createPostgresqlSource(env: Env, url: string): PostgresqlSource {
   const file = path.resolve(env.SNAPKEEP_DATA, verifiedName);
   const isListed = (server: string) =>
     existsSync(file) && readFileSync(file, "utf8").split("\n").includes(server);

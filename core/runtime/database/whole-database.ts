@@ -1,4 +1,4 @@
-import { type Contents, readContents } from "#core/engine/db/index.ts";
+import { type PostgresqlContents, readPostgresqlContents } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { hasUsedPostgresql, markPostgresqlUsed } from "./postgresql-marks.ts";
 
@@ -10,7 +10,7 @@ export const newDatabaseWarning =
   "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait for a missing database to be restored.";
 
 /** Why an instance must not write to the database yet, or null. A write would break the restore of a dump. */
-export function findReasonToWait(env: Env, state: Contents["state"]): string | null {
+export function findReasonToWait(env: Env, state: PostgresqlContents["state"]): string | null {
   if (state === "whole" || env.SNAPKEEP_NEW_DATABASE === true) return null;
   if (state === "partial") return partialDumpText;
   return hasUsedPostgresql(env) ? emptyDatabaseText : null;
@@ -19,8 +19,8 @@ export function findReasonToWait(env: Env, state: Contents["state"]): string | n
 /** Returns a check that reads the database's state and applies {@link findReasonToWait}. */
 export function createWholeCheck(env: Env) {
   let isWaiting = false;
-  return async (ask: Parameters<typeof readContents>[0]): Promise<string | null> => {
-    const { state, isRestoring } = await readContents(ask);
+  return async (ask: Parameters<typeof readPostgresqlContents>[0]): Promise<string | null> => {
+    const { state, isRestoring } = await readPostgresqlContents(ask);
     // With several jobs, pg_restore finishes the tables in any order.
     const reason = findReasonToWait(env, isWaiting && isRestoring ? "partial" : state);
     isWaiting = reason !== null;

@@ -1,16 +1,21 @@
 import type { z } from "zod";
-import { type ActContext, type Database, type Tx, toDatabaseFullError } from "#core/engine/db/index.ts";
-import { toChanges } from "#core/kernel/audit-changes.ts";
+import {
+  type OperationRunContext,
+  type Database,
+  type Tx,
+  toDatabaseFullError,
+} from "#core/engine/db/index.ts";
+import { toAuditChanges } from "#core/kernel/audit-changes.ts";
 import { AppError, createNotFoundError, revealServerMessage, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import { parseInput } from "#core/kernel/input-words.ts";
-import type { Limits } from "#core/kernel/limits.ts";
+import type { ConcurrencyLimiter } from "#core/kernel/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import {
-  type ActSubject,
+  type AuditedAction,
   type Caller,
   getRateLimitKey,
-  isQuiet,
+  isSafeToPrefetch,
   type Operation,
   type OperationTarget,
   type RequestContext,
@@ -31,14 +36,14 @@ import type { Refusal, RepeatedRefusals } from "./repeated-refusals.ts";
 import { runShared } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.
-export type AnyOperation = Operation<any, any, ActContext>;
+export type AnyOperation = Operation<any, any, OperationRunContext>;
 
 type Deps = {
   db: Database;
   audit: AuditService;
   log: Logger;
   logFailure: LogFailure;
-  limits: Limits;
+  limits: ConcurrencyLimiter;
   /** If unset, each refusal has its own entry. */
   repeats?: Pick<RepeatedRefusals, "count">;
   /** Collects functions to run after the commit, if the operation is part of a larger transaction. */
@@ -61,7 +66,7 @@ export function createExecute(deps: Deps) {
   ): Promise<z.output<Op["output"]>> {
     const startedMs = performance.now();
     try {
-      if (request.isAhead === true && !isQuiet(operation)) throw createNotPreloadableError();
+      if (request.isAhead === true && !isSafeToPrefetch(operation)) throw createNotPreloadableError();
       const output = await perform(request.isAhead === true ? skipRefusalEntries(deps) : deps, operation, {
         caller: requireCaller(caller),
         raw: input,
@@ -110,7 +115,7 @@ function createInitialSubject(
   operation: AnyOperation,
   caller: Caller | null,
   request: RequestContext,
-): ActSubject {
+): AuditedAction {
   return {
     action: operation.auditAction,
     caller,
@@ -136,9 +141,9 @@ function getCallerReach(caller: Caller, permission: Permission | null): Reach {
 /** A call of an operation, passed to each of its steps. */
 type Call = {
   operation: AnyOperation;
-  subject: ActSubject;
+  subject: AuditedAction;
   /** The context for `run` and `target`, with or without an open transaction. */
-  context: (tx: Tx) => ActContext;
+  context: (tx: Tx) => OperationRunContext;
 };
 
 async function perform(
@@ -149,7 +154,7 @@ async function perform(
   const subject = createInitialSubject(operation, caller, request);
   const later: (() => unknown)[] = [];
   const reach = getCallerReach(caller, operation.permission);
-  const context = (tx: Tx): ActContext => ({
+  const context = (tx: Tx): OperationRunContext => ({
     caller,
     request,
     correlationId: subject.correlationId,
@@ -158,7 +163,7 @@ async function perform(
     reach,
     afterCommit: (work) => later.push(work),
     changed: (before, after) => {
-      subject.changes = toChanges(operation.auditFields ?? [], before, after);
+      subject.changes = toAuditChanges(operation.auditFields ?? [], before, after);
     },
   });
   const call: Call = { operation, subject, context };
@@ -172,7 +177,7 @@ async function perform(
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
   const releaseLimit =
-    operation.uses === undefined ? null : deps.limits.take(operation.uses, getRateLimitKey(caller));
+    operation.uses === undefined ? null : deps.limits.acquireSlot(operation.uses, getRateLimitKey(caller));
   const runningWork: unknown[] = [];
   try {
     const target = await loadTarget(deps, call, input);
@@ -301,7 +306,7 @@ const judgeOutput = ({ judge }: AnyOperation, output: unknown): AuditedOutcome =
 
 async function runAndAuditFailure<T>(
   deps: Pick<Deps, "audit" | "repeats">,
-  subject: ActSubject,
+  subject: AuditedAction,
   work: () => Promise<T>,
 ): Promise<T> {
   try {

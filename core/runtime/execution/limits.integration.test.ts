@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { toAppError } from "#core/kernel/errors.ts";
-import { createLimits, type Load, limits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter, type LimitedResource, concurrencyLimits } from "#core/kernel/limits.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { operationNames, operationTable } from "#testing/data/operation-table.ts";
@@ -49,13 +49,17 @@ afterAll(async () => {
   release?.();
 });
 
-const getLimitedResource = (name: OperationName): Load | undefined => operationTable[name][4];
+const getLimitedResource = (name: OperationName): LimitedResource | undefined => operationTable[name][4];
 const limited = operationNames.filter((name) => getLimitedResource(name) !== undefined);
 const bob = { ...administrator, userId: "u-bob", name: "bob" };
 
 /** Keeps a number of requests of one type running during `work`. */
-async function whileBusy<T>(load: Load, users: readonly string[], work: () => Promise<T>): Promise<T> {
-  const shares = users.map((user) => snapkeep.runtime.limits.take(load, user));
+async function whileBusy<T>(
+  load: LimitedResource,
+  users: readonly string[],
+  work: () => Promise<T>,
+): Promise<T> {
+  const shares = users.map((user) => snapkeep.runtime.limits.acquireSlot(load, user));
   try {
     return await work();
   } finally {
@@ -72,7 +76,7 @@ const ask = (name: OperationName, caller = administrator) =>
 
 it.each(limited)("%s is refused while its user, or all users, have enough of it going on", async (name) => {
   const load = getLimitedResource(name) ?? "answer";
-  const { each, all, words } = limits[load];
+  const { each, all, words } = concurrencyLimits[load];
   const own = Array.from({ length: each }, () => administrator.userId);
   const refusal = { code: "rate_limited", retryable: true, retryAfterS: 5 };
   expect(await whileBusy(load, own, () => ask(name))).toMatchObject({
@@ -97,7 +101,7 @@ it("jobs count until their end, not until their response: of forty comparisons, 
     snapkeep.execute("comparisons.start", { a: { snapshotId: a }, b: { snapshotId: b } });
   const answers = await Promise.allSettled(pairs.map(start));
   const begun = answers.filter((answer) => answer.status === "fulfilled").map(({ value }) => value);
-  expect(begun.length).toBe(limits.comparison.each);
+  expect(begun.length).toBe(concurrencyLimits.comparison.each);
   await waitFor("them to end", async () => {
     const states = await Promise.all(
       begun.map((comparison) => snapkeep.execute("comparisons.get", comparison)),
@@ -153,7 +157,7 @@ it("thirty calls of a read that grows with the number of datacenters cost no mor
     if (singleCallQueries - (before.get(name) ?? 0) < added) continue;
     growing.push(name);
     const { uses, sharesRun } = operations[name];
-    const runs = sharesRun || uses === undefined ? 2 : limits[uses].each;
+    const runs = sharesRun || uses === undefined ? 2 : concurrencyLimits[uses].each;
     if ((await queriesOf(name, 30)) > (runs + 1) * singleCallQueries) unbounded.push(name);
   }
   expect(growing).toEqual(expect.arrayContaining(["retention.outlook", "snapshots.summary"]));
@@ -184,19 +188,19 @@ it("an operation without a limit reads no archive, directly or in a job", async 
 
 it("the manual lists the right limits", () => {
   const manual = readFileSync(new URL("../../../docs/api.md", import.meta.url), "utf8");
-  for (const { words, each, all } of Object.values(limits))
+  for (const { words, each, all } of Object.values(concurrencyLimits))
     expect(manual).toContain(`| ${words} | ${each} | ${all} |`);
 });
 
 it("Snapkeep's own calls don't count against a limit, and a slot is only released once", () => {
-  const { take } = createLimits();
-  for (let taken = 0; taken < 100; taken += 1) take("comparison", null);
-  const first = take("comparison", "u-1");
-  take("comparison", "u-1");
-  take("comparison", "u-1");
-  expect(() => take("comparison", "u-1")).toThrow(/already have 3 comparisons/);
+  const { acquireSlot } = createConcurrencyLimiter();
+  for (let taken = 0; taken < 100; taken += 1) acquireSlot("comparison", null);
+  const first = acquireSlot("comparison", "u-1");
+  acquireSlot("comparison", "u-1");
+  acquireSlot("comparison", "u-1");
+  expect(() => acquireSlot("comparison", "u-1")).toThrow(/already have 3 comparisons/);
   first();
   first();
-  take("comparison", "u-1");
-  expect(() => take("comparison", "u-1")).toThrow(/already have 3 comparisons/);
+  acquireSlot("comparison", "u-1");
+  expect(() => acquireSlot("comparison", "u-1")).toThrow(/already have 3 comparisons/);
 });

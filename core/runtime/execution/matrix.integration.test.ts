@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createLimits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { evaluateAccess, roles } from "#core/platform/access/contract.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
@@ -47,13 +47,13 @@ const reached = () => new AppError({ code: "cancelled", userMessage: "It would r
 
 const log = createLogger("silent");
 /** The subjects of the audit entries. */
-const written: ActSubject[] = [];
+const written: AuditedAction[] = [];
 const execute = createExecute({
   db: { prisma: null } as never,
-  audit: { write: async (subject: ActSubject) => written.push(subject) } as never,
+  audit: { write: async (subject: AuditedAction) => written.push(subject) } as never,
   log,
   logFailure: createFailureLog(log),
-  limits: createLimits(),
+  limits: createConcurrencyLimiter(),
 });
 
 /** The result of a call: "runs", or the error code. */

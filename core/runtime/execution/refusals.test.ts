@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
-import { createLimits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { createExecute } from "./execute.ts";
@@ -42,7 +42,7 @@ it("a user without the permission gets the same response for existing and missin
     audit: { write: async (_subject: unknown, outcome: string) => written.push(outcome) } as never,
     log: createLogger("silent"),
     logFailure: createFailureLog(createLogger("silent")),
-    limits: createLimits(),
+    limits: createConcurrencyLimiter(),
   });
   const request = { requestId: "req-1", address: "10.0.0.1", userAgent: null, door: "route" as const };
   const ask = (id: string) => execute(look, nobodyMuch, { id }, request);

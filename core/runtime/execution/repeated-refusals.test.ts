@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { ActSubject } from "#core/kernel/operation.ts";
+import type { AuditedAction } from "#core/kernel/operation.ts";
 import { createRepeatedRefusals } from "./repeated-refusals.ts";
 
 afterEach(() => void vi.useRealTimers());
@@ -18,7 +18,7 @@ it("a loop of refusals gets a summary every ten minutes, loses no count to a fai
     log: createLogger("silent"),
   });
   const refuse = (tokenId = "k-1", action = "snapshot.take") => {
-    const subject = { action, caller: { kind: "token", tokenId } } as ActSubject;
+    const subject = { action, caller: { kind: "token", tokenId } } as AuditedAction;
     return repeats.count({ subject, outcome: "denied", detail: "No." });
   };
   repeats.start();

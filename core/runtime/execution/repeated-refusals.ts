@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type ActSubject, requireTicketOwnerId } from "#core/kernel/operation.ts";
+import { type AuditedAction, requireTicketOwnerId } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -11,7 +11,7 @@ const summaryEveryMs = 10 * minuteMs;
 /** After a pause of this length, each refusal has its own entry again. */
 const pauseMs = hourMs;
 
-export type Refusal = { subject: ActSubject; outcome: "denied" | "failed"; detail: string };
+export type Refusal = { subject: AuditedAction; outcome: "denied" | "failed"; detail: string };
 export type RepeatedRefusals = ReturnType<typeof createRepeatedRefusals>;
 
 /** The refusals that wait for the next summary. */

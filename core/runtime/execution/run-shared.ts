@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import type { ActContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
 import type { Operation } from "#core/kernel/operation.ts";
 
-type AnyOperation = Pick<Operation<z.ZodType, z.ZodType, ActContext>, "run" | "sharesRun">;
+type AnyOperation = Pick<Operation<z.ZodType, z.ZodType, OperationRunContext>, "run" | "sharesRun">;
 type Queue = { last: Promise<void>; waiting: Map<string, Promise<unknown>> };
 const queues = new WeakMap<AnyOperation, Queue>();
 const forget = (): void => undefined;
@@ -11,7 +11,7 @@ const forget = (): void => undefined;
  * Runs an operation. With `sharesRun`, calls run one at a time, and equal waiting calls share the next run. No call gets
  * the result of a run that began before it, because that could lack the caller's last change.
  */
-export function runShared(operation: AnyOperation, context: ActContext, input: unknown): unknown {
+export function runShared(operation: AnyOperation, context: OperationRunContext, input: unknown): unknown {
   if (operation.sharesRun !== true) return operation.run(context, input);
   const queue = queues.get(operation) ?? { last: Promise.resolve(), waiting: new Map() };
   queues.set(operation, queue);

@@ -2,11 +2,11 @@ import { isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 import path from "node:path";
 import {
-  checkPostgresql,
+  assertCanTakeOverPostgresql,
   describeIgnoredParameters,
   holdLease,
   type Lease,
-  type Seen,
+  type ActiveInstanceStatus,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
@@ -26,7 +26,7 @@ type Options = {
   log: Logger;
   url: string;
   migrationsFolder: string;
-  onWaiting?: (seen: Seen) => void;
+  onWaiting?: (seen: ActiveInstanceStatus) => void;
   signal?: AbortSignal;
 };
 
@@ -89,7 +89,7 @@ function createTakeOverCheck(
     assertKey,
   };
   return throttle(checkEveryMs, () =>
-    checkPostgresql(options).catch((error: unknown) => {
+    assertCanTakeOverPostgresql(options).catch((error: unknown) => {
       if (isAppError(error) && error.code === "conflict") onFault(error);
     }),
   );

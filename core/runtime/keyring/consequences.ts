@@ -4,10 +4,14 @@ import { readKeys } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient, toBackupSettingKey } from "#core/backup/destinations/names.ts";
 import { databaseName } from "#core/backup/self/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { computeKeyMark, listOldKeyFiles, markInFile, toKeyFilePath } from "#core/engine/db/index.ts";
-import { formatDestinationLocation, hasSecret, storedConfig } from "#core/engine/storage/contract.ts";
+import { computeKeyMark, listOldKeyFiles, readKeyFileMark, toKeyFilePath } from "#core/engine/db/index.ts";
+import {
+  formatDestinationLocation,
+  hasDestinationSecret,
+  parseStoredDriverConfig,
+} from "#core/engine/storage/contract.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import { openIfFits } from "#core/kernel/secret-box.ts";
+import { tryDecryptSecret } from "#core/kernel/secret-box.ts";
 import { parseIfJson } from "#core/kernel/stored-json.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import type { Keyring } from "./keyring.ts";
@@ -21,7 +25,7 @@ export async function readConsequences(
 ) {
   const { prisma } = db;
   const files = [toKeyFilePath(dataFolder), ...listOldKeyFiles(dataFolder)];
-  const findKeyFileByMark = (mark: string) => files.find((file) => markInFile(file) === mark) ?? null;
+  const findKeyFileByMark = (mark: string) => files.find((file) => readKeyFileMark(file) === mark) ?? null;
   const backups = await prisma.auditEntry.findMany({
     where: { action: "records.backup" },
     orderBy: { entry: "asc" },
@@ -61,16 +65,16 @@ async function readDestinationSecretFacts({ prisma }: Database, box: Keyring) {
   const contexts = encryptedColumns.Destination;
   const backedUp = await prisma.setting.findMany({ where: { key: { startsWith: toBackupSettingKey("") } } });
   return (await prisma.destination.findMany({ orderBy: { name: "asc" } })).map((row) => {
-    const text = openIfFits(box, row.sealedConfig, contexts.sealedConfig(row.id));
+    const text = tryDecryptSecret(box, row.sealedConfig, contexts.sealedConfig(row.id));
     const keys =
-      row.sealedKeys === null ? null : openIfFits(box, row.sealedKeys, contexts.sealedKeys(row.id));
-    const config = text === null ? null : storedConfig(text);
+      row.sealedKeys === null ? null : tryDecryptSecret(box, row.sealedKeys, contexts.sealedKeys(row.id));
+    const config = text === null ? null : parseStoredDriverConfig(text);
     const fields = Object.entries(config ?? {}).map(([name, value]) => [name, String(value ?? "")]);
     return {
       name: row.name,
       location: config === null ? null : formatDestinationLocation(config),
       hasBackups: isDatabaseRecipient(row) || backedUp.some(({ key }) => key === toBackupSettingKey(row.id)),
-      hasAccessKey: hasSecret(Object.fromEntries(fields)),
+      hasAccessKey: hasDestinationSecret(Object.fromEntries(fields)),
       isEncrypted: keys !== null && readKeys(keys).used.length > 0,
     };
   });
@@ -80,7 +84,7 @@ async function readDestinationSecretFacts({ prisma }: Database, box: Keyring) {
 async function listChannelsWithSecrets({ prisma }: Database, box: Keyring): Promise<string[]> {
   const channels = await prisma.channel.findMany({ orderBy: { name: "asc" } });
   const channelsWithSecrets = channels.filter(({ id, sealedConfig }) => {
-    const text = openIfFits(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));
+    const text = tryDecryptSecret(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));
     if (text === null) return false;
     const config = channelConfig.safeParse(parseIfJson(text)).data;
     if (config?.kind === "email") return Boolean(config.password);

@@ -1,7 +1,7 @@
 import { readKeys, withNewIdentity } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 
 const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
   Object.entries(contexts).map(([column, buildContext]) => ({ table, column, buildContext })),
@@ -18,7 +18,7 @@ export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
       `SELECT "id", "${column}" AS "encrypted" FROM "${table}" WHERE "${column}" IS NOT NULL`,
     );
     for (const { id, encrypted } of rows) {
-      const plain = openIfFits(from, encrypted, buildContext(id));
+      const plain = tryDecryptSecret(from, encrypted, buildContext(id));
       if (plain === null) {
         counts.lost += 1;
         continue;

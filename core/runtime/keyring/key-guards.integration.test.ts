@@ -1,6 +1,12 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { type Database, markOfKey, readKeyMark, toKeyFilePath, writeKeyMark } from "#core/engine/db/index.ts";
+import {
+  type Database,
+  computeMarkFromKey,
+  readKeyMark,
+  toKeyFilePath,
+  writeKeyMark,
+} from "#core/engine/db/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
@@ -20,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => db.close());
 beforeEach(async () => {
   await db.prisma.setting.deleteMany();
-  await writeKeyMark(db, markOfKey(ownKey));
+  await writeKeyMark(db, computeMarkFromKey(ownKey));
 });
 
 function installationWith(files: Record<string, string>, variables: Record<string, string> = {}) {
@@ -43,11 +49,11 @@ it.each<[string, RegExp, Record<string, string>]>([
   ["no key", /another key/, {}],
 ])("with %s, the server, a command and an upgrade of a database say %s", async (_, result, files) => {
   const installation = installationWith(files);
-  const upgrade = async () => assertKeyMatchesMark(installation, markOfKey(ownKey));
+  const upgrade = async () => assertKeyMatchesMark(installation, computeMarkFromKey(ownKey));
   expect(await refusal(loadServerKeyring(installation))).toMatch(result);
   expect(await refusal(keyOfCommand(installation))).toMatch(result);
   expect(await refusal(upgrade())).toMatch(result);
-  expect(await readKeyMark(db)).toBe(markOfKey(ownKey));
+  expect(await readKeyMark(db)).toBe(computeMarkFromKey(ownKey));
   expect(existsSync(toKeyFilePath(installation.dataFolder))).toBe("secret.key" in files);
 });
 
@@ -55,7 +61,7 @@ it("only the server replaces a key that is declared lost", async () => {
   const installation = installationWith({ "secret.key": otherKey }, { SNAPKEEP_KEY_LOST: "true" });
   expect(await refusal(keyOfCommand(installation))).toMatch("another key");
   await loadServerKeyring(installation);
-  expect(await readKeyMark(db)).toBe(markOfKey(otherKey));
+  expect(await readKeyMark(db)).toBe(computeMarkFromKey(otherKey));
 });
 
 it.each([

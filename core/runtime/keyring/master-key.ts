@@ -2,12 +2,12 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import {
   type Database,
-  isKeyFileOf,
+  hasMatchingKeyFile,
   listOldKeyFiles,
-  markInFile,
-  markOfKey,
+  readKeyFileMark,
+  computeMarkFromKey,
   readKeyMark,
-  settleKeyFile,
+  finishKeyFileRotation,
   toKeyFilePath,
   writeKeyMark,
 } from "#core/engine/db/index.ts";
@@ -34,12 +34,12 @@ export async function loadServerKeyring(
   const keyMark = await readKeyMark(db);
   const isLost = env.SNAPKEEP_KEY_LOST === true;
   const key = readKey(installation, keyMark, keyMark === null || isLost);
-  if (key !== null && markOfKey(key) === keyMark) {
+  if (key !== null && computeMarkFromKey(key) === keyMark) {
     if (isLost) log.warn("SNAPKEEP_KEY_LOST is set, but the key is correct; remove this setting");
     return readKeyring(db, key);
   }
   if (key === null || (keyMark !== null && !isLost)) throw createWrongKeyError(installation, keyMark);
-  await writeKeyMark(db, markOfKey(key));
+  await writeKeyMark(db, computeMarkFromKey(key));
   if (keyMark !== null)
     log.error(
       { dataFolder },
@@ -55,7 +55,7 @@ export async function loadServerKeyring(
 export function assertKeyMatchesMark(installation: Installation, keyMark: string | null): void {
   if (keyMark === null || installation.env.SNAPKEEP_KEY_LOST === true) return;
   const key = readKey(installation, keyMark, false);
-  if (key === null || markOfKey(key) !== keyMark) throw createWrongKeyError(installation, keyMark);
+  if (key === null || computeMarkFromKey(key) !== keyMark) throw createWrongKeyError(installation, keyMark);
 }
 
 /**
@@ -71,7 +71,7 @@ export async function readVerifiedInstanceKey(
 ): Promise<string> {
   const keyMark = await readKeyMark(installation.db);
   const key = readKey(installation, keyMark, false);
-  if (key !== null && (keyMark === null || markOfKey(key) === keyMark)) return key;
+  if (key !== null && (keyMark === null || computeMarkFromKey(key) === keyMark)) return key;
   throw createWrongKeyError(installation, keyMark);
 }
 
@@ -91,7 +91,7 @@ function readKey(
   mayCreate: boolean,
 ): string | null {
   if (env.SNAPKEEP_SECRET !== undefined) return env.SNAPKEEP_SECRET;
-  settleKeyFile(dataFolder, keyMark);
+  finishKeyFileRotation(dataFolder, keyMark);
   const file = toKeyFilePath(dataFolder);
   if (!existsSync(file)) {
     if (!mayCreate) return null;
@@ -127,9 +127,9 @@ function describeKeyLookup(env: Env, file: string): string {
 
 function describeKeyRemedy({ env, dataFolder }: Installation, keyMark: string | null): string {
   const file = toKeyFilePath(dataFolder);
-  if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, keyMark))
+  if (env.SNAPKEEP_SECRET !== undefined && hasMatchingKeyFile(dataFolder, keyMark))
     return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;
-  const old = listOldKeyFiles(dataFolder).find((oldFile) => markInFile(oldFile) === keyMark);
+  const old = listOldKeyFiles(dataFolder).find((oldFile) => readKeyFileMark(oldFile) === keyMark);
   if (old !== undefined)
     return `The database is from before a rotation, and its key is in ${old}. Move ${file} away, and copy that file in its place.`;
   return (

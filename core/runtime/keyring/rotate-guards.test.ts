@@ -3,8 +3,8 @@ import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import {
   lockInstance,
-  markInFile,
-  markOfKey,
+  readKeyFileMark,
+  computeMarkFromKey,
   readKeyMark,
   toKeyFilePath,
   writeKeyMark,
@@ -28,7 +28,7 @@ async function install(keyOfSecret = oldKey) {
   const folder = folderWith({ "secret.key": oldKey });
   const db = await openTestDatabase(folder);
   onTestFinished(db.close);
-  await writeKeyMark(db, markOfKey(oldKey));
+  await writeKeyMark(db, computeMarkFromKey(oldKey));
   const sealedInput = createSecretBox(keyOfSecret).encrypt("{}", encryptedColumns.Approval.sealedInput("a"));
   const request = {
     operation: "clusters.update",
@@ -48,7 +48,7 @@ async function install(keyOfSecret = oldKey) {
         log: createLogger("silent"),
       }),
     stored: async () => ({
-      inFile: markInFile(toKeyFilePath(folder)),
+      inFile: readKeyFileMark(toKeyFilePath(folder)),
       inDatabase: await readKeyMark(db),
       secret: (await db.prisma.approval.findFirstOrThrow()).sealedInput,
     }),
@@ -102,13 +102,16 @@ it.each<[string, RegExp, Preparation, Record<string, string>]>([
 it("a supplied key is written to no file", async () => {
   const { folder, rotate, stored } = await install();
   await rotate(fromTo(oldKey, nextKey));
-  expect(await stored()).toMatchObject({ inFile: markOfKey(oldKey), inDatabase: markOfKey(nextKey) });
+  expect(await stored()).toMatchObject({
+    inFile: computeMarkFromKey(oldKey),
+    inDatabase: computeMarkFromKey(nextKey),
+  });
   expect(readdirSync(folder).filter((name) => name.startsWith("secret.key."))).toEqual([]);
 });
 
 it("the keyring of a lost key doesn't make a rotation to that key count as done", async () => {
   const { db, rotate } = await install();
   await rotate(fromTo(oldKey, nextKey));
-  await writeKeyMark(db, markOfKey(buildKey("substitute")));
+  await writeKeyMark(db, computeMarkFromKey(buildKey("substitute")));
   expect(await refusal(rotate(fromTo(oldKey, nextKey)))).toMatch("another key");
 });

@@ -2,10 +2,10 @@ import path from "node:path";
 import {
   computeKeyMark,
   type Database,
-  markOfKey,
+  computeMarkFromKey,
   prepareKeyFile,
   readKeyMark,
-  settleKeyFile,
+  finishKeyFileRotation,
 } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -51,7 +51,7 @@ export function rotateKey(options: { env: Env; migrationsFolder: string; log: Lo
 }
 
 async function isAlreadyRotated(db: Database, key: string): Promise<boolean> {
-  if ((await readKeyMark(db)) !== markOfKey(key)) return false;
+  if ((await readKeyMark(db)) !== computeMarkFromKey(key)) return false;
   return (await readKeyring(db, key)).generations.earlier.length > 0;
 }
 
@@ -74,7 +74,7 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
     await replaceKeyring(db, before, { instanceKey: key, secret, lastEntry, at: new Date().toISOString() });
     return { ...encrypted, sessions };
   });
-  settleKeyFile(dataFolder, computeKeyMark(after));
+  finishKeyFileRotation(dataFolder, computeKeyMark(after));
   return counts;
 }
 
@@ -84,7 +84,7 @@ function assertKeyIsUnused(key: string, before: Keyring, env: Env): void {
   if (env.SNAPKEEP_SECRET !== undefined && env.SNAPKEEP_NEW_SECRET === undefined)
     throw refuse(`The key comes from SNAPKEEP_SECRET, so set SNAPKEEP_NEW_SECRET to the new one. ${example}`);
   const used = [computeKeyMark(before), ...before.generations.earlier.map(({ mark }) => mark)];
-  if (used.includes(markOfKey(key)))
+  if (used.includes(computeMarkFromKey(key)))
     throw refuse(`SNAPKEEP_NEW_SECRET is the current key or an earlier one. Use a new key. ${example}`);
 }
 

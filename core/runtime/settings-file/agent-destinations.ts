@@ -1,7 +1,7 @@
 import path from "node:path";
 import { type DriverConfig, driverConfig } from "#core/engine/storage/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { readInput } from "#core/kernel/input-words.ts";
+import { tryParseInput } from "#core/kernel/input-words.ts";
 
 /** The agent's storage locations. Each becomes a destination. */
 export const agentDestinations = ["local_storage", "aws_storage", "azure_blob_storage", "google_storage"];
@@ -93,7 +93,7 @@ export function convertAgentDestination(
       .map(([key, name]) => [name, agentSettings[key]]),
   );
   const read = (config: object): DriverConfig => {
-    const parsed = readInput(driverConfig, config);
+    const parsed = tryParseInput(driverConfig, config);
     if (parsed.fault === null) return parsed.data;
     const { fault } = parsed;
     const key = Object.entries(knownKeys[kind] ?? {}).find(([, name]) => name === fault.path[0])?.[0];

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
@@ -37,7 +37,7 @@ export async function applySettingsFile(
   file: string | null,
   deps: Pick<ApplyDeps, "clusters"> & {
     db: Database;
-    managed: Managed;
+    managed: ManagedSettings;
     box: Keyring;
     log: Logger;
     savedConfigs: () => Promise<SavedConfigs>;
@@ -110,8 +110,8 @@ export async function applySettingsFile(
   await deps.together(async (execute) => {
     await applySettings(changed, { clusters, execute });
     const ids = await listConfiguredIds(settings, { clusters, execute });
-    managed.hold(file, ids, doubts);
-    managed.follow(followCredentials(read, await readEntryIds(settings, { clusters, execute })));
+    managed.markAsManaged(file, ids, doubts);
+    managed.followCredentials(followCredentials(read, await readEntryIds(settings, { clusters, execute })));
     await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
     await writeSetting(db.prisma, marksSettingKey, JSON.stringify(marks));
   });
@@ -122,7 +122,7 @@ export async function applySettingsFile(
  * file isn't used: its tokens may be meant for other addresses than the saved ones.
  */
 export async function followAppliedFile(
-  deps: Pick<ApplyDeps, "clusters"> & { db: Database; managed: Managed; box: Keyring },
+  deps: Pick<ApplyDeps, "clusters"> & { db: Database; managed: ManagedSettings; box: Keyring },
 ): Promise<void> {
   const applied = await readLastApplied(deps.db.prisma);
   if (applied === null) return;
@@ -132,7 +132,7 @@ export async function followAppliedFile(
     const isApplied = deps.box.boxes.some(
       (box) => box.sign("settings-file", read.written) === applied.textMark,
     );
-    if (isApplied) deps.managed.follow(followCredentials(read, ids));
+    if (isApplied) deps.managed.followCredentials(followCredentials(read, ids));
   } catch {
     // Perhaps only the server can read the files. The saved credentials are the next best.
   }

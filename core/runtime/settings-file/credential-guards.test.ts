@@ -66,7 +66,7 @@ it.each([
   }).get("id");
   renew(next);
   expect(Object.values(followed?.read() ?? {})[0]).toBe(used);
-  expect(followed?.problem() !== null).toBe(used === first);
+  expect(followed?.getProblem() !== null).toBe(used === first);
 });
 
 it.each([

@@ -3,8 +3,8 @@ import { saveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { saveRetentionInput } from "#core/backup/retention/contract.ts";
 import { saveScheduleInput } from "#core/backup/schedules/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { readInput } from "#core/kernel/input-words.ts";
-import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
+import { tryParseInput } from "#core/kernel/input-words.ts";
+import { isBareToken, readSecretFile } from "#core/kernel/secret-file.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
@@ -78,7 +78,7 @@ export function readSettings(file: string): SettingsFile {
     const doubts = [...repeats];
     const fileFields: FileField[] = [];
     const rawSettings = resolveFileFields(value, { doubts, fileFields });
-    const read = readInput(settings, rawSettings);
+    const read = tryParseInput(settings, rawSettings);
     if (read.fault !== null)
       throw new Error(`${read.fault.path.join(".") || "the file"}: ${read.fault.words}`);
     doubts.push(
@@ -113,7 +113,7 @@ function resolveFileFields(
       const field = name.slice(0, -"File".length);
       const secret = readSecretFile(setting, inner, { mayBeEmpty: true });
       fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
-      if (field === "token" && !isToken(secret))
+      if (field === "token" && !isBareToken(secret))
         doubts.push(`the file of ${setting} must contain only a token`);
       if (field in value) doubts.push(`${setting} and ${field} set the same value`);
       return [field, secret];

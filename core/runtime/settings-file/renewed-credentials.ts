@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import { assertWhole } from "#core/engine/consul/index.ts";
+import { assertCompletePem } from "#core/engine/consul/index.ts";
 import { type DriverConfig, driverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { followFiles } from "#core/kernel/follow-files.ts";
-import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
+import { describeInputFault, tryParseInput } from "#core/kernel/input-words.ts";
 import type { FileCredentials } from "#core/kernel/managed-settings.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
@@ -73,7 +73,7 @@ function followFields(fields: readonly FileField[], check: (texts: FieldTexts) =
 
 function validateRenewedCluster(entry: object): object {
   const cluster = parseOrThrow(clusterInput, entry);
-  assertWhole(
+  assertCompletePem(
     {
       ca: cluster.caPem ?? "",
       clientCert: cluster.clientCertPem ?? "",
@@ -93,7 +93,7 @@ function validateRenewedDestination(saved: DriverConfig, texts: FieldTexts): obj
 }
 
 function parseOrThrow<Schema extends z.ZodType>(schema: Schema, entry: object): z.output<Schema> {
-  const read = readInput(schema, entry);
+  const read = tryParseInput(schema, entry);
   if (read.fault !== null) throw createInvalidInputError(describeInputFault(read.fault));
   return read.data;
 }

@@ -1,4 +1,4 @@
-import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { findWeakenings } from "#core/monitoring/protection/index.ts";
 import { createLocalPlans } from "../commands/local-plans.ts";
 import { executeAllOrNone } from "../execution/all-or-none.ts";
@@ -37,7 +37,7 @@ export function createTakeOver({ executing, services, caller, createLocalRequest
   ): Promise<SettingsImportResult> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
     const applied = await readLastApplied(services.db.prisma);
-    if (applied !== null) managed.hold(applied.file, applied.ids);
+    if (applied !== null) managed.markAsManaged(applied.file, applied.ids);
     const changes: SettingChange[] = [];
     let reductions: string[] = [];
     const getImportResult = () => ({ changes, reductions });
@@ -68,7 +68,10 @@ const isSame = (value: unknown, other: unknown): boolean => JSON.stringify(value
 const connectionFields = ["location", "config"];
 
 /** The values that an operation has replaced, from its audit entry, which has no secrets. */
-function extractSettingChanges({ action, changes }: Pick<ActSubject, "action" | "changes">): SettingChange[] {
+function extractSettingChanges({
+  action,
+  changes,
+}: Pick<AuditedAction, "action" | "changes">): SettingChange[] {
   const { before, after } = changes ?? {};
   if (!before || !after) return [];
   const [kind] = action.split(".");

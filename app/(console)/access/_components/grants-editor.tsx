@@ -2,7 +2,7 @@
 import { ActionIcon, Button, Select } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useId, useRef } from "react";
-import { covers } from "#core/kernel/permission.ts";
+import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
@@ -115,7 +115,7 @@ function chooseAllowedScope(role: Role, scope: string, grantable: Grantable | un
 function mayGrant(role: Role, scope: string, grantable: Grantable | undefined): boolean {
   const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
-  return scopes.some((grantableScope) => covers(grantableScope, parseScopeOption(scope)));
+  return scopes.some((grantableScope) => isRoleValidInScope(grantableScope, parseScopeOption(scope)));
 }
 
 type RoleProps = {

@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { covers } from "#core/kernel/permission.ts";
+import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
 import { silencesQuery } from "../queries.ts";
@@ -18,7 +18,7 @@ export function SilenceNotes({ scope }: { scope?: Scope }) {
     scope === undefined ||
     scopes.some(
       (silencedScope) =>
-        covers(silencedScope, scope) &&
+        isRoleValidInScope(silencedScope, scope) &&
         (silencedScope.clusterId !== null || silencedScope.condition === null),
     );
   return data?.silences.filter(isRelevant).map((silence) => (

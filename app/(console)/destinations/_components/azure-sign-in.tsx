@@ -1,5 +1,5 @@
 import { Switch } from "@mantine/core";
-import { azureRights, azureRole } from "#core/engine/storage/names.ts";
+import { azureSasPermissions, azureRole } from "#core/engine/storage/names.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { NeededRights } from "./key-policy.tsx";
 
@@ -26,8 +26,8 @@ const yearMs = 365 * 86_400_000;
 /** Recommends a SAS for one container, because an account key opens the whole account. */
 function AzureRights({ typed }: { typed: { account?: string; container?: string } }) {
   const { account = "", container = "" } = typed;
-  const words = azureRights.map(({ word }) => word);
-  const letters = azureRights.map(({ letter }) => letter).join("");
+  const words = azureSasPermissions.map(({ word }) => word);
+  const letters = azureSasPermissions.map(({ letter }) => letter).join("");
   const end = new Date(Date.now() + yearMs).toISOString().slice(0, 10);
   const command = [
     "az storage container generate-sas",

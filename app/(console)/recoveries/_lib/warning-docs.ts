@@ -1,5 +1,7 @@
-import { checkHref } from "#core/kernel/manual.ts";
+import { buildManualCheckHref } from "#core/kernel/manual.ts";
 
 /** The section of the manual about a plan's warning. */
 export const findWarningDocs = (warning: string): string =>
-  warning === "vault" ? "/manual/integrations#secrets-engines" : checkHref("warnings-of-a-plan", warning);
+  warning === "vault"
+    ? "/manual/integrations#secrets-engines"
+    : buildManualCheckHref("warnings-of-a-plan", warning);

@@ -9,7 +9,7 @@ import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/res
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { checkHref } from "#core/kernel/manual.ts";
+import { buildManualCheckHref } from "#core/kernel/manual.ts";
 import type { PreflightLine } from "#core/restore/full/contract.ts";
 import { isStanding, startsOpen, suggestCheckAction } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
@@ -68,7 +68,9 @@ function Explanation({ line }: { line: PreflightLine }) {
   return (
     <>
       <CheckText text={explanation} />{" "}
-      {isStanding(line) && <ManualLink href={checkHref("preflight", line.name)} about={line.title} />}
+      {isStanding(line) && (
+        <ManualLink href={buildManualCheckHref("preflight", line.name)} about={line.title} />
+      )}
     </>
   );
 }

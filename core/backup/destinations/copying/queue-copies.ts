@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
-import { covers } from "#core/kernel/permission.ts";
+import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { copyRow } from "./copy-row.ts";
@@ -27,7 +27,7 @@ export async function queueLatestCopies(deps: LatestDeps, destination: Destinati
   const latestIds: string[] = [];
   for (const { clusterId, datacenter } of await deps.snapshots.datacenters()) {
     const id = await deps.snapshots.newestVerified(clusterId, datacenter);
-    if (id !== null && covers(destination, { clusterId, datacenter })) latestIds.push(id);
+    if (id !== null && isRoleValidInScope(destination, { clusterId, datacenter })) latestIds.push(id);
   }
   await createWaitingCopies(deps, destination, await deps.store.olderAmong(destination, latestIds));
 }

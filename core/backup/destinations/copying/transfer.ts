@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
-import type { Driver, PutOptions, Stored } from "#core/engine/storage/contract.ts";
+import type { Driver, PutOptions, StoredObject } from "#core/engine/storage/contract.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { CopyRecord } from "../store.ts";
@@ -14,7 +14,7 @@ export async function copyTo(
   copy: CopyToWrite,
   source: Readable,
   options: Omit<PutOptions, "bytes"> = {},
-): Promise<Stored> {
+): Promise<StoredObject> {
   const stored = await driver
     .put(copy.objectName, source, { bytes: Number(copy.bytes), ...options })
     .catch(async (error: unknown) => {
@@ -33,7 +33,7 @@ export async function assertReadsBack(
   { readCopy }: Pick<Deletion, "readCopy">,
   driver: Driver,
   copy: CopyToWrite,
-  stored: Stored,
+  stored: StoredObject,
 ): Promise<void> {
   const condition: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
   if (condition === "good") return;
@@ -49,7 +49,7 @@ export async function removeReplacedObjects(
   { removeReplaced }: Pick<Deletion, "removeReplaced">,
   driver: Driver,
   { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,
-  stored: Stored,
+  stored: StoredObject,
 ): Promise<void> {
   // The unencrypted copy from before encryption was enabled.
   if (objectName.endsWith(encryptedSuffix))

@@ -2,7 +2,7 @@ import type { Readable } from "node:stream";
 import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
+import { type Driver, encryptedSuffix, type StoredObject } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { AppError, formatFullMessage, isAppError, toAppError } from "#core/kernel/errors.ts";
@@ -31,7 +31,7 @@ export type CopyWriterDeps = {
   log: Logger;
 };
 /** `objectName` is only set if the file was written now, and not if an existing one was verified. */
-type VerifiedCopy = Stored & { objectName?: string; copiedAt: Date };
+type VerifiedCopy = StoredObject & { objectName?: string; copiedAt: Date };
 /** Passes the bytes of an archive to `put`. */
 type ArchiveSource = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
 
@@ -153,7 +153,7 @@ export function createCopyWriter(
     const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
     const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
     const options = await locks.first(destination, copy);
-    let stored: Stored = { version: null, lockedUntil: null };
+    let stored: StoredObject = { version: null, lockedUntil: null };
     const put = async (source: Readable): Promise<void> => {
       stored = await copyTo(deletion, driver, copy, source, options);
     };

@@ -43,7 +43,9 @@ export function createMountFinder() {
   /** Follows links. Pages ask often, so they share one request per folder. */
   function resolveRealPath(folder: string): Promise<string> {
     const absolutePath = path.resolve(folder);
-    const lookup = pendingLookups.startUnlessBusy(absolutePath, () => resolveRealFolder(absolutePath).catch(() => absolutePath));
+    const lookup = pendingLookups.startUnlessBusy(absolutePath, () =>
+      resolveRealFolder(absolutePath).catch(() => absolutePath),
+    );
     return Promise.race([lookup, sleep(lookupTimeoutMs, absolutePath, { ref: false })]);
   }
 

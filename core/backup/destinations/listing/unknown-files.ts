@@ -1,7 +1,7 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import { detectFileKind, inspectArchive, startBytes } from "#core/engine/archive/index.ts";
-import type { Driver, Listed } from "#core/engine/storage/index.ts";
+import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
@@ -51,7 +51,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   async function read(
     destination: DestinationRecord,
     driver: Driver,
-    file: Listed,
+    file: ListedObject,
     turn: Turn,
   ): Promise<void> {
     const { name, changedAt } = file;
@@ -154,7 +154,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   }
 
   return {
-    async read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
+    async read(destination: DestinationRecord, driver: Driver, file: ListedObject): Promise<void> {
       const job = { system: destination.id, signal: driver.signal };
       await turns.run(job, (turn) => read(destination, driver, file, turn));
     },

@@ -40,7 +40,7 @@ export function createMountCheck(deps: {
   }
 
   async function checkFolder(): Promise<boolean> {
-    const mark = await archives.mark();
+    const mark = await archives.readMark();
     const savedMark = await store.setting(settingKey);
     if (mark !== null && mark === savedMark) return true;
     const presentIds = new Set(await archives.list());
@@ -52,7 +52,7 @@ export function createMountCheck(deps: {
       await store.putSetting(archivesLostKey, now.toISOString());
     // Another folder gets another mark, so that a return to the old one is noticed.
     const nextMark = mark ?? (isOurs ? savedMark : null) ?? randomUUID();
-    if (mark !== nextMark) await archives.setMark(nextMark);
+    if (mark !== nextMark) await archives.writeMark(nextMark);
     if (savedMark !== nextMark) await store.putSetting(settingKey, nextMark);
     return true;
   }

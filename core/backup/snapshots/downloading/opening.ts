@@ -1,4 +1,4 @@
-import type { ArchiveStore, ByteRange } from "#core/engine/storage/index.ts";
+import type { ArchiveStore, ArchiveByteRange } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { createIntegrity } from "../checking/integrity.ts";
@@ -59,7 +59,7 @@ export function createOpening({
       datacenter: snapshot.datacenter,
       tokenAccessorId: snapshot.tokenAccessorId,
       raftIndex: snapshot.raftIndex === null ? null : Number(snapshot.raftIndex),
-      open: (range?: ByteRange) => archives.open(id, range),
+      open: (range?: ArchiveByteRange) => archives.open(id, range),
     };
   }
 

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { compareDatacenters } from "#core/kernel/compare-names.ts";
-import { covers } from "#core/kernel/permission.ts";
+import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { chartedMax, type SnapshotTrends, type trendsInput } from "../contract.ts";
 import type { Span } from "../queries/summary-sql.ts";
@@ -17,7 +17,7 @@ export async function loadSnapshotTrends(
   // A snapshot that a wrong clock has dated years ahead would squeeze all others into one pixel.
   const span: Span = [new Date(filter.from ?? 0), new Date(filter.to ?? withSlack(nowMs))];
   const scopes = (await store.trendScopes(span))
-    .filter((scope) => reach === null || reach.some((grant) => covers(grant, scope)))
+    .filter((scope) => reach === null || reach.some((grant) => isRoleValidInScope(grant, scope)))
     .sort((a, b) => Number(a.clusterId === null) - Number(b.clusterId === null) || compareDatacenters(a, b));
   const matching = scopes.filter(
     ({ drawnId, clusterId, datacenter }) =>

@@ -34,7 +34,7 @@ export function createDiskSpace({
      */
     async missingBytes(hasFailed: boolean): Promise<number> {
       if (!(await mountCheck.isThere())) return 0;
-      const freeBytes = await archives.freeBytes();
+      const freeBytes = await archives.readFreeBytes();
       const largest = await readLargestLatestSize();
       const isFull = freeBytes !== null && freeBytes <= largest;
       // The archive also has an index and can be larger than the last one.
@@ -43,13 +43,13 @@ export function createDiskSpace({
     },
     /** How many bytes must be freed for ten more archives of each datacenter, or 0. */
     async missingReserve(): Promise<number> {
-      const freeBytes = (await mountCheck.isThere()) ? await archives.freeBytes() : null;
+      const freeBytes = (await mountCheck.isThere()) ? await archives.readFreeBytes() : null;
       const nextRound = (await latestSizes()).reduce((sum, size) => sum + size, 0);
       return freeBytes === null ? 0 : Math.max(0, nextRound * roundsAhead - freeBytes);
     },
     /** Refuses an upload before its first byte: it would fill the disk, and make snapshots fail in the meantime. */
     async assertFits(bytes: number): Promise<void> {
-      const freeBytes = (await mountCheck.isThere()) ? await archives.freeBytes() : null;
+      const freeBytes = (await mountCheck.isThere()) ? await archives.readFreeBytes() : null;
       if (freeBytes === null || bytes <= freeBytes) return;
       throw new AppError({
         code: "storage_full",
@@ -59,7 +59,7 @@ export function createDiskSpace({
     /** @param sizes the latest archives, as an estimate for the next ones. */
     async state(sizes: readonly number[]): Promise<SnapshotSummary["store"]> {
       if (!(await mountCheck.isThere())) return { state: "missing", freeBytes: null };
-      const freeBytes = await archives.freeBytes();
+      const freeBytes = await archives.readFreeBytes();
       if (freeBytes === null) return { state: "ok", freeBytes };
       const nextRound = sizes.reduce((sum, size) => sum + size, 0);
       if (freeBytes <= Math.max(0, ...sizes)) return { state: "full", freeBytes };
@@ -69,7 +69,7 @@ export function createDiskSpace({
     async fault(): Promise<string | null> {
       try {
         if (!(await mountCheck.isThere())) return "The archive folder is missing.";
-        const freeBytes = await archives.freeBytes();
+        const freeBytes = await archives.readFreeBytes();
         const isFull = freeBytes !== null && freeBytes <= (await readLargestLatestSize());
         return isFull ? "The archive disk is full. The next snapshot won't fit." : null;
       } catch (error) {

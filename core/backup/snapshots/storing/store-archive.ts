@@ -1,5 +1,5 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
 import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore, ArchiveWriter, GrowingFile } from "#core/engine/storage/index.ts";
@@ -11,7 +11,7 @@ import type { Delivery } from "../downloading/delivery.ts";
  * Receives the outline of a verified archive. Passing it skips the contents index, which takes longer to build. It is
  * for snapshots that someone waits for.
  */
-export type OnOutline = (outline: Outline) => void;
+export type OnOutline = (outline: ArchiveOutline) => void;
 
 export type StoreResult = {
   report: VerifyReport;

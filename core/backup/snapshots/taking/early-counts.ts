@@ -1,4 +1,4 @@
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 
 export type EarlyCounts = ReturnType<typeof createEarlyCounts>;
 
@@ -10,10 +10,10 @@ const entriesMax = 1_000;
  * without waiting for its index. After a restart, they come from the index.
  */
 export function createEarlyCounts() {
-  const countsById = new Map<string, RecordCounts>();
+  const countsById = new Map<string, LastingRecordCounts>();
   return {
-    get: (id: string): RecordCounts | null => countsById.get(id) ?? null,
-    set(id: string, counts: RecordCounts): void {
+    get: (id: string): LastingRecordCounts | null => countsById.get(id) ?? null,
+    set(id: string, counts: LastingRecordCounts): void {
       countsById.set(id, counts);
       const [oldestId = id] = countsById.keys();
       if (countsById.size > entriesMax) countsById.delete(oldestId);

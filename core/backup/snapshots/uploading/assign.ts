@@ -1,4 +1,4 @@
-import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatArchiveFolderRequestLine, isFoundCopy } from "../found-copy.ts";
 import { parseTimeFromRaftId, toMeta } from "../history/rows.ts";
@@ -85,7 +85,7 @@ function createDatacenterFinder(store: SnapshotStore, clusters: ClusterList) {
 
   /** @param nameInArchive the datacenter of the archive's nodes, if that is known. */
   return async (
-    servers: Servers,
+    servers: RaftServers,
     nameInArchive: string | null,
   ): Promise<(Datacenter & { clusterName: string }) | null> => {
     const key = JSON.stringify(servers);

@@ -1,7 +1,7 @@
 import { toKeyName } from "../contents-index/key-bytes.ts";
-import type { KvReader } from "../contents-index/kv-reader.ts";
+import type { IndexKvReader } from "../contents-index/kv-reader.ts";
 import type { KeyPath } from "./contract.ts";
-import { compareKeys } from "./key-changes.ts";
+import { compareIndexedKeys } from "./key-changes.ts";
 
 export type ChangedPath = KeyPath & { count: number; names: string[] };
 /** `changed` includes the keys of folders that `keyPaths` leaves out. */
@@ -13,12 +13,12 @@ const pathsMax = 5_000;
 
 /** The keys that both snapshots have and that were written in between, by their first two folders, most first. */
 export async function findChangedKeys(
-  before: KvReader,
-  after: KvReader,
+  before: IndexKvReader,
+  after: IndexKvReader,
   namesMax: number,
 ): Promise<ChangedKeys> {
   const keyPaths = new Map<string, ChangedPath>();
-  const { changed, added } = await compareKeys(before, after, (change, keys, start, end) => {
+  const { changed, added } = await compareIndexedKeys(before, after, (change, keys, start, end) => {
     if (change !== "changed") return;
     const key = keys.subarray(start, end);
     const first = key.indexOf(slash);

@@ -1,10 +1,10 @@
-import type { KeyName } from "../contents-index/contract.ts";
+import type { IndexedKeyName } from "../contents-index/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 
 /** `changed`: written again. */
-export type Change = "added" | "changed" | "removed";
+export type ChangeType = "added" | "changed" | "removed";
 
-export type ChangeCounts = Readonly<Record<Change, number>> & {
+export type ChangeCounts = Readonly<Record<ChangeType, number>> & {
   /** Locks, and records that Consul changes all the time. They are only counted here. */
   readonly churn: number;
 };
@@ -17,11 +17,11 @@ export type KindChanges = ChangeCounts & {
 };
 
 /** A key, or a folder with its "/". The folder with an empty name contains all keys. */
-export type KeyPath = KeyName & { readonly isFolder: boolean };
-export type PathChanges = KeyPath & Readonly<Record<Change, number>>;
+export type KeyPath = IndexedKeyName & { readonly isFolder: boolean };
+export type PathChanges = KeyPath & Readonly<Record<ChangeType, number>>;
 
 /** Keys below a folder or key name that exist in an earlier snapshot and are missing in the latest one. */
-export type MissingKeys<Source> = KeyPath & {
+export type MissingKeyGroup<Source> = KeyPath & {
   readonly keys: number;
   /** How many keys the folder had. */
   readonly of: number;
@@ -35,7 +35,7 @@ export type MissingKeys<Source> = KeyPath & {
 };
 
 /** The numbers of `keys`, `nodes`, `services`, `acl` and `config`, and of the keys in a folder as `folder:config/`. */
-export type RecordCounts = Readonly<Record<string, number>>;
+export type LastingRecordCounts = Readonly<Record<string, number>>;
 
 export type ChangeSummary = {
   /** The types that exist in either snapshot. */

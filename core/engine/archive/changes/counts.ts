@@ -1,7 +1,7 @@
-import { allKeys, type KvReader, toPrefixRange } from "../contents-index/kv-reader.ts";
+import { allKeys, type IndexKvReader, toPrefixRange } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
-import type { RecordCounts } from "./contract.ts";
+import type { LastingRecordCounts } from "./contract.ts";
 import { getIndexFacts } from "./kept-facts.ts";
 import { isLastingToken, readIndexRecords } from "./records.ts";
 
@@ -16,9 +16,9 @@ export const toFolderCountName = (folder: string): string => `folder:${folder}`;
 export async function countRecords(
   index: ContentsIndex,
   folders: readonly string[] = [],
-): Promise<RecordCounts> {
+): Promise<LastingRecordCounts> {
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
-  const counter = createCounter();
+  const counter = createLastingRecordCounter();
   for (const kind of ["acl-token", "intention"] as const)
     for await (const record of readIndexRecords(index, kind)) counter.add(record);
   const counts = counter.result(kinds, getIndexFacts(index).keysWithoutLock ?? (await countKeys(index.kv)));
@@ -28,7 +28,7 @@ export async function countRecords(
 }
 
 /** Keys that neither hold nor held a lock. */
-async function countKeys(kv: KvReader, range = allKeys): Promise<number> {
+async function countKeys(kv: IndexKvReader, range = allKeys): Promise<number> {
   let keys = 0;
   for await (const { block, start, end } of kv.slices(range)) {
     const { locks } = block.marks();
@@ -38,7 +38,7 @@ async function countKeys(kv: KvReader, range = allKeys): Promise<number> {
 }
 
 /** The rules of `countRecords`. It needs to see tokens and intentions, and only the number of all other records. */
-export function createCounter() {
+export function createLastingRecordCounter() {
   let lastingTokens = 0;
   // Consul 1.9 merges all intentions with the same destination into one config entry. That must not look like a removal.
   const intentionTargets = new Set<string>();

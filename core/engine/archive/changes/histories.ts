@@ -3,11 +3,11 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { getLongKeyStart } from "../contents-index/short-key.ts";
 import type { RecordKind } from "../records/visitor.ts";
-import { type Side, walkKeyChanges } from "./key-changes.ts";
-import { readIndexRecords, toRecordVersion, type Version } from "./records.ts";
+import { type KeyReadPosition, walkKeyChanges } from "./key-changes.ts";
+import { readIndexRecords, toRecordVersion, type RecordVersion } from "./records.ts";
 
 /** A snapshot's contents, and the raft index in its meta.json. */
-export type History = { index: ContentsIndex; raftIndex: number };
+export type SnapshotHistory = { index: ContentsIndex; raftIndex: number };
 export type HistoryComparison = {
   /** How many records and tables of the later snapshot have an index that the earlier one rules out. */
   contradictions: number;
@@ -22,19 +22,26 @@ const judgedTables: readonly string[] = ["acl-tokens", "acl-policies", configTab
 
 /** Records without a name share one identity. That of a config entry ends with its name. */
 const hasName = (identity: string): boolean => identity !== "" && !identity.endsWith("/");
-const hasIndex = ({ modified }: Version): boolean => modified > 0;
+const hasIndex = ({ modified }: RecordVersion): boolean => modified > 0;
 
 /**
  * Compares the indexes of two snapshots of a datacenter. The later one must not be stale.
  * @throws ContentsIndexError if an index is damaged
  */
-export async function compareHistories(earlier: History, later: History): Promise<HistoryComparison> {
+export async function compareHistories(
+  earlier: SnapshotHistory,
+  later: SnapshotHistory,
+): Promise<HistoryComparison> {
   let contradictions = 0;
   let highestFork = Math.min(earlier.raftIndex, later.raftIndex);
   const isRuledOut = (index: number, before: number | undefined): boolean =>
     index > 0 && index <= earlier.raftIndex && index !== before;
 
-  function judge(kind: RecordKind, laterVersion: Version, earlierVersion: Version | undefined): void {
+  function judge(
+    kind: RecordKind,
+    laterVersion: RecordVersion,
+    earlierVersion: RecordVersion | undefined,
+  ): void {
     if (!hasIndex(laterVersion) || (earlierVersion !== undefined && !hasIndex(earlierVersion))) return;
     if (
       isRuledOut(laterVersion.created, earlierVersion?.created) ||
@@ -51,7 +58,7 @@ export async function compareHistories(earlier: History, later: History): Promis
    * A restarted server can drop config entries that the others keep. Its snapshot then lacks entries, or has them from
    * an earlier write. Once a user has written them again, their CreateIndex differs between the servers.
    */
-  function judgeConfig(laterVersion: Version, earlierVersion: Version | undefined): void {
+  function judgeConfig(laterVersion: RecordVersion, earlierVersion: RecordVersion | undefined): void {
     if (
       earlierVersion !== undefined &&
       hasIndex(laterVersion) &&
@@ -67,7 +74,7 @@ export async function compareHistories(earlier: History, later: History): Promis
     judge("kv", toKeyVersion(key), earlierVersion && toKeyVersion(earlierVersion));
   });
   for (const kind of judgedKinds) {
-    const before = new Map<string, Version>();
+    const before = new Map<string, RecordVersion>();
     // Consul gives a legacy token its AccessorID later, and keeps its CreateIndex.
     const createdWithoutName = new Set<number>();
     for await (const [name, version] of readRecordVersions(earlier.index, kind))
@@ -81,7 +88,7 @@ export async function compareHistories(earlier: History, later: History): Promis
   return { contradictions, highestFork };
 }
 
-const toKeyVersion = ({ marks, at }: Side): Version => ({
+const toKeyVersion = ({ marks, at }: KeyReadPosition): RecordVersion => ({
   created: marks.createIndexes[at] ?? 0,
   modified: marks.modifyIndexes[at] ?? 0,
 });
@@ -89,7 +96,7 @@ const toKeyVersion = ({ marks, at }: Side): Version => ({
 async function* readRecordVersions(
   index: ContentsIndex,
   kind: RecordKind,
-): AsyncGenerator<[string, Version]> {
+): AsyncGenerator<[string, RecordVersion]> {
   const isTable = kind === "index";
   for await (const { identity, fields } of readIndexRecords(
     index,

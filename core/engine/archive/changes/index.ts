@@ -1,26 +1,30 @@
 export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-keys.ts";
 export * from "./contract.ts";
 export { countRecords, toFolderCountName } from "./counts.ts";
-export { compareHistories, type History } from "./histories.ts";
+export { compareHistories, type SnapshotHistory } from "./histories.ts";
 export { getIndexFacts, listAgentNodes } from "./kept-facts.ts";
-export { type Earlier, type FoundMissing, findLastHolders } from "./last-holders.ts";
+export {
+  type SnapshotBeforeRemoval,
+  type MissingKeySearch,
+  findLastSnapshotsWithKeys,
+} from "./last-holders.ts";
 export {
   addKey,
   countKeyGrowth,
   countNewerKeys,
   hasKey,
-  isAmong,
+  isKeyInNameSet,
   type ListedKey,
-  listKeys,
+  listIndexedKeys,
   readIndexKeyNames,
   rootFolder,
 } from "./listed-keys.ts";
 export { readManagementLinks } from "./management-tokens.ts";
 export { findMissingKeys, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
-export { loadIndexOutline, type Outline, readOutlineWithoutWorkloads } from "./outline.ts";
+export { loadIndexOutline, type ArchiveOutline, readOutlineWithoutWorkloads } from "./outline.ts";
 export { readArchiveOutline } from "./outline-archive.ts";
 export { compareRecords } from "./record-changes.ts";
-export { isLasting, readIndexRecords, toRecordVersion } from "./records.ts";
+export { isLastingRecord, readIndexRecords, toRecordVersion } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";
 export { findVaultPaths, isOverlappingVault } from "./vault-paths.ts";

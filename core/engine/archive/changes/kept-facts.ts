@@ -23,7 +23,7 @@ const fitsIntoFacts = (paths: readonly string[]): boolean =>
   paths.length <= 50 && paths.join().length <= 5_000;
 
 /** Collects the facts as a visitor of an archive's records. */
-export function createFactKeeper() {
+export function createIndexFactsCollector() {
   const vaults = createVaultFinder();
   const agentNodes = new Set<string>();
   let agentNodeChars = 0;

@@ -1,12 +1,12 @@
-import type { KvReader } from "../contents-index/kv-reader.ts";
+import type { IndexKvReader } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
 import { isLongKey, shortenLongKey } from "../contents-index/short-key.ts";
-import type { Change, ChangeCounts } from "./contract.ts";
+import type { ChangeType, ChangeCounts } from "./contract.ts";
 
 /**
  * Called for each change, with the key's bytes from `start` to `end`, which are overwritten later.
  */
-export type OnKeyChange = (change: Change, keys: Buffer, start: number, end: number) => void;
+export type OnKeyChange = (change: ChangeType, keys: Buffer, start: number, end: number) => void;
 
 type Counts = { -readonly [name in keyof ChangeCounts]: number };
 
@@ -15,9 +15,9 @@ type Counts = { -readonly [name in keyof ChangeCounts]: number };
  * datacenter, Consul changes them with every write, and only then. The length of the value is compared, too, because a
  * rebuilt datacenter starts counting at 1 again.
  */
-export async function compareKeys(
-  before: KvReader,
-  after: KvReader,
+export async function compareIndexedKeys(
+  before: IndexKvReader,
+  after: IndexKvReader,
   onChange: OnKeyChange,
 ): Promise<ChangeCounts> {
   const counts: Counts = { added: 0, changed: 0, removed: 0, churn: 0 };
@@ -35,9 +35,9 @@ export async function compareKeys(
 
 /** @param onKeyChange gets each key that differs, and for a changed one also its earlier version */
 export async function walkKeyChanges(
-  before: KvReader,
-  after: KvReader,
-  onKeyChange: (change: Change, key: Side, earlier?: Side) => void,
+  before: IndexKvReader,
+  after: IndexKvReader,
+  onKeyChange: (change: ChangeType, key: KeyReadPosition, earlier?: KeyReadPosition) => void,
 ): Promise<void> {
   const earlierSlices = before.slices();
   const laterSlices = after.slices();
@@ -66,26 +66,26 @@ export async function walkKeyChanges(
 }
 
 /** The reading position in one snapshot. */
-export type Side = Pick<KvSlice, "block" | "end"> & {
+export type KeyReadPosition = Pick<KvSlice, "block" | "end"> & {
   readonly marks: ReturnType<KvSlice["block"]["marks"]>;
   at: number;
 };
 
-async function readNextSlice(slices: ReturnType<KvReader["slices"]>): Promise<Side | null> {
+async function readNextSlice(slices: ReturnType<IndexKvReader["slices"]>): Promise<KeyReadPosition | null> {
   const { value, done } = await slices.next();
   return done === true
     ? null
     : { block: value.block, marks: value.block.marks(), at: value.start, end: value.end };
 }
 
-const hasLongKey = ({ block, at }: Side): boolean =>
+const hasLongKey = ({ block, at }: KeyReadPosition): boolean =>
   isLongKey((block.ends[at + 1] ?? 0) - (block.ends[at] ?? 0));
 
 /** The index of an earlier version lists a long key in full. It wasn't removed if the next one has its shortened name. */
-const hasShortenedKey = async (after: KvReader, { block, at }: Side): Promise<boolean> =>
+const hasShortenedKey = async (after: IndexKvReader, { block, at }: KeyReadPosition): Promise<boolean> =>
   (await after.find(shortenLongKey(block.key(at)))) !== null;
 
-function wasRewritten(earlierKey: Side, laterKey: Side): boolean {
+function wasRewritten(earlierKey: KeyReadPosition, laterKey: KeyReadPosition): boolean {
   return (
     earlierKey.marks.modifyIndexes[earlierKey.at] !== laterKey.marks.modifyIndexes[laterKey.at] ||
     earlierKey.marks.createIndexes[earlierKey.at] !== laterKey.marks.createIndexes[laterKey.at] ||
@@ -93,11 +93,11 @@ function wasRewritten(earlierKey: Side, laterKey: Side): boolean {
   );
 }
 
-const getValueSize = ({ block, at }: Side): number =>
+const getValueSize = ({ block, at }: KeyReadPosition): number =>
   block.valueBytesBefore(at + 1) - block.valueBytesBefore(at);
 
 /** A loop, as most neighbours are equal or differ in their last bytes: a call of Buffer.compare costs more. */
-function compareSides(earlierKey: Side, laterKey: Side): number {
+function compareSides(earlierKey: KeyReadPosition, laterKey: KeyReadPosition): number {
   const a = earlierKey.block.keys;
   const b = laterKey.block.keys;
   let from = earlierKey.block.ends[earlierKey.at] ?? 0;
@@ -117,7 +117,7 @@ function compareSides(earlierKey: Side, laterKey: Side): number {
 }
 
 /** Several namespaces of Consul Enterprise can have the key. */
-function compareNamespaces(earlierKey: Side, laterKey: Side): number {
+function compareNamespaces(earlierKey: KeyReadPosition, laterKey: KeyReadPosition): number {
   const a = earlierKey.marks.namespaces.get(earlierKey.at) ?? "";
   const b = laterKey.marks.namespaces.get(laterKey.at) ?? "";
   return a === b ? 0 : a < b ? -1 : 1;

@@ -7,7 +7,7 @@ import {
   testFacts,
 } from "../contents-index/index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
-import { findLastHolders } from "./last-holders.ts";
+import { findLastSnapshotsWithKeys } from "./last-holders.ts";
 import { summarizeChanges } from "./summarize.ts";
 
 /** Names of keys, and when each was written last. */
@@ -35,7 +35,7 @@ async function missingIn(states: readonly State[]) {
     }));
     earlier.unshift({ source: at, keyPaths, open: async () => index });
   }
-  return findLastHolders(latest, earlier);
+  return findLastSnapshotsWithKeys(latest, earlier);
 }
 
 const name = fc
@@ -109,7 +109,7 @@ it("keeps steps apart when keys were written between them: the older snapshot ha
 it("treats a single key separately, and reports an unreadable snapshot", async () => {
   const [latest, before] = [await open({ ab: 0 }, 1), await open({ a: 0, ab: 0 }, 0)];
   const keyPath = { keyId: Buffer.from("a").toString("base64url"), text: "a", isUtf8: true, isFolder: false };
-  const found = await findLastHolders(latest, [
+  const found = await findLastSnapshotsWithKeys(latest, [
     { source: "unread", keyPaths: [keyPath], open: async () => null },
     { source: "read", keyPaths: [keyPath], open: async () => before },
   ]);
@@ -123,6 +123,6 @@ it("a long key in the index of an earlier version is only missing if its shorten
   const latest = await open({ [kept]: 10 }, 1);
   const { removedFrom: keyPaths } = await summarizeChanges(before, latest);
   expect(keyPaths.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);
-  const found = await findLastHolders(latest, [{ source: 0, keyPaths, open: async () => before }]);
+  const found = await findLastSnapshotsWithKeys(latest, [{ source: 0, keyPaths, open: async () => before }]);
   expect(found.keyPaths.map(({ keys }) => keys)).toEqual([2]);
 });

@@ -1,21 +1,21 @@
 import { decodeKeyId, findSharedFolder, hasKeyPrefix, toKeyName } from "../contents-index/key-bytes.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import type { KeyPath, MissingKeys } from "./contract.ts";
-import { isAmong, readIndexKeyNames } from "./listed-keys.ts";
+import type { KeyPath, MissingKeyGroup } from "./contract.ts";
+import { isKeyInNameSet, readIndexKeyNames } from "./listed-keys.ts";
 import { findMissingKeys } from "./missing-keys.ts";
 import { createNameSet } from "./name-set.ts";
 
 /** An earlier snapshot, and the folders or keys that were removed after it. */
-export type Earlier<Source> = {
+export type SnapshotBeforeRemoval<Source> = {
   readonly source: Source;
   readonly keyPaths: readonly KeyPath[];
   /** Resolves with null if its index can't be read. */
   readonly open: () => Promise<ContentsIndex | null>;
 };
 
-export type FoundMissing<Source> = {
+export type MissingKeySearch<Source> = {
   /** Most keys first. */
-  readonly keyPaths: readonly MissingKeys<Source>[];
+  readonly keyPaths: readonly MissingKeyGroup<Source>[];
   /** False: older snapshots were not searched, because there was too much to compare. */
   readonly isWhole: boolean;
 };
@@ -26,12 +26,12 @@ export type FoundMissing<Source> = {
  * @param comparedMax search no older snapshot after this many keys; a million take a second on one core
  * @throws ContentsIndexError if an index is damaged
  */
-export async function findLastHolders<Source>(
+export async function findLastSnapshotsWithKeys<Source>(
   latest: ContentsIndex,
-  earlier: readonly Earlier<Source>[],
+  earlier: readonly SnapshotBeforeRemoval<Source>[],
   comparedMax = 1_500_000,
-): Promise<FoundMissing<Source>> {
-  const missingGroups: Writable<MissingKeys<Source>>[] = [];
+): Promise<MissingKeySearch<Source>> {
+  const missingGroups: Writable<MissingKeyGroup<Source>>[] = [];
   const counted = createNameSet();
   let compared = 0;
   let isWhole = true;
@@ -41,13 +41,13 @@ export async function findLastHolders<Source>(
       isWhole = false;
       continue;
     }
-    const stepLosses: Writable<MissingKeys<Source>>[] = [];
+    const stepLosses: Writable<MissingKeyGroup<Source>>[] = [];
     for (const keyPath of groupIntoFolders(keyPaths)) {
       const bytes = decodeKeyId(keyPath.keyId);
-      const of = keyPath.isFolder ? (await before.kv.stats(bytes)).keys : 1;
+      const of = keyPath.isFolder ? (await before.kv.readTotals(bytes)).keys : 1;
       const { lastIndex } = before.facts;
       const present = await readIndexKeyNames(latest, [keyPath], "exact");
-      const missing = findMissingKeys(before, (key) => !isAmong(present, key), "exact");
+      const missing = findMissingKeys(before, (key) => !isKeyInNameSet(present, key), "exact");
       const { count, modifyIndex } = await missing.count(keyPath, counted);
       compared += of + present.size();
       if (count > 0) stepLosses.push({ ...keyPath, keys: count, of, modifyIndex, source, lastIndex });
@@ -75,16 +75,16 @@ function groupIntoFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
 
 /** A folder that lost all its keys is a single loss, whatever it contained. */
 async function mergeEmptiedFolders<Source>(
-  stepLosses: readonly Writable<MissingKeys<Source>>[],
+  stepLosses: readonly Writable<MissingKeyGroup<Source>>[],
   before: ContentsIndex,
-): Promise<Writable<MissingKeys<Source>>[]> {
+): Promise<Writable<MissingKeyGroup<Source>>[]> {
   let losses = stepLosses.map((keyPath) => ({ keyPath, name: decodeKeyId(keyPath.keyId) }));
   for (const folder of findSharedFolders(losses.map(({ name }) => name))) {
     const inside = losses.filter(({ name }) => hasKeyPrefix(name, folder)).map(({ keyPath }) => keyPath);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
     const keys = inside.reduce((sum, group) => sum + group.keys, 0);
-    if (keys !== (await before.kv.stats(folder)).keys) continue;
+    if (keys !== (await before.kv.readTotals(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((group) => group.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
     losses = [...losses.filter(({ keyPath }) => !inside.includes(keyPath)), { keyPath: whole, name: folder }];
@@ -112,8 +112,8 @@ type Writable<T> = { -readonly [Name in keyof T]: T[Name] };
  * of all its keys.
  */
 function mergeFolderLosses<Source>(
-  missingGroups: readonly Writable<MissingKeys<Source>>[],
-): MissingKeys<Source>[] {
+  missingGroups: readonly Writable<MissingKeyGroup<Source>>[],
+): MissingKeyGroup<Source>[] {
   return missingGroups.filter((newer, at) => {
     const older = missingGroups
       .slice(at + 1)

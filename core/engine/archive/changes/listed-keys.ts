@@ -25,16 +25,16 @@ export type ListedKey = {
  * listed: as Consul lists keys, which leaves out Enterprise's other namespaces and partitions. exact: those keys, and
  * names that aren't UTF-8, get a substitute name of their own. That only works between two snapshots.
  */
-export type Naming = "listed" | "exact";
+export type KeyNaming = "listed" | "exact";
 
 const defaultNamespace = /^(default)?\/(default)?$/;
 const replacement = Buffer.from("\ufffd");
 
 /** The keys of a folder, or one key, block by block. */
-export async function* listKeys(
+export async function* listIndexedKeys(
   { kv }: ContentsIndex,
   keyPath: KeyPath,
-  naming: Naming = "listed",
+  naming: KeyNaming = "listed",
 ): AsyncGenerator<ListedKey[]> {
   const path = decodeKeyId(keyPath.keyId);
   for await (const { block, start, end } of kv.slices(
@@ -89,7 +89,7 @@ export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.l
   return !isText(keys, start, end) && names.has(toListedName(keys.subarray(start, end)));
 }
 
-export const isAmong = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
+export const isKeyInNameSet = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
   hasKey(names, bytes, start, end);
 
 /** Adds a key under the name that Consul lists. @returns false if the set had it already */
@@ -108,26 +108,27 @@ function toShortenedKeyPath(keyPath: KeyPath): KeyPath {
 export async function readIndexKeyNames(
   index: ContentsIndex,
   keyPaths: readonly KeyPath[] = [rootFolder],
-  naming?: Naming,
+  naming?: KeyNaming,
 ): Promise<NameSet> {
   const names = createNameSet();
   for (const keyPath of keyPaths.map(toShortenedKeyPath))
-    for await (const keys of listKeys(index, keyPath, naming)) for (const key of keys) addKey(names, key);
+    for await (const keys of listIndexedKeys(index, keyPath, naming))
+      for (const key of keys) addKey(names, key);
   return names;
 }
 
 async function countKeys(index: ContentsIndex, shouldCount: (key: ListedKey) => boolean): Promise<number> {
   let count = 0;
-  for await (const keys of listKeys(index, rootFolder)) count += keys.filter(shouldCount).length;
+  for await (const keys of listIndexedKeys(index, rootFolder)) count += keys.filter(shouldCount).length;
   return count;
 }
 
 /** How many of the names a snapshot lacks. Restoring it removes these keys. */
 export async function countNewerKeys(index: ContentsIndex, names: NameSet): Promise<number> {
   // Names that aren't UTF-8 can be listed as the same one.
-  return Math.max(0, names.size() - (await countKeys(index, (key) => isAmong(names, key))));
+  return Math.max(0, names.size() - (await countKeys(index, (key) => isKeyInNameSet(names, key))));
 }
 
 /** How many more names there are than keys in a snapshot, or fewer if it is negative. Its locks don't count. */
 export const countKeyGrowth = async (index: ContentsIndex, names: NameSet): Promise<number> =>
-  names.size() - (await countKeys(index, (key) => !key.isLock || isAmong(names, key)));
+  names.size() - (await countKeys(index, (key) => !key.isLock || isKeyInNameSet(names, key)));

@@ -1,12 +1,12 @@
 import { globalManagementId, hasAclWriteRule } from "../acl-rules.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { getListField, getTextField } from "../records/identity.ts";
-import { isFields } from "../records/msgpack-reader.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
 import type { RecordFields } from "../records/visitor.ts";
 import { readIndexRecords } from "./records.ts";
 
 const hasLinkToAny = (ids: ReadonlySet<string>, fields: RecordFields, list: string): boolean =>
-  getListField(fields, list).some((link) => isFields(link) && ids.has(getTextField(link, "ID")));
+  getListField(fields, list).some((link) => isRecordFields(link) && ids.has(getTextField(link, "ID")));
 
 /**
  * Returns a test for whether a token's policies and roles give it acl = "write", which snapshots and restores require.

@@ -1,6 +1,6 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { KeyPath, PathChanges } from "./contract.ts";
-import { addKey, type ListedKey, listKeys, type Naming, rootFolder } from "./listed-keys.ts";
+import { addKey, type ListedKey, listIndexedKeys, type KeyNaming, rootFolder } from "./listed-keys.ts";
 import { createNameSet, type NameSet } from "./name-set.ts";
 import { createPathTally } from "./path-tally.ts";
 
@@ -12,9 +12,9 @@ export type MissingKeyFinder = {
   where: (test: KeyTest) => MissingKeyFinder;
   list: (keyPaths: readonly KeyPath[]) => AsyncGenerator<ListedKey[]>;
   /** At most 20 folders or keys that cover them, like `removedFrom` of a summary. */
-  paths: () => Promise<PathChanges[]>;
+  readMissingPaths: () => Promise<PathChanges[]>;
   /** Their names in the form that losses store. */
-  hashes: (keyPaths: readonly KeyPath[]) => Promise<Buffer>;
+  readNameHashes: (keyPaths: readonly KeyPath[]) => Promise<Buffer>;
   /**
    * @param counted keys that don't count again. It gets the new ones.
    * @returns `of`: how many keys the folder has. `modifyIndex`: of the missing key that was written last.
@@ -28,23 +28,27 @@ export type MissingKeyFinder = {
 const namesShown = 20;
 
 /** Finds the keys that a snapshot has, and that another snapshot or Consul lacks. Locks are never missing. */
-export function findMissingKeys(index: ContentsIndex, isMissing: KeyTest, naming?: Naming): MissingKeyFinder {
+export function findMissingKeys(
+  index: ContentsIndex,
+  isMissing: KeyTest,
+  naming?: KeyNaming,
+): MissingKeyFinder {
   async function* list(keyPaths: readonly KeyPath[]) {
     for (const keyPath of keyPaths)
-      for await (const keys of listKeys(index, keyPath, naming))
+      for await (const keys of listIndexedKeys(index, keyPath, naming))
         yield keys.filter((key) => !key.isLock && isMissing(key));
   }
 
   return {
     where: (test) => findMissingKeys(index, (key) => isMissing(key) && test(key), naming),
     list,
-    async paths() {
+    async readMissingPaths() {
       const tally = createPathTally();
       for await (const keys of list([rootFolder]))
         for (const { bytes, start, end } of keys) tally.add("removed", bytes, start, end);
       return tally.top(20, 1);
     },
-    async hashes(keyPaths) {
+    async readNameHashes(keyPaths) {
       const names = createNameSet();
       for await (const keys of list(keyPaths)) for (const key of keys) addKey(names, key);
       return names.hashes();
@@ -52,7 +56,7 @@ export function findMissingKeys(index: ContentsIndex, isMissing: KeyTest, naming
     async count(keyPath, counted = createNameSet()) {
       const names: string[] = [];
       const missingCounts = { count: 0, of: 0, names, modifyIndex: 0 };
-      for await (const keys of listKeys(index, keyPath, naming))
+      for await (const keys of listIndexedKeys(index, keyPath, naming))
         for (const key of keys) {
           if (key.isLock) continue;
           missingCounts.of += 1;

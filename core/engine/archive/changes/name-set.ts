@@ -93,7 +93,7 @@ export function createNameSet() {
       return hashes;
     },
     /** Those of the hashes that the set doesn't have. */
-    lacking(hashes: Buffer): Buffer {
+    findMissingHashes(hashes: Buffer): Buffer {
       const missingHashes = Buffer.alloc(hashes.length);
       let to = 0;
       for (let at = 0; at < hashes.length; at += hashBytes) {

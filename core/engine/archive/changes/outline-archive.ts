@@ -2,13 +2,13 @@ import type { Inspection, VerifyReport } from "../contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
 import type { RecordVisitor } from "../records/visitor.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
-import { createOutliner, type Outline } from "./outline.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
+import { createOutliner, type ArchiveOutline } from "./outline.ts";
 
 type OutlinePass = {
   readonly visitor: RecordVisitor;
   /** null if the archive isn't good. */
-  readonly finish: (report: VerifyReport) => { inspection: Inspection; outline: Outline } | null;
+  readonly finish: (report: VerifyReport) => { inspection: Inspection; outline: ArchiveOutline } | null;
 };
 
 /** Inspects and outlines an archive while it is verified. */
@@ -38,7 +38,7 @@ export function createOutlinePass(computeFingerprint: Fingerprinter): OutlinePas
 export async function readArchiveOutline(
   source: AsyncIterable<Uint8Array>,
   computeFingerprint: Fingerprinter,
-): Promise<Outline | null> {
+): Promise<ArchiveOutline | null> {
   const { visitor, finish } = createOutlinePass(computeFingerprint);
-  return finish(await verifyArchive(source, { visitor }))?.outline ?? null;
+  return finish(await verifySnapshotArchive(source, { visitor }))?.outline ?? null;
 }

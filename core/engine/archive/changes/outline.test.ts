@@ -3,11 +3,11 @@ import { expect, it } from "vitest";
 import { createTestIndexSource } from "../contents-index/index-for-tests.ts";
 import { openContentsIndex } from "../contents-index/open.ts";
 import { readInThread } from "../thread/index.ts";
-import { loadIndexOutline, type Outline, readOutlineWithoutWorkloads } from "./outline.ts";
+import { loadIndexOutline, type ArchiveOutline, readOutlineWithoutWorkloads } from "./outline.ts";
 
 const key = { fingerprintKey: "a key for tests" };
 /** An index has its records by type, and an archive in Consul's order. */
-const sorted = (outline: Outline | undefined) => ({
+const sorted = (outline: ArchiveOutline | undefined) => ({
   ...outline,
   records: outline?.records.toSorted((one, other) => one.kind.localeCompare(other.kind)),
 });

@@ -1,12 +1,12 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { decodeRecord } from "../contents-index/record-lines.ts";
+import { decodeRecordLine } from "../contents-index/record-lines.ts";
 import type { Inspection, LoadFault } from "../contract.ts";
 import { getMapField, getTextField } from "../records/identity.ts";
 import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { redactRecord } from "../redaction/redact-record.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
-import type { RecordCounts } from "./contract.ts";
-import { countRecords, createCounter } from "./counts.ts";
+import type { LastingRecordCounts } from "./contract.ts";
+import { countRecords, createLastingRecordCounter } from "./counts.ts";
 import { findAgentNodeName, getNonSecretText, isWithoutLock, listAgentNodes } from "./kept-facts.ts";
 
 type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
@@ -15,10 +15,10 @@ type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 type Instance = { id: string; name: string; node: string };
 
 /** What a restore must know about an archive. It has no secrets, and takes a fraction of the time of an index. */
-export type Outline = {
+export type ArchiveOutline = {
   /** The number of records of each type that occurs, keys included. */
   kinds: ReadonlyMap<RecordKind, number>;
-  counts: RecordCounts;
+  counts: LastingRecordCounts;
   loadFaults: readonly LoadFault[];
   /** The nodes with a Consul agent, in lower case. */
   agentNodes: ReadonlySet<string>;
@@ -47,7 +47,7 @@ const outlinedFields: { readonly [kind in RecordKind]?: readonly string[] } = {
 export function createOutliner(computeFingerprint: Fingerprinter) {
   const kinds = new Map<RecordKind, number>();
   const count = (kind: RecordKind) => kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
-  const counter = createCounter();
+  const counter = createLastingRecordCounter();
   const { add, ...collected } = createCollector((record) => redactRecord(record, computeFingerprint));
   let keysWithoutLock = 0;
   return {
@@ -60,7 +60,7 @@ export function createOutliner(computeFingerprint: Fingerprinter) {
       counter.add(record);
       add(record);
     },
-    result: ({ loadFaults }: Inspection): Outline => ({
+    result: ({ loadFaults }: Inspection): ArchiveOutline => ({
       ...collected,
       kinds,
       counts: counter.result(kinds, keysWithoutLock),
@@ -70,30 +70,30 @@ export function createOutliner(computeFingerprint: Fingerprinter) {
 }
 
 /** The preflight and the verdict both need the outline of the chosen snapshot. It stays while its index is open. */
-const outlines = new WeakMap<ContentsIndex, Outline>();
+const outlines = new WeakMap<ContentsIndex, ArchiveOutline>();
 
 /** The same outline for an archive that has an index, whose records are redacted already. */
-export async function loadIndexOutline(index: ContentsIndex): Promise<Outline> {
+export async function loadIndexOutline(index: ContentsIndex): Promise<ArchiveOutline> {
   const outline = outlines.get(index) ?? (await readOutline(index));
   outlines.set(index, outline);
   return outline;
 }
 
 /** An outline without the instances of other services than Consul's own. Decoding those takes most of the time. */
-export const readOutlineWithoutWorkloads = (index: ContentsIndex): Promise<Outline> =>
+export const readOutlineWithoutWorkloads = (index: ContentsIndex): Promise<ArchiveOutline> =>
   readOutline(index, (line) => line.includes('"Service":"consul"'));
 
 async function readOutline(
   index: ContentsIndex,
   isWantedService?: (line: string) => boolean,
-): Promise<Outline> {
+): Promise<ArchiveOutline> {
   const { add, ...collected } = createCollector((record) => record);
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
   for (const kind of kinds.keys()) {
     if (kind !== "service" && outlinedFields[kind] === undefined) continue;
-    for await (const lines of index.lines(kind))
+    for await (const lines of index.readRecordLines(kind))
       for (const line of lines)
-        if (kind !== "service" || (isWantedService?.(line) ?? true)) add(decodeRecord(kind, line));
+        if (kind !== "service" || (isWantedService?.(line) ?? true)) add(decodeRecordLine(kind, line));
   }
   for (const node of await listAgentNodes(index)) collected.agentNodes.add(node.toLowerCase());
   const { loadFaults } = index.facts.inspection as unknown as Inspection;

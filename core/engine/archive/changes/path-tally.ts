@@ -1,9 +1,9 @@
 // Counts changed keys per folder. Keys come in byte order, so a folder is complete as soon as a key outside of it
 // comes. Memory only holds the folders above the last key and the busiest entries of each.
 import { toKeyName } from "../contents-index/key-bytes.ts";
-import type { Change, PathChanges } from "./contract.ts";
+import type { ChangeType, PathChanges } from "./contract.ts";
 
-type Counts = Record<Change, number>;
+type Counts = Record<ChangeType, number>;
 type PathNode = Counts & {
   readonly name: Buffer;
   readonly isFolder: boolean;
@@ -57,7 +57,7 @@ export function createPathTally() {
 
   return {
     /** Counts a key: the bytes of `keys` from `start` to `end`. */
-    add(change: Change, keys: Buffer, start: number, end: number): void {
+    add(change: ChangeType, keys: Buffer, start: number, end: number): void {
       let folder = open.at(-1);
       while (folder !== undefined && !containsKey(folder, keys, start, end)) {
         close();

@@ -2,7 +2,7 @@ import { toCanonicalRecord } from "../compare/canonical.ts";
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { hasCutValue } from "../contents-index/record-json.ts";
-import { decodeRecord, extractFieldsText, parseLineIdentity } from "../contents-index/record-lines.ts";
+import { decodeRecordLine, extractFieldsText, parseLineIdentity } from "../contents-index/record-lines.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import type { ChangeCounts } from "./contract.ts";
 
@@ -42,8 +42,8 @@ export async function compareRecords(
     if (change !== null) counts[change] += 1;
     if (change === "changed") onChanged?.(identity);
   };
-  const earlierBlocks = before.lines(kind);
-  const laterBlocks = after.lines(kind);
+  const earlierBlocks = before.readRecordLines(kind);
+  const laterBlocks = after.readRecordLines(kind);
   let earlier = await earlierBlocks.next();
   let later = await laterBlocks.next();
   while (!earlier.done || !later.done) {
@@ -65,8 +65,8 @@ function classifyChange(kind: RecordKind, before: string, after: string): "chang
   if (hasCutValue(later) || hasCutValue(earlier)) return "changed";
   // Nearly every check has a different output and nearly every record different indexes. This avoids decoding them.
   if (stripChurnFields(kind, earlier) === stripChurnFields(kind, later)) return "churn";
-  const recordBefore = decodeRecord(kind, before);
-  const recordAfter = decodeRecord(kind, after);
+  const recordBefore = decodeRecordLine(kind, before);
+  const recordAfter = decodeRecordLine(kind, after);
   const a = toCanonicalRecord(recordBefore.fields, recordBefore);
   const b = toCanonicalRecord(recordAfter.fields, recordAfter);
   if (a.content === b.content) return a.churn === b.churn ? null : "churn";

@@ -14,7 +14,7 @@ import {
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
 import { createContentsIndexWriter } from "../contents-index/writer.ts";
 import type { RecordKind } from "../records/visitor.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
 import type { ChangeCounts, ChangeSummary } from "./contract.ts";
 import { summarizeChanges } from "./summarize.ts";
 
@@ -26,9 +26,9 @@ async function indexOf(archive: Buffer): Promise<ContentsIndex> {
   const pieces: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (bytes) => void pieces.push(Uint8Array.from(bytes)),
-    fingerprintOf: fingerprintForTests,
+    computeFingerprint: fingerprintForTests,
   });
-  const report = await verifyArchive(inPieces(archive), { visitor: writer });
+  const report = await verifySnapshotArchive(inPieces(archive), { visitor: writer });
   expect(report.findings).toEqual([]);
   writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
   return openContentsIndex(createTestIndexSource(Buffer.concat(pieces)));

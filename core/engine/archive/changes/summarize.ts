@@ -2,7 +2,7 @@ import { classifyKindChurn } from "../compare/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
 import type { ChangeCounts, ChangeSummary } from "./contract.ts";
-import { compareKeys } from "./key-changes.ts";
+import { compareIndexedKeys } from "./key-changes.ts";
 import { createPathTally } from "./path-tally.ts";
 import { compareRecords } from "./record-changes.ts";
 
@@ -24,7 +24,7 @@ export async function summarizeChanges(
     // Sessions, coordinates and similar records change all the time.
     if (before === null || classifyKindChurn(kind) !== "none") return noChanges;
     if (kind !== "kv") return compareRecords(kind, before, after);
-    return compareKeys(before.kv, after.kv, (change, keys, start, end) => {
+    return compareIndexedKeys(before.kv, after.kv, (change, keys, start, end) => {
       changedPaths.add(change, keys, start, end);
       if (change === "removed") removed.add(change, keys, start, end);
     });

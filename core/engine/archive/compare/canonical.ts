@@ -1,9 +1,9 @@
 // Gives all records with the same meaning the same text. Browser-safe.
 
-import { isFields } from "../records/msgpack-reader.ts";
-import { type FieldValue, type RecordFields, zeroTime } from "../records/visitor.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
+import { type DecodedFieldValue, type RecordFields, zeroTime } from "../records/visitor.ts";
 import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
-import { classifyNestedNames, isOptionalBlock, type Names } from "./names.ts";
+import { classifyNestedNames, isOptionalBlock, type FieldNaming } from "./names.ts";
 
 export type CanonicalRecord = {
   /** The content that users care about. */
@@ -13,7 +13,7 @@ export type CanonicalRecord = {
 };
 
 /** The position of a value: the steps from the record's fields, and who chose the names next to it. */
-export type FieldPosition = { readonly path: readonly (string | number)[]; readonly names: Names };
+export type FieldPosition = { readonly path: readonly (string | number)[]; readonly names: FieldNaming };
 
 /** The canonical text of a record's fields, without those that belong to another record (see `isForeignField`). */
 export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
@@ -33,7 +33,7 @@ export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): Cano
  * @param owner null: the text also includes what Consul writes automatically
  */
 export function toCanonicalField(
-  value: FieldValue,
+  value: DecodedFieldValue,
   { path, names }: FieldPosition,
   owner: FieldOwner | null,
 ): string {
@@ -48,7 +48,7 @@ export function toCanonicalField(
 
 type Writer = { readonly owner: FieldOwner | null; readonly path: (string | number)[]; churn: string };
 
-function serializeField(writer: Writer, name: string, value: FieldValue, names: Names): string {
+function serializeField(writer: Writer, name: string, value: DecodedFieldValue, names: FieldNaming): string {
   if (isEquivalentToMissing(name, value, names)) {
     return "";
   }
@@ -71,7 +71,7 @@ function serializeField(writer: Writer, name: string, value: FieldValue, names: 
 
 const goName = /^[A-Z][A-Za-z0-9]*$/;
 
-function isEquivalentToMissing(name: string, value: FieldValue, names: Names): boolean {
+function isEquivalentToMissing(name: string, value: DecodedFieldValue, names: FieldNaming): boolean {
   if (value === null || (typeof value === "object" && isEmpty(value))) {
     return true;
   }
@@ -82,7 +82,7 @@ function isEquivalentToMissing(name: string, value: FieldValue, names: Names): b
   );
 }
 
-function serializeValue(writer: Writer, value: FieldValue, names: Names): string {
+function serializeValue(writer: Writer, value: DecodedFieldValue, names: FieldNaming): string {
   switch (typeof value) {
     case "string":
       return `s${value.length}.${value}`;
@@ -96,7 +96,11 @@ function serializeValue(writer: Writer, value: FieldValue, names: Names): string
   }
 }
 
-function serializeObject(writer: Writer, value: Exclude<FieldValue, null>, names: Names): string {
+function serializeObject(
+  writer: Writer,
+  value: Exclude<DecodedFieldValue, null>,
+  names: FieldNaming,
+): string {
   if (value instanceof Uint8Array) {
     let hex = `b${value.length}.`;
     for (const byte of value) {
@@ -104,7 +108,7 @@ function serializeObject(writer: Writer, value: Exclude<FieldValue, null>, names
     }
     return hex;
   }
-  if (isFields(value)) {
+  if (isRecordFields(value)) {
     let text = "{";
     for (const name of sortFieldNames(value)) {
       text += serializeField(writer, name, value[name] ?? null, names);
@@ -117,12 +121,12 @@ function serializeObject(writer: Writer, value: Exclude<FieldValue, null>, names
   return `[${(isPairs(value) ? items.sort() : items).join(",")}]`;
 }
 
-function isList(value: FieldValue): value is readonly FieldValue[] {
+function isList(value: DecodedFieldValue): value is readonly DecodedFieldValue[] {
   return Array.isArray(value);
 }
 
 /** A map whose keys are structs or numbers is stored as pairs, in any order. Consul has no real lists of such pairs. */
-export function isPairs(value: FieldValue): boolean {
+export function isPairs(value: DecodedFieldValue): boolean {
   return (
     isList(value) &&
     value.length > 0 &&
@@ -130,11 +134,11 @@ export function isPairs(value: FieldValue): boolean {
   );
 }
 
-function isPair(key: FieldValue | undefined, value: FieldValue | undefined): boolean {
-  return isFields(key) || (isNumber(key) && !isNumber(value));
+function isPair(key: DecodedFieldValue | undefined, value: DecodedFieldValue | undefined): boolean {
+  return isRecordFields(key) || (isNumber(key) && !isNumber(value));
 }
 
-function isNumber(value: FieldValue | undefined): boolean {
+function isNumber(value: DecodedFieldValue | undefined): boolean {
   return typeof value === "number" || typeof value === "bigint";
 }
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeMsgpack, kvsEntry, type MsgpackValue, writeArchive } from "#testing/data/archive-writer.ts";
-import { type CompareOptions, compareArchives } from "./compare-archives.ts";
+import { type CompareArchivesOptions, compareArchives } from "./compare-archives.ts";
 import type { CompareResult, Difference } from "./contract.ts";
 
 type Fields = { readonly [name: string]: MsgpackValue };
@@ -21,7 +21,7 @@ async function* inPieces(archive: Buffer, pieceBytes: number) {
 async function compare(
   a: Buffer,
   b: Buffer,
-  options: CompareOptions = {},
+  options: CompareArchivesOptions = {},
 ): Promise<{ result: CompareResult; told: Difference[] }> {
   const told: Difference[] = [];
   const onDifference = (difference: Difference) => {
@@ -39,7 +39,7 @@ const named = (each: Difference) =>
 /** Compressing megabytes of random values would take longer than comparing them. */
 const stored = (records: Records) => writeArchive({ records, gzipLevel: 0 });
 
-async function told(a: Records, b: Records, options: CompareOptions = {}): Promise<string[]> {
+async function told(a: Records, b: Records, options: CompareArchivesOptions = {}): Promise<string[]> {
   const both = await compare(stored(a), stored(b), options);
   expect(both.result.reports.map(({ findings }) => findings)).toEqual([[], []]);
   expect(both.result.outcome).toBe("compared");

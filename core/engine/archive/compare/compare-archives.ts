@@ -1,13 +1,13 @@
 import type { ArchiveLimits } from "../contract.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
 import { comparePass, type OnDifference } from "./compare-pass.ts";
-import type { CompareResult, Primary } from "./contract.ts";
+import type { CompareResult, ReplicatingDatacenter } from "./contract.ts";
 import type { StartVerifier } from "./side.ts";
 
 /** An archive: its bytes, or a function that opens it again with each call. */
-export type ArchiveSource = AsyncIterable<Uint8Array> | (() => AsyncIterable<Uint8Array>);
+export type ArchiveToCompare = AsyncIterable<Uint8Array> | (() => AsyncIterable<Uint8Array>);
 
-export type CompareOptions = {
+export type CompareArchivesOptions = {
   /**
    * Gets each difference as soon as it is found. Keys come while the archives are still being read, so all differences
    * are provisional until the result is `compared`. A returned promise is awaited; an error ends the comparison.
@@ -24,7 +24,7 @@ export type CompareOptions = {
   /**
    * The datacenter that replicates some of its records to this one. null or unset: the datacenter owns all its records.
    */
-  readonly primary?: Primary | null | undefined;
+  readonly primary?: ReplicatingDatacenter | null | undefined;
   readonly signal?: AbortSignal;
   readonly limits?: Partial<ArchiveLimits>;
   /** How many keys of one archive can be held in memory if its keys aren't in order. Default: 4 million. */
@@ -45,12 +45,12 @@ const keysInMemoryMaxDefault = 4_000_000;
  * reason) or if `onDifference` throws. The streams are destroyed then.
  */
 export async function compareArchives(
-  a: ArchiveSource,
-  b: ArchiveSource,
-  options: CompareOptions = {},
+  a: ArchiveToCompare,
+  b: ArchiveToCompare,
+  options: CompareArchivesOptions = {},
 ): Promise<CompareResult> {
   const { limits } = options;
-  return await compareWith(a, b, options, (visitor) =>
+  return await compareArchivesWithVerifier(a, b, options, (visitor) =>
     createArchiveVerifier({
       visitor,
       values: true,
@@ -61,10 +61,10 @@ export async function compareArchives(
 }
 
 /** The same with another archive reader, for tests. */
-export async function compareWith(
-  a: ArchiveSource,
-  b: ArchiveSource,
-  options: CompareOptions,
+export async function compareArchivesWithVerifier(
+  a: ArchiveToCompare,
+  b: ArchiveToCompare,
+  options: CompareArchivesOptions,
   start: StartVerifier,
 ): Promise<CompareResult> {
   const { keysInMemoryMax = keysInMemoryMaxDefault } = options;
@@ -85,6 +85,6 @@ export async function compareWith(
   return again;
 }
 
-function open(source: ArchiveSource): AsyncIterable<Uint8Array> {
+function open(source: ArchiveToCompare): AsyncIterable<Uint8Array> {
   return typeof source === "function" ? source() : source;
 }

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { registerType } from "../records/record-forms.ts";
 import { compareTables } from "./compare-tables.ts";
-import type { CompareResult, Difference, Primary } from "./contract.ts";
+import type { CompareResult, Difference, ReplicatingDatacenter } from "./contract.ts";
 import { createMapSink, createQueueSinks, type KeySink } from "./key-sinks.ts";
 import {
   compareKeyMaps,
@@ -10,10 +10,10 @@ import {
   type MergeSide,
   type TakeKey,
 } from "./keys-merge.ts";
-import { createRecordTables, type RecordTable } from "./record-table.ts";
+import { createRecordTables, type RecordsByKind } from "./record-table.ts";
 import { createServerVersions } from "./server-versions.ts";
-import { type RecordSink, readSide, type Side, type StartVerifier } from "./side.ts";
-import { createTally, kvTypeName, type Tally } from "./tally.ts";
+import { type ComparisonSink, readArchiveIntoSink, type ArchiveReading, type StartVerifier } from "./side.ts";
+import { createDifferenceTally, kvTypeName, type DifferenceTally } from "./tally.ts";
 
 export type OnDifference = (difference: Difference) => void | Promise<void>;
 
@@ -23,7 +23,7 @@ export type PassOptions = {
   readonly includeChurn?: boolean | undefined;
   readonly withoutCatalog?: boolean | undefined;
   readonly version?: string | undefined;
-  readonly primary?: Primary | null | undefined;
+  readonly primary?: ReplicatingDatacenter | null | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly keysInMemoryMax: number;
   /**
@@ -40,7 +40,7 @@ export async function comparePass(sources: Sources, options: PassOptions): Promi
   const stopper = new AbortController();
   const signals = [stopper.signal, ...(options.signal === undefined ? [] : [options.signal])];
   const signal = AbortSignal.any(signals);
-  const work: Work = { tally: createTally(), options, signal };
+  const work: Work = { tally: createDifferenceTally(), options, signal };
   try {
     signal.throwIfAborted();
     const pair = openPair(sources, work);
@@ -55,12 +55,12 @@ export async function comparePass(sources: Sources, options: PassOptions): Promi
   }
 }
 
-type Work = { readonly tally: Tally; readonly options: PassOptions; readonly signal: AbortSignal };
+type Work = { readonly tally: DifferenceTally; readonly options: PassOptions; readonly signal: AbortSignal };
 
 /** Two archives in progress, A first. */
 type Pair = {
-  readonly sides: readonly [Side, Side];
-  readonly tables: readonly [RecordTable, RecordTable];
+  readonly sides: readonly [ArchiveReading, ArchiveReading];
+  readonly tables: readonly [RecordsByKind, RecordsByKind];
   /** The versions in B: if a Consul loaded A, B comes from it. */
   readonly versions: ReturnType<typeof createServerVersions>;
   readonly keys: readonly [KeySink, KeySink];
@@ -78,14 +78,14 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
     options.keys === "in-memory" ? [createMapSink(max), createMapSink(max)] : createQueueSinks(events);
   const tables = createRecordTables();
   const versions = createServerVersions();
-  const open = (at: 0 | 1): Side => {
-    const other: RecordSink["other"] = (record, raw) => {
+  const open = (at: 0 | 1): ArchiveReading => {
+    const other: ComparisonSink["other"] = (record, raw) => {
       if (at === 1) versions.add(record);
       tables[at].add(record, raw);
     };
     const recognizes = (raw: Uint8Array): boolean =>
       (withoutCatalog && raw[0] === registerType) || tables[at].recognizes(raw);
-    return readSide(sources[at], { ...keys[at].sink, other, recognizes }, start, signal);
+    return readArchiveIntoSink(sources[at], { ...keys[at].sink, other, recognizes }, start, signal);
   };
   const sides = [open(0), open(1)] as const;
   const mergeSide = (at: 0 | 1): MergeSide => {
@@ -93,8 +93,8 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
     return { head, shift, inOrder, verified: () => sides[at].report()?.ok ?? null };
   };
   const onTaken = (): void => {
-    sides[0].taken();
-    sides[1].taken();
+    sides[0].onRecordsTaken();
+    sides[1].onRecordsTaken();
   };
   const handleKey = createKeyHandler(tally, createDifferenceReporter(tally, options));
   const merge =
@@ -142,7 +142,7 @@ async function comparePair(pair: Pair, { tally, options, signal }: Work): Promis
       (difference, entry) => handleKey(difference, entry) ?? yieldToEventLoop(),
     );
   }
-  const version = options.version ?? versions.of(reports[1].meta);
+  const version = options.version ?? versions.findNewestServerVersion(reports[1].meta);
   for (const finding of compareTables(...tables, { version, primary: options.primary ?? null })) {
     if (finding.difference === null) {
       tally.addIdentical(finding.kind, finding.type, finding.typeName);
@@ -158,7 +158,7 @@ type DifferenceReporter = (difference: Difference) => Promise<void> | undefined;
 
 /** Counts a difference and reports it, unless it is churn and churn isn't wanted. */
 function createDifferenceReporter(
-  tally: Tally,
+  tally: DifferenceTally,
   { onDifference, includeChurn = false }: PassOptions,
 ): DifferenceReporter {
   return (difference) => {
@@ -170,7 +170,7 @@ function createDifferenceReporter(
   };
 }
 
-function createKeyHandler(tally: Tally, reportDifference: DifferenceReporter): TakeKey {
+function createKeyHandler(tally: DifferenceTally, reportDifference: DifferenceReporter): TakeKey {
   return (difference, entry) => {
     if (difference !== null) {
       return reportDifference(difference);

@@ -1,19 +1,19 @@
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import {
-  type ByConsul,
+  type AutomaticChange,
   differenceOrder,
-  type Primary,
-  type RecordDifference,
+  type ReplicatingDatacenter,
+  type ArchiveRecordDifference,
   type RecordSide,
 } from "./contract.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
 import { createMigrationNote, explainAdded, explainChange } from "./explain.ts";
 import { pairRecords } from "./record-pairs.ts";
-import { isSameContent, type RecordEntry, type RecordTable, toRecord } from "./record-table.ts";
+import { isSameContent, type RecordEntry, type RecordsByKind, decodeRecordEntry } from "./record-table.ts";
 import { explainReplicated } from "./replicated.ts";
 
 export type RecordFinding =
-  | { readonly difference: RecordDifference }
+  | { readonly difference: ArchiveRecordDifference }
   | {
       readonly difference: null;
       readonly kind: RecordKind;
@@ -21,7 +21,7 @@ export type RecordFinding =
       readonly typeName: string;
     };
 
-type Kind = RecordDifference["kind"];
+type Kind = ArchiveRecordDifference["kind"];
 type Pair = {
   readonly kind: Kind;
   readonly identity: string;
@@ -35,22 +35,24 @@ type Pair = {
  * @param primary the primary datacenter of the datacenter that both come from, or null
  */
 export function* compareTables(
-  a: RecordTable,
-  b: RecordTable,
-  { version, primary }: { version: string | null; primary: Primary | null },
+  a: RecordsByKind,
+  b: RecordsByKind,
+  { version, primary }: { version: string | null; primary: ReplicatingDatacenter | null },
 ): Generator<RecordFinding> {
   const consul = version === null ? "Consul" : `Consul ${version}`;
   const migrationReasons = explainPairs([a, b]);
   const wasThere = (kind: RecordKind, identity: string) => a.get(kind)?.has(identity) === true;
-  const explain = (pair: Pair): ByConsul | null =>
+  const explain = (pair: Pair): AutomaticChange | null =>
     explainLoad(pair) ??
-    (primary === null ? null : explainReplicated(pair, toRecord(pair.after ?? pair.before), primary));
-  const explainLoad = (pair: Pair): ByConsul | null => {
+    (primary === null
+      ? null
+      : explainReplicated(pair, decodeRecordEntry(pair.after ?? pair.before), primary));
+  const explainLoad = (pair: Pair): AutomaticChange | null => {
     const { kind, identity, before, after } = pair;
     const why = migrationReasons.get(toPairKey(pair));
     if (why !== undefined) return createMigrationNote(consul, why);
     if (before === null) return explainAdded(kind, identity, consul, wasThere);
-    const records = [before, after].map(toRecord);
+    const records = [before, after].map(decodeRecordEntry);
     return records[0] && records[1] ? explainChange(records[0], records[1], consul) : null;
   };
   for (const kind of differenceOrder) {
@@ -58,7 +60,7 @@ export function* compareTables(
   }
 }
 
-function* pairByIdentity(kind: Kind, a: RecordTable, b: RecordTable): Generator<Pair> {
+function* pairByIdentity(kind: Kind, a: RecordsByKind, b: RecordsByKind): Generator<Pair> {
   const before = a.get(kind) ?? new Map<string, RecordEntry>();
   const after = b.get(kind) ?? new Map<string, RecordEntry>();
   const added = [...after.keys()].filter((identity) => !before.has(identity));
@@ -75,13 +77,14 @@ const pairedKinds = [
 ] as const satisfies readonly Kind[];
 
 /** Explains records that exist on only one side but have a counterpart on the other, by `toPairKey`. */
-function explainPairs([a, b]: readonly [RecordTable, RecordTable]): ReadonlyMap<string, string> {
+function explainPairs([a, b]: readonly [RecordsByKind, RecordsByKind]): ReadonlyMap<string, string> {
   const names = new Map<OtherRecord, string>();
   const onlyBefore: OtherRecord[] = [];
   const onlyAfter: OtherRecord[] = [];
   for (const kind of pairedKinds) {
     for (const pair of pairByIdentity(kind, a, b)) {
-      const record = pair.before === null || pair.after === null ? toRecord(pair.before ?? pair.after) : null;
+      const record =
+        pair.before === null || pair.after === null ? decodeRecordEntry(pair.before ?? pair.after) : null;
       if (record === null) continue;
       names.set(record, toPairKey(pair));
       (pair.after === null ? onlyBefore : onlyAfter).push(record);
@@ -94,7 +97,7 @@ function explainPairs([a, b]: readonly [RecordTable, RecordTable]): ReadonlyMap<
 
 const toPairKey = ({ kind, identity }: Pair): string => `${kind} ${identity}`;
 
-function comparePair(pair: Pair, explain: (pair: Pair) => ByConsul | null): RecordFinding {
+function comparePair(pair: Pair, explain: (pair: Pair) => AutomaticChange | null): RecordFinding {
   const { kind, identity, before, after } = pair;
   const { type, typeName } = after ?? before ?? { type: 0, typeName: "" };
   const change = classifyChange(before, after);
@@ -118,7 +121,7 @@ function comparePair(pair: Pair, explain: (pair: Pair) => ByConsul | null): Reco
 function classifyChange(
   before: RecordEntry | null,
   after: RecordEntry | null,
-): RecordDifference["change"] | null {
+): ArchiveRecordDifference["change"] | null {
   if (before === null || after === null) return before === null ? "added" : "removed";
   if (before.digest === after.digest) return null;
   return isSameContent(before, after) ? "touched" : "changed";

@@ -1,6 +1,6 @@
 // The result of a comparison of two snapshots. Browser-safe: types and constants only.
 import type { VerifyReport } from "../contract.ts";
-import type { FieldValue, RecordKind } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordKind } from "../records/visitor.ts";
 import { derivedRecords } from "./derived.ts";
 
 /**
@@ -96,14 +96,14 @@ export type RecordSide = RecordRange & {
 };
 
 /** The datacenter that replicates some of its records to a live one. See `replicated.ts`. */
-export type Primary = {
+export type ReplicatingDatacenter = {
   readonly datacenter: string;
   /** What it replicates besides config entries and intentions. */
   readonly acls: "none" | "policies" | "tokens";
 };
 
 /** A change that Consul made automatically, without any other change in the record. */
-export type ByConsul = {
+export type AutomaticChange = {
   /**
    * `migrated`: a newer version stores the same content in another form, so it was restored. `lost`: Consul drops it in
    * every restore. `replicated`: the record belongs to the primary datacenter, which sends it again.
@@ -113,7 +113,7 @@ export type ByConsul = {
   readonly text: string;
 };
 
-export type RecordDifference = {
+export type ArchiveRecordDifference = {
   readonly kind: Exclude<RecordKind, "kv">;
   readonly typeName: string;
   readonly identity: string;
@@ -122,11 +122,11 @@ export type RecordDifference = {
   readonly before: RecordSide | null;
   readonly after: RecordSide | null;
   /** Only set if Consul itself made all differences of this record. */
-  readonly byConsul?: ByConsul;
+  readonly byConsul?: AutomaticChange;
 };
 
 /** Never contains a value or a field. Users with the permission read the records again from their positions. */
-export type Difference = KvDifference | RecordDifference;
+export type Difference = KvDifference | ArchiveRecordDifference;
 
 /** Numbers of records. `churn` only counts churn, and no other number does. */
 export type DifferenceCounts = {
@@ -168,9 +168,9 @@ export type CompareResult = {
 };
 
 /** A field that differs. A missing field is undefined. `path` starts at the record's fields. */
-export type FieldDifference = {
+export type ArchiveFieldDifference = {
   readonly path: readonly (string | number)[];
-  readonly before: FieldValue | undefined;
-  readonly after: FieldValue | undefined;
+  readonly before: DecodedFieldValue | undefined;
+  readonly after: DecodedFieldValue | undefined;
   readonly churn: boolean;
 };

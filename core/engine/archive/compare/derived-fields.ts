@@ -1,5 +1,5 @@
-import { isFields } from "../records/msgpack-reader.ts";
-import type { FieldValue, RecordKind } from "../records/visitor.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
+import type { DecodedFieldValue, RecordKind } from "../records/visitor.ts";
 import { type DerivedField, derivedFields, derivedRecords } from "./derived.ts";
 
 /** Which record a field belongs to; a field list of unknown origin has neither, and then only indexes are churn. */
@@ -21,7 +21,7 @@ const deepest = Math.max(...derivedFields.map(({ path }) => path.split(".").leng
 export function isDerivedField(
   { kind, identity = "" }: FieldOwner,
   path: readonly (string | number)[],
-  value: FieldValue | undefined,
+  value: DecodedFieldValue | undefined,
 ): boolean {
   const name = path[path.length - 1];
   // A map with names chosen by users can have such a key, but its value is a text there.
@@ -40,16 +40,17 @@ export function isDerivedField(
   }
   const whole = path.join(".");
   return candidates.some(
-    (field) => (whole === field.path || whole.startsWith(`${field.path}:`)) && isOf(field, identity),
+    (field) =>
+      (whole === field.path || whole.startsWith(`${field.path}:`)) && appliesToIdentity(field, identity),
   );
 }
 
 /** Whether all differences of this record come from Consul itself. */
 export function isDerivedRecord(kind: RecordKind, identity: string): boolean {
-  return derivedRecords.some((record) => record.kind === kind && isOf(record, identity));
+  return derivedRecords.some((record) => record.kind === kind && appliesToIdentity(record, identity));
 }
 
-export function isOf({ of }: { readonly of?: RegExp }, identity: string): boolean {
+export function appliesToIdentity({ of }: { readonly of?: RegExp }, identity: string): boolean {
   return of === undefined || of.test(identity);
 }
 
@@ -72,11 +73,11 @@ const nodeFields: ReadonlySet<string> = new Set([
 export function isForeignField(
   owner: FieldOwner,
   name: string,
-  fields: { readonly [name: string]: FieldValue },
+  fields: { readonly [name: string]: DecodedFieldValue },
 ): boolean {
   return (
-    ((owner.kind === "service" && isFields(fields.Service)) ||
-      (owner.kind === "check" && isFields(fields.Check))) &&
+    ((owner.kind === "service" && isRecordFields(fields.Service)) ||
+      (owner.kind === "check" && isRecordFields(fields.Check))) &&
     nodeFields.has(name)
   );
 }

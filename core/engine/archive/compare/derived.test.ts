@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
+import type { DecodedFieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
 import { derivedFields, globalManagement, loadedFields } from "./derived.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
@@ -27,7 +27,7 @@ const identities = [
 const identityFor = (of: RegExp | undefined): string =>
   identities.find((one) => of?.test(one) ?? true) ?? "none fits";
 
-function at(path: string, value: FieldValue, more: RecordFields = {}): RecordFields {
+function at(path: string, value: DecodedFieldValue, more: RecordFields = {}): RecordFields {
   const steps = path.split(".");
   const last = steps.length - 1;
   return steps.reduceRight<RecordFields>(
@@ -41,7 +41,7 @@ describe("a field that Consul derives", () => {
     "%s is ignored, but changes to other fields still count",
     (_name, { kind, path, of }) => {
       const owner = { kind, identity: identityFor(of) };
-      const content = (value: FieldValue, more?: RecordFields) =>
+      const content = (value: DecodedFieldValue, more?: RecordFields) =>
         toCanonicalRecord(at(path, value, more), owner).content;
       expect(content("a")).toBe(content("b"));
       expect(content("a")).toBe(content(null));

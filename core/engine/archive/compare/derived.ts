@@ -1,7 +1,7 @@
 // All that Consul writes into its records automatically, taken from its source code record type by record type. This is
 // the only list: comparisons, drills and the check after a restore use it. Each entry is as narrow as its reason.
 // Everything without an entry counts as a user's change. Browser-safe.
-import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
 
 /** `of` must match the record's identity. If unset, the entry applies to every record of the kind. */
 type Derived = { readonly kind: RecordKind; readonly of?: RegExp; readonly why: string };
@@ -84,8 +84,8 @@ export const derivedRecords: readonly Derived[] = [
 ];
 
 type Loaded = {
-  readonly before: FieldValue | undefined;
-  readonly after: FieldValue | undefined;
+  readonly before: DecodedFieldValue | undefined;
+  readonly after: DecodedFieldValue | undefined;
   /** The complete record as found. */
   readonly found: RecordFields;
 };
@@ -98,7 +98,7 @@ export type LoadedField = DerivedField & {
 export const globalManagement = "00000000-0000-0000-0000-000000000001";
 const builtinPolicy = /^00000000-0000-0000-0000-00000000000[12]$/;
 
-const isNone = (value: FieldValue | undefined): boolean =>
+const isNone = (value: DecodedFieldValue | undefined): boolean =>
   value === undefined || value === null || (Array.isArray(value) && value.length === 0);
 const caName = /^(.+) CA (?:Root|Primary) Cert$/;
 
@@ -157,12 +157,13 @@ export function hasPolicy({ Policies: links }: RecordFields, id: string): boolea
   return (
     Array.isArray(links) &&
     links.some(
-      (link: FieldValue) => typeof link === "object" && link !== null && "ID" in link && link.ID === id,
+      (link: DecodedFieldValue) =>
+        typeof link === "object" && link !== null && "ID" in link && link.ID === id,
     )
   );
 }
 
-function parseCaProvider(name: FieldValue | undefined): string | null {
+function parseCaProvider(name: DecodedFieldValue | undefined): string | null {
   return typeof name === "string" ? (caName.exec(name)?.[1]?.toLowerCase() ?? null) : null;
 }
 

@@ -1,10 +1,10 @@
 import { formatAndList } from "#core/kernel/words.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
-import type { ByConsul, FieldDifference } from "./contract.ts";
+import type { AutomaticChange, ArchiveFieldDifference } from "./contract.ts";
 import { type LoadedField, loadedFields, loadedRecords } from "./derived.ts";
-import { isOf } from "./derived-fields.ts";
-import { diffFields } from "./field-differences.ts";
-import { classifyNestedNames, type Names } from "./names.ts";
+import { appliesToIdentity } from "./derived-fields.ts";
+import { diffRecordFields } from "./field-differences.ts";
+import { classifyNestedNames, type FieldNaming } from "./names.ts";
 
 /**
  * These records are Protocol Buffers, which leave out empty fields. A missing field therefore says nothing about the
@@ -25,8 +25,12 @@ const namesMax = 5;
  * a user's change in the same record must stay visible.
  * @param consul the Consul that loaded it, "Consul 1.21.4" or only "Consul"
  */
-export function explainChange(before: OtherRecord, after: OtherRecord, consul: string): ByConsul | null {
-  const fields = diffFields(before.fields, after.fields, before).filter(({ churn }) => !churn);
+export function explainChange(
+  before: OtherRecord,
+  after: OtherRecord,
+  consul: string,
+): AutomaticChange | null {
+  const fields = diffRecordFields(before.fields, after.fields, before).filter(({ churn }) => !churn);
   const unknown: string[] = [];
   const matchedRules: LoadedField[] = [];
   for (const field of fields) {
@@ -44,7 +48,7 @@ export function explainChange(before: OtherRecord, after: OtherRecord, consul: s
   return first === undefined ? null : createMigrationNote(consul, first.why);
 }
 
-export function createMigrationNote(consul: string, why: string): ByConsul {
+export function createMigrationNote(consul: string, why: string): AutomaticChange {
   return { act: "migrated", text: `Migrated by ${consul}: ${why}.` };
 }
 
@@ -57,11 +61,11 @@ export function explainAdded(
   identity: string,
   consul: string,
   wasThere: (kind: RecordKind, identity: string) => boolean,
-): ByConsul | null {
+): AutomaticChange | null {
   const record = loadedRecords.find(
     (candidate) =>
       candidate.kind === kind &&
-      isOf(candidate, identity) &&
+      appliesToIdentity(candidate, identity) &&
       (candidate.without === undefined || !wasThere(...candidate.without)),
   );
   return record === undefined ? null : createMigrationNote(consul, record.why);
@@ -70,14 +74,14 @@ export function explainAdded(
 function findLoadRule(
   { kind, identity }: OtherRecord,
   { fields: loadedRecordFields }: OtherRecord,
-  { path, before, after }: FieldDifference,
+  { path, before, after }: ArchiveFieldDifference,
 ): LoadedField | undefined {
   const whole = path.join(".");
   return loadedFields.find(
     (rule) =>
       rule.kind === kind &&
       rule.path === whole &&
-      isOf(rule, identity) &&
+      appliesToIdentity(rule, identity) &&
       rule.when({ before, after, found: loadedRecordFields }),
   );
 }
@@ -86,9 +90,9 @@ function findLoadRule(
  * Whether the later Consul doesn't know this field. It writes all fields of its own structures, also empty ones. In a
  * map with names chosen by users, a missing entry was removed by a user.
  */
-function isUnknownField({ path, before, after }: FieldDifference): boolean {
+function isUnknownField({ path, before, after }: ArchiveFieldDifference): boolean {
   if (before === undefined || after !== undefined) return false;
-  let names: Names = "fields";
+  let names: FieldNaming = "fields";
   for (const [at, step] of path.slice(0, -1).entries()) {
     if (typeof step === "string") names = classifyNestedNames(names, step, path[at - 1]);
     else if (names === "keys") names = "fields";
@@ -97,7 +101,7 @@ function isUnknownField({ path, before, after }: FieldDifference): boolean {
 }
 
 /** The name that users know: without the outer part that all fields of the record share. */
-function formatFieldName(path: FieldDifference["path"]): string {
+function formatFieldName(path: ArchiveFieldDifference["path"]): string {
   const [first] = path;
   const inner = first === "Service" || first === "Entry" || first === "Check" ? path.slice(1) : path;
   return (inner.length === 0 ? path : inner).filter((step) => typeof step === "string").join(".");

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { FieldValue, RecordFields } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
-import { diffFields } from "./field-differences.ts";
+import { diffRecordFields } from "./field-differences.ts";
 
-const { value } = fc.letrec<{ value: FieldValue }>((tie) => ({
+const { value } = fc.letrec<{ value: DecodedFieldValue }>((tie) => ({
   value: fc.oneof(
     { depthSize: "small" },
-    fc.constantFrom<FieldValue>(null, true, false, 0, 1, "", "a", 2n ** 60n),
-    fc.constantFrom<FieldValue>(new Uint8Array(), new Uint8Array([1])),
+    fc.constantFrom<DecodedFieldValue>(null, true, false, 0, 1, "", "a", 2n ** 60n),
+    fc.constantFrom<DecodedFieldValue>(new Uint8Array(), new Uint8Array([1])),
     fc.array(tie("value"), { maxLength: 4 }),
     fc.dictionary(fc.constantFrom("Name", "Meta", "x-y", "ModifyIndex"), tie("value"), { maxKeys: 4 }),
   ),
@@ -20,7 +20,7 @@ const fields: fc.Arbitrary<RecordFields> = fc.dictionary(
 );
 
 /** The same value with the entries of every map reversed. */
-function turned(from: FieldValue): FieldValue {
+function turned(from: DecodedFieldValue): DecodedFieldValue {
   if (from === null || typeof from !== "object" || from instanceof Uint8Array) {
     return from;
   }
@@ -37,7 +37,7 @@ describe("diffFields", () => {
   it("finds a difference exactly where the comparison finds one, churn or not", () => {
     fc.assert(
       fc.property(fields, fields, (before, after) => {
-        const found = diffFields(before, after);
+        const found = diffRecordFields(before, after);
         const [a, b] = [toCanonicalRecord(before, {}), toCanonicalRecord(after, {})];
         expect(found.length > 0).toBe(a.content !== b.content || a.churn !== b.churn);
       }),
@@ -56,10 +56,10 @@ describe("diffFields", () => {
       "JWT",
       "Hash",
     ];
-    const { inner } = fc.letrec<{ inner: FieldValue }>((tie) => ({
+    const { inner } = fc.letrec<{ inner: DecodedFieldValue }>((tie) => ({
       inner: fc.oneof(
         { depthSize: "small" },
-        fc.constantFrom<FieldValue>(null, 0, 1, "", "a"),
+        fc.constantFrom<DecodedFieldValue>(null, 0, 1, "", "a"),
         fc.array(tie("inner"), { maxLength: 2 }),
         fc.dictionary(fc.constantFrom(...names), tie("inner"), { maxKeys: 3 }),
       ),
@@ -72,7 +72,7 @@ describe("diffFields", () => {
     fc.assert(
       fc.property(some, some, owners, (before, after, owner) => {
         const [a, b] = [toCanonicalRecord(before, owner), toCanonicalRecord(after, owner)];
-        const isSomebodys = diffFields(before, after, owner).some(({ churn }) => !churn);
+        const isSomebodys = diffRecordFields(before, after, owner).some(({ churn }) => !churn);
         expect(isSomebodys).toBe(a.content !== b.content);
       }),
       { numRuns: 700 },
@@ -82,7 +82,7 @@ describe("diffFields", () => {
   it("ignores the order of maps", () => {
     fc.assert(
       fc.property(fields, (before) => {
-        expect(diffFields(before, turned(before) as RecordFields)).toEqual([]);
+        expect(diffRecordFields(before, turned(before) as RecordFields)).toEqual([]);
         expect(toCanonicalRecord(turned(before) as RecordFields, {})).toEqual(toCanonicalRecord(before, {}));
       }),
       { numRuns: 500 },
@@ -100,13 +100,13 @@ describe("diffFields", () => {
       Node: "n",
       NodeMeta: { a: "2" },
     };
-    expect(diffFields(before, after, { kind: "check", identity: "n/c" })).toEqual([
+    expect(diffRecordFields(before, after, { kind: "check", identity: "n/c" })).toEqual([
       { path: ["Check", "ModifyIndex"], before: 1, after: 2, churn: true },
       { path: ["Check", "Output"], before: "a", after: "b", churn: true },
       { path: ["Check", "Status"], before: "passing", after: "critical", churn: false },
     ]);
     expect(
-      diffFields(
+      diffRecordFields(
         { Value: "a" },
         { Value: "b" },
         { kind: "system-metadata", identity: "server-management-token" },
@@ -118,7 +118,7 @@ describe("diffFields", () => {
     const policy = (Name: string, ID = Name) => ({ ID, Name });
     const before = { Policies: [policy("a"), policy("b"), policy("c")], Tags: ["x"] };
     const after = { Policies: [policy("a"), policy("B", "b"), policy("c"), policy("d")], Tags: [] };
-    expect(diffFields(before, after)).toEqual([
+    expect(diffRecordFields(before, after)).toEqual([
       { path: ["Policies", 1, "Name"], before: "b", after: "B", churn: false },
       { path: ["Policies", 3], before: undefined, after: policy("d"), churn: false },
       { path: ["Tags", 0], before: "x", after: undefined, churn: false },
@@ -126,29 +126,31 @@ describe("diffFields", () => {
   });
 
   it("treats a missing field as empty, except in user-defined maps", () => {
-    expect(diffFields({ Peer: "", Locality: null, Port: 0 }, { Weights: {} })).toEqual([]);
-    expect(diffFields({ Meta: { A: "" } }, { Meta: {} })).toHaveLength(1);
+    expect(diffRecordFields({ Peer: "", Locality: null, Port: 0 }, { Weights: {} })).toEqual([]);
+    expect(diffRecordFields({ Meta: { A: "" } }, { Meta: {} })).toHaveLength(1);
     const logs = { Enabled: false, Path: "" };
-    expect(diffFields({ Proxy: { AccessLogs: logs } }, { Proxy: {} })).toEqual([]);
-    expect(diffFields({ Entry: { Subsets: { v1: logs } } }, { Entry: { Subsets: {} } })).toHaveLength(1);
-    expect(diffFields({ JWT: { Providers: null } }, { JWT: null })).toHaveLength(1);
-    // 0 connections is a limit, while a missing number means the default.
-    expect(diffFields({ Limits: { MaxConnections: 0 } }, { Limits: { MaxConnections: null } })).toHaveLength(
+    expect(diffRecordFields({ Proxy: { AccessLogs: logs } }, { Proxy: {} })).toEqual([]);
+    expect(diffRecordFields({ Entry: { Subsets: { v1: logs } } }, { Entry: { Subsets: {} } })).toHaveLength(
       1,
     );
+    expect(diffRecordFields({ JWT: { Providers: null } }, { JWT: null })).toHaveLength(1);
+    // 0 connections is a limit, while a missing number means the default.
+    expect(
+      diffRecordFields({ Limits: { MaxConnections: 0 } }, { Limits: { MaxConnections: null } }),
+    ).toHaveLength(1);
   });
 
   it("reports a heavily changed list as a whole", () => {
     const many = (from: number) => Array.from({ length: 3_000 }, (_, at) => `${from + at}`);
-    expect(diffFields({ Tags: many(0) }, { Tags: many(9_000) })).toHaveLength(1);
+    expect(diffRecordFields({ Tags: many(0) }, { Tags: many(9_000) })).toHaveLength(1);
   });
 
   it("reports a redacted field as one value", () => {
     const hidden = (fingerprint: string) => ({ redacted: true, bytes: 36, fingerprint });
     const [before, after] = [hidden("3f9a"), hidden("b01c")];
-    expect(diffFields({ SecretID: before }, { SecretID: after })).toEqual([
+    expect(diffRecordFields({ SecretID: before }, { SecretID: after })).toEqual([
       { path: ["SecretID"], before, after, churn: false },
     ]);
-    expect(diffFields({ SecretID: before }, { SecretID: hidden("3f9a") })).toEqual([]);
+    expect(diffRecordFields({ SecretID: before }, { SecretID: hidden("3f9a") })).toEqual([]);
   });
 });

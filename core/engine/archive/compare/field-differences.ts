@@ -1,10 +1,10 @@
 // Finds the fields of a record that differ. Browser-safe. Works on redacted and complete fields.
 import { diffArrays } from "diff";
-import { isFields } from "../records/msgpack-reader.ts";
-import type { FieldValue, RecordFields } from "../records/visitor.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
+import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 import { isRedactedValue } from "../redaction/redacted-value.ts";
 import { type FieldPosition, isPairs, toCanonicalField } from "./canonical.ts";
-import type { FieldDifference } from "./contract.ts";
+import type { ArchiveFieldDifference } from "./contract.ts";
 import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
 import { classifyNestedNames } from "./names.ts";
 
@@ -19,11 +19,11 @@ const listEditsMax = 400;
  *
  * @param owner the record of these fields, to recognize churn beyond raft indexes
  */
-export function diffFields(
+export function diffRecordFields(
   before: RecordFields,
   after: RecordFields,
   owner: FieldOwner = {},
-): FieldDifference[] {
+): ArchiveFieldDifference[] {
   const walk: Walk = { owner, found: [] };
   const omitForeignFields = (fields: RecordFields): RecordFields =>
     Object.fromEntries(Object.entries(fields).filter(([name]) => !isForeignField(owner, name, fields)));
@@ -31,7 +31,7 @@ export function diffFields(
   return walk.found;
 }
 
-type Walk = { readonly owner: FieldOwner; readonly found: FieldDifference[] };
+type Walk = { readonly owner: FieldOwner; readonly found: ArchiveFieldDifference[] };
 
 /** @param inside the position of the fields; `names` says who chose their names */
 function diffMaps(walk: Walk, inside: FieldPosition, before: RecordFields, after: RecordFields): void {
@@ -46,22 +46,27 @@ function diffMaps(walk: Walk, inside: FieldPosition, before: RecordFields, after
 }
 
 /** The fields can come from JSON, where an object has a prototype. */
-function getOwnField(fields: RecordFields, name: string): FieldValue | undefined {
+function getOwnField(fields: RecordFields, name: string): DecodedFieldValue | undefined {
   return Object.hasOwn(fields, name) ? fields[name] : undefined;
 }
 
 function diffValues(
   walk: Walk,
   position: FieldPosition,
-  before: FieldValue | undefined,
-  after: FieldValue | undefined,
+  before: DecodedFieldValue | undefined,
+  after: DecodedFieldValue | undefined,
 ): void {
   if (isSameValue(position, before, after, null)) {
     return;
   }
   const foundBefore = walk.found.length;
   const below = toInnerPosition(position);
-  if (isFields(before) && isFields(after) && !isRedactedValue(before) && !isRedactedValue(after)) {
+  if (
+    isRecordFields(before) &&
+    isRecordFields(after) &&
+    !isRedactedValue(before) &&
+    !isRedactedValue(after)
+  ) {
     diffMaps(walk, below, before, after);
   } else if (isPlainList(before) && isPlainList(after)) {
     diffLists(walk, { ...below, names: below.names === "keys" ? "fields" : below.names }, before, after);
@@ -84,8 +89,8 @@ function toInnerPosition({ path, names }: FieldPosition): FieldPosition {
 function addDifference(
   walk: Walk,
   position: FieldPosition,
-  before: FieldValue | undefined,
-  after: FieldValue | undefined,
+  before: DecodedFieldValue | undefined,
+  after: DecodedFieldValue | undefined,
 ): void {
   // An item of a list exists or doesn't. In a block, all differences can come from Consul.
   const isItem = typeof position.path[position.path.length - 1] === "number";
@@ -97,8 +102,8 @@ function addDifference(
 
 function isSameValue(
   position: FieldPosition,
-  before: FieldValue | undefined,
-  after: FieldValue | undefined,
+  before: DecodedFieldValue | undefined,
+  after: DecodedFieldValue | undefined,
   owner: FieldOwner | null,
 ): boolean {
   return (
@@ -106,7 +111,7 @@ function isSameValue(
   );
 }
 
-function isPlainList(value: FieldValue | undefined): value is readonly FieldValue[] {
+function isPlainList(value: DecodedFieldValue | undefined): value is readonly DecodedFieldValue[] {
   return Array.isArray(value) && !isPairs(value);
 }
 
@@ -114,14 +119,14 @@ function isPlainList(value: FieldValue | undefined): value is readonly FieldValu
 function diffLists(
   walk: Walk,
   position: FieldPosition,
-  before: readonly FieldValue[],
-  after: readonly FieldValue[],
+  before: readonly DecodedFieldValue[],
+  after: readonly DecodedFieldValue[],
 ): void {
   if (Math.max(before.length, after.length) > listItemsMax) {
     return;
   }
   const toItemPosition = (item: number): FieldPosition => ({ ...position, path: [...position.path, item] });
-  const toCanonicalItems = (list: readonly FieldValue[]) =>
+  const toCanonicalItems = (list: readonly DecodedFieldValue[]) =>
     list.map((item) => toCanonicalField(item, toItemPosition(0), null));
   const runs = diffArrays(toCanonicalItems(before), toCanonicalItems(after), { maxEditLength: listEditsMax });
   if (runs === undefined) {

@@ -1,8 +1,8 @@
 export { toCanonicalField } from "./canonical.ts";
-export { type ArchiveSource, compareArchives } from "./compare-archives.ts";
+export { type ArchiveToCompare, compareArchives } from "./compare-archives.ts";
 export * from "./contract.ts";
-export { diffFields } from "./field-differences.ts";
+export { diffRecordFields } from "./field-differences.ts";
 export { explainReplicated } from "./replicated.ts";
 export { kvTypeName } from "./tally.ts";
-export { diffTexts, type TextDiff } from "./text-differences.ts";
-export { describeValue } from "./value-text.ts";
+export { diffTexts, type TextDiffResult } from "./text-differences.ts";
+export { classifyValueBytes } from "./value-text.ts";

@@ -1,18 +1,18 @@
 import type { KvRecord } from "../records/visitor.ts";
-import { createKvKeeper, isSameRecord, type KvEntry, toEntryKeyText } from "./kv-entry.ts";
+import { createKvRecordCopier, isSameRecord, type BufferedKvRecord, toEntryKeyText } from "./kv-entry.ts";
 import { createKvQueue, type KvQueue } from "./kv-queue.ts";
-import type { RecordSink } from "./side.ts";
+import type { ComparisonSink } from "./side.ts";
 
 /** Holds the keys of one archive: a few for a merge, or all of them in memory. */
 export type KeySink = {
-  readonly sink: Omit<RecordSink, "other" | "recognizes">;
+  readonly sink: Omit<ComparisonSink, "other" | "recognizes">;
   /** The next key for the merge; null when none waits. */
-  readonly head: () => KvEntry | null;
+  readonly head: () => BufferedKvRecord | null;
   readonly shift: () => void;
   /** False as soon as this archive can't be compared in this way. */
   readonly inOrder: () => boolean;
   /** All keys by `toEntryKeyText`, or null for a merge. */
-  readonly map: ReadonlyMap<string, KvEntry> | null;
+  readonly map: ReadonlyMap<string, BufferedKvRecord> | null;
 };
 
 type QueueEvents = {
@@ -56,8 +56,8 @@ function createQueueSink(queue: KvQueue, other: KvQueue, { onSame, onPush }: Que
  * @param keysMax with more keys, the archive isn't compared, so that memory stays bounded
  */
 export function createMapSink(keysMax: number): KeySink {
-  const copyRecord = createKvKeeper();
-  const map = new Map<string, KvEntry>();
+  const copyRecord = createKvRecordCopier();
+  const map = new Map<string, BufferedKvRecord>();
   let tooMany = false;
   return {
     sink: {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { VerifyReport } from "../contract.ts";
 import type { KvRecord, RecordVisitor } from "../records/visitor.ts";
-import { type CompareOptions, compareWith } from "./compare-archives.ts";
+import { type CompareArchivesOptions, compareArchivesWithVerifier } from "./compare-archives.ts";
 import type { CompareResult, Difference, KvDifference } from "./contract.ts";
 import type { StartVerifier } from "./side.ts";
 
@@ -91,7 +91,7 @@ async function* bytesFor(archive: Archive) {
 async function compareKeysOf(
   a: Archive,
   b: Archive,
-  options: CompareOptions = {},
+  options: CompareArchivesOptions = {},
 ): Promise<{ result: CompareResult; told: Difference[] }> {
   let told: Difference[] = [];
   const onDifference = async (difference: Difference) => {
@@ -100,7 +100,7 @@ async function compareKeysOf(
   const onRestart = () => {
     told = [];
   };
-  const result = await compareWith(
+  const result = await compareArchivesWithVerifier(
     () => bytesFor(a),
     () => bytesFor(b),
     { onDifference, onRestart, includeChurn: true, ...options },
@@ -208,7 +208,7 @@ const key = (name: string, value: string, index = 1): Key => ({
 describe("a comparison", () => {
   it("ends as keys-unsorted, without a summary, if it can't read unsorted archives again", async () => {
     const a = archiveOf([key("b", "1"), key("a", "1")], 1);
-    const result = await compareWith(bytesFor(a), bytesFor(a), {}, startFor([a, a]));
+    const result = await compareArchivesWithVerifier(bytesFor(a), bytesFor(a), {}, startFor([a, a]));
     expect(result).toMatchObject({
       outcome: "keys-unsorted",
       summary: null,
@@ -298,7 +298,7 @@ describe("a comparison", () => {
       yield Buffer.from([1]);
     }
     const a = archiveOf([key("0000000", "x")], 1);
-    const result = await compareWith(late(), counted(), {}, startFor([a, b]));
+    const result = await compareArchivesWithVerifier(late(), counted(), {}, startFor([a, b]));
     expect(result.summary?.total).toMatchObject({ identical: 1, added: 24_999 });
     expect(mostBefore).toBeGreaterThan(16);
     expect(mostBefore).toBeLessThan(22);
@@ -312,7 +312,7 @@ describe("a comparison", () => {
       await new Promise(() => {});
     }
     const { signal } = controller;
-    const compared = compareWith(hangs(), bytesFor(a), { signal }, startFor([a, a]));
+    const compared = compareArchivesWithVerifier(hangs(), bytesFor(a), { signal }, startFor([a, a]));
     setImmediate(() => controller.abort(new Error("The user has left.")));
     await expect(compared).rejects.toThrow("The user has left.");
     await expect(compareKeysOf(a, a, { signal })).rejects.toThrow("The user has left.");
@@ -324,7 +324,9 @@ describe("a comparison", () => {
       yield Buffer.from([1]);
       throw new Error("EIO");
     }
-    await expect(compareWith(bytesFor(a), fails(), {}, startFor([a, a]))).rejects.toThrow("EIO");
+    await expect(compareArchivesWithVerifier(bytesFor(a), fails(), {}, startFor([a, a]))).rejects.toThrow(
+      "EIO",
+    );
     const onDifference = () => Promise.reject(new Error("The archive disk is full."));
     await expect(compareKeysOf(a, archiveOf([], 1), { onDifference })).rejects.toThrow(
       "The archive disk is full.",

@@ -1,12 +1,12 @@
 import type { KvDifference } from "./contract.ts";
-import { compareKeys, findDifferingKvParts, type KvEntry, toKvDifference } from "./kv-entry.ts";
+import { compareKeyOrder, findDifferingKvParts, type BufferedKvRecord, toKvDifference } from "./kv-entry.ts";
 
 /** Gets the difference of each key, or null if nothing differs. A returned promise is awaited before the next key. */
-export type TakeKey = (difference: KvDifference | null, entry: KvEntry) => Promise<void> | undefined;
+export type TakeKey = (difference: KvDifference | null, entry: BufferedKvRecord) => Promise<void> | undefined;
 
 export type MergeSide = {
   /** The next key, or null if none is waiting. */
-  readonly head: () => KvEntry | null;
+  readonly head: () => BufferedKvRecord | null;
   readonly shift: () => void;
   /** False as soon as a key is out of order. */
   readonly inOrder: () => boolean;
@@ -90,11 +90,11 @@ function cannotBeMerged(side: MergeSide): boolean {
 function mergeOne(
   a: MergeSide,
   b: MergeSide,
-  before: KvEntry | null,
-  after: KvEntry | null,
+  before: BufferedKvRecord | null,
+  after: BufferedKvRecord | null,
   handleKey: TakeKey,
 ): Promise<void> | undefined {
-  const order = before === null ? 1 : after === null ? -1 : compareKeys(before, after);
+  const order = before === null ? 1 : after === null ? -1 : compareKeyOrder(before, after);
   if (order <= 0) {
     a.shift();
   }
@@ -106,8 +106,8 @@ function mergeOne(
 
 /** Reports the change of one key. At least one side has it. */
 function reportPair(
-  before: KvEntry | null,
-  after: KvEntry | null,
+  before: BufferedKvRecord | null,
+  after: BufferedKvRecord | null,
   handleKey: TakeKey,
 ): Promise<void> | undefined {
   if (before === null || after === null) {
@@ -125,7 +125,7 @@ function reportPair(
 }
 
 /** Keys in memory, for archives with unsorted keys. If a key exists twice, the last one counts. */
-export type KeyMap = ReadonlyMap<string, KvEntry>;
+export type KeyMap = ReadonlyMap<string, BufferedKvRecord>;
 
 /** Compares the keys of two archives that were read whole, in the order of their bytes. */
 export async function compareKeyMaps(a: KeyMap, b: KeyMap, handleKey: TakeKey): Promise<void> {

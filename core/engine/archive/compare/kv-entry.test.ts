@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { KvRecord } from "../records/visitor.ts";
-import { compareKeys, createKvKeeper, findDifferingKvParts, isSameRecord } from "./kv-entry.ts";
+import { compareKeyOrder, createKvRecordCopier, findDifferingKvParts, isSameRecord } from "./kv-entry.ts";
 
 const record = ({
   key = "k",
@@ -23,7 +23,7 @@ const record = ({
 });
 
 describe("a stored KV record", () => {
-  const keep = createKvKeeper();
+  const keep = createKvRecordCopier();
 
   it("compares equal whether it holds its value or the value's hash", () => {
     const [whole, hashed] = [keep(record(), false), keep(record(), true)];
@@ -60,9 +60,9 @@ describe("a stored KV record", () => {
     ["\uffff", "\u{10000}"],
   ])("is sorted by its bytes: %j before %j", (first, second) => {
     const [a, b] = [keep(record({ key: first }), false), keep(record({ key: second }), false)];
-    expect(Math.sign(compareKeys(a, b))).toBe(-1);
-    expect(Math.sign(compareKeys(b, a))).toBe(1);
-    expect(compareKeys(a, a)).toBe(0);
+    expect(Math.sign(compareKeyOrder(a, b))).toBe(-1);
+    expect(Math.sign(compareKeyOrder(b, a))).toBe(1);
+    expect(compareKeyOrder(a, a)).toBe(0);
   });
 
   it.each<[string, Partial<Omit<KvRecord, "key">>]>([

@@ -8,7 +8,7 @@ import { createSlabs, type KvSlab, retainSlab } from "./kv-slabs.ts";
  * the first two, and then its value or the value's SHA-256. There can be millions of entries, and a class keeps them
  * small and fast.
  */
-export class KvEntry {
+export class BufferedKvRecord {
   readonly slab: Buffer;
   readonly home: KvSlab;
   readonly start: number;
@@ -31,7 +31,7 @@ export class KvEntry {
     home: KvSlab,
     scope: Uint8Array | null,
     valueOrHash: Uint8Array,
-    value: KvEntry["value"],
+    value: BufferedKvRecord["value"],
   ) {
     const { buffer: slab, used: start } = home;
     this.slab = slab;
@@ -62,7 +62,7 @@ export class KvEntry {
 }
 
 /** @param hashed store 32 bytes for longer values */
-export type KvKeeper = (record: KvRecord, hashed: boolean) => KvEntry;
+export type KvRecordCopier = (record: KvRecord, hashed: boolean) => BufferedKvRecord;
 
 const hashBytes = 32;
 const noBytes = Buffer.alloc(0);
@@ -70,7 +70,7 @@ const noBytes = Buffer.alloc(0);
 const noScopeBytes = 2;
 
 /** Copies records into slabs. An entry that is never released keeps its slab. */
-export function createKvKeeper(): KvKeeper {
+export function createKvRecordCopier(): KvRecordCopier {
   const slabs = createSlabs();
   return (record, hashed) => {
     const scope = encodeScope(record);
@@ -81,7 +81,7 @@ export function createKvKeeper(): KvKeeper {
     const bytes = (scope === null ? noScopeBytes : scope.length) + record.key.length + valueOrHash.length;
     const value = isUnread ? "unread" : isHashed ? "hash" : "whole";
     const slab = slabs.withSpace(bytes);
-    const entry = new KvEntry(record, slab, scope, valueOrHash, value);
+    const entry = new BufferedKvRecord(record, slab, scope, valueOrHash, value);
     slab.used = entry.end;
     retainSlab(slab);
     return entry;
@@ -101,7 +101,7 @@ function hashSha256(bytes: Uint8Array): Buffer {
  * Whether a new record equals a waiting one, including its indexes. It can return false for equal records: it only
  * avoids storing the many unchanged ones.
  */
-export function isSameRecord(entry: KvEntry, record: KvRecord): boolean {
+export function isSameRecord(entry: BufferedKvRecord, record: KvRecord): boolean {
   const { key, value, partition, namespace } = record;
   return (
     entry.modifyIndex === record.modifyIndex &&
@@ -121,7 +121,7 @@ export function isSameRecord(entry: KvEntry, record: KvRecord): boolean {
 }
 
 /** Below, at or above zero by the order of the bytes of partition, namespace and key. */
-export function compareKeys(a: KvEntry, b: KvEntry): number {
+export function compareKeyOrder(a: BufferedKvRecord, b: BufferedKvRecord): number {
   return compareBytes(a.slab, a.start, a.keyEnd, b.slab, b.start, b.keyEnd);
 }
 
@@ -149,7 +149,7 @@ function compareBytes(
 }
 
 /** Partition, namespace and key with one character per byte, so that two texts are equal exactly if the bytes are. */
-export function toEntryKeyText(entry: KvEntry): string {
+export function toEntryKeyText(entry: BufferedKvRecord): string {
   return entry.slab.toString("latin1", entry.start, entry.keyEnd);
 }
 
@@ -157,7 +157,7 @@ export function toEntryKeyText(entry: KvEntry): string {
  * Returns the parts that differ. A nil value equals an empty one, because Consul can change one to the other without a
  * user's change.
  */
-export function findDifferingKvParts(a: KvEntry, b: KvEntry): KvPart[] {
+export function findDifferingKvParts(a: BufferedKvRecord, b: BufferedKvRecord): KvPart[] {
   const parts: KvPart[] = [];
   if (!isSameValue(a, b)) {
     parts.push("value");
@@ -174,7 +174,7 @@ export function findDifferingKvParts(a: KvEntry, b: KvEntry): KvPart[] {
   return parts;
 }
 
-function isSameValue(a: KvEntry, b: KvEntry): boolean {
+function isSameValue(a: BufferedKvRecord, b: BufferedKvRecord): boolean {
   if (a.valueBytes !== b.valueBytes) {
     return false;
   }
@@ -193,8 +193,8 @@ function isSameValue(a: KvEntry, b: KvEntry): boolean {
 /** The difference holds none of the slabs: key and numbers are copied. */
 export function toKvDifference(
   change: DifferenceChange,
-  before: KvEntry | null,
-  after: KvEntry | null,
+  before: BufferedKvRecord | null,
+  after: BufferedKvRecord | null,
   parts: readonly KvPart[] = [],
 ): KvDifference {
   const { key, partition, namespace } = decodeEntryKey(after ?? before);
@@ -202,7 +202,9 @@ export function toKvDifference(
   return { kind: "kv", key, partition, namespace, change, churn: change === "touched", parts, ...sides };
 }
 
-function decodeEntryKey(entry: KvEntry | null): Pick<KvDifference, "key" | "partition" | "namespace"> {
+function decodeEntryKey(
+  entry: BufferedKvRecord | null,
+): Pick<KvDifference, "key" | "partition" | "namespace"> {
   if (entry === null) {
     return { key: new Uint8Array(), partition: "", namespace: "" };
   }
@@ -211,7 +213,7 @@ function decodeEntryKey(entry: KvEntry | null): Pick<KvDifference, "key" | "part
   return { key: new Uint8Array(slab.subarray(keyStart, keyEnd)), partition, namespace };
 }
 
-function toSide(entry: KvEntry | null): KvSide | null {
+function toSide(entry: BufferedKvRecord | null): KvSide | null {
   if (entry === null) {
     return null;
   }

@@ -1,6 +1,6 @@
 import type { KvRecord } from "../records/visitor.ts";
-import { compareKeys, createKvKeeper, type KvEntry } from "./kv-entry.ts";
-import { release, retainSlab } from "./kv-slabs.ts";
+import { compareKeyOrder, createKvRecordCopier, type BufferedKvRecord } from "./kv-entry.ts";
+import { releaseSlab, retainSlab } from "./kv-slabs.ts";
 
 /** Above these limits, the reader of the archive waits for the merge. */
 const waitingRecordsMax = 16_384;
@@ -12,11 +12,11 @@ const wholeValueBytesMax = 8 * 1024 * 1024;
 export type KvQueue = {
   readonly push: (record: KvRecord) => void;
   /** The next record, or null if none is waiting. */
-  readonly head: () => KvEntry | null;
+  readonly head: () => BufferedKvRecord | null;
   /** Removes the first record. It stays readable until the next record is pushed. */
   readonly shift: () => void;
   /** Reports that the same record as this one of the other archive came and was not stored. */
-  readonly passed: (same: KvEntry) => void;
+  readonly passed: (same: BufferedKvRecord) => void;
   readonly full: () => boolean;
   /** False as soon as a key isn't greater than the one before it. */
   readonly sorted: () => boolean;
@@ -25,18 +25,18 @@ export type KvQueue = {
 };
 
 export function createKvQueue(): KvQueue {
-  const copyRecord = createKvKeeper();
-  let entries: KvEntry[] = [];
+  const copyRecord = createKvRecordCopier();
+  let entries: BufferedKvRecord[] = [];
   let first = 0;
   let bytes = 0;
-  let last: KvEntry | null = null;
-  let lastOfOther: KvEntry | null = null;
+  let last: BufferedKvRecord | null = null;
+  let lastOfOther: BufferedKvRecord | null = null;
   let sorted = true;
   let discarding = false;
 
-  const setLast = (entry: KvEntry | null, ofOther: KvEntry | null): void => {
+  const setLast = (entry: BufferedKvRecord | null, ofOther: BufferedKvRecord | null): void => {
     if (lastOfOther !== null) {
-      release(lastOfOther.home);
+      releaseSlab(lastOfOther.home);
     }
     last = entry;
     lastOfOther = ofOther;
@@ -48,7 +48,7 @@ export function createKvQueue(): KvQueue {
         return;
       }
       const entry = copyRecord(record, bytes > wholeValueBytesMax);
-      sorted &&= last === null || compareKeys(last, entry) < 0;
+      sorted &&= last === null || compareKeyOrder(last, entry) < 0;
       setLast(entry, null);
       bytes += entry.end - entry.start;
       entries.push(entry);
@@ -60,7 +60,7 @@ export function createKvQueue(): KvQueue {
         return;
       }
       bytes -= entry.end - entry.start;
-      release(entry.home);
+      releaseSlab(entry.home);
       first += 1;
       if (first === entries.length || first === waitingRecordsMax) {
         entries = entries.slice(first);

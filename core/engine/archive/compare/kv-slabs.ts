@@ -42,7 +42,7 @@ export function retainSlab(slab: KvSlab): void {
 }
 
 /** The entry stays readable until the next one is stored. */
-export function release(slab: KvSlab): void {
+export function releaseSlab(slab: KvSlab): void {
   slab.live -= 1;
   recycleIfUnused(slab);
 }

@@ -5,7 +5,7 @@
  * - `keys`: users chose the names, and each has one of Consul's structures below it. Even an empty entry counts.
  * - `free`: users chose the names on all levels.
  */
-export type Names = "fields" | "keys" | "free";
+export type FieldNaming = "fields" | "keys" | "free";
 
 /**
  * Settings with users' own names, and two blocks of limits with optional numbers: 0 connections is a limit there, and a
@@ -75,7 +75,11 @@ const optionalBlocks: ReadonlySet<string> = new Set([
 ]);
 
 /** Who chose the names in the map below `name`. */
-export function classifyNestedNames(outer: Names, name: string, parent: string | number | undefined): Names {
+export function classifyNestedNames(
+  outer: FieldNaming,
+  name: string,
+  parent: string | number | undefined,
+): FieldNaming {
   if (outer === "free" || freeMaps.has(name)) {
     return "free";
   }

@@ -2,19 +2,19 @@
 // new one exists.
 
 import { getListField, getMapField, getTextField } from "../records/identity.ts";
-import { isFields } from "../records/msgpack-reader.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
 import type { OtherRecord, RecordFields } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
 import { globalManagement, hasPolicy } from "./derived.ts";
 
 /** Records that exist on only one side. */
-export type Unpaired = {
+export type UnpairedRecords = {
   readonly onlyBefore: readonly OtherRecord[];
   readonly onlyAfter: readonly OtherRecord[];
 };
 
 /** Each record with a counterpart, and what happened to it as the end of a sentence. */
-export function pairRecords(unpaired: Unpaired): ReadonlyMap<OtherRecord, string> {
+export function pairRecords(unpaired: UnpairedRecords): ReadonlyMap<OtherRecord, string> {
   return new Map([
     ...pairProviderStates(unpaired),
     ...pairLegacyTokens(unpaired),
@@ -28,7 +28,7 @@ const filterByKind = (records: readonly OtherRecord[], ...kinds: readonly string
   records.filter(({ kind }) => kinds.includes(kind));
 
 /** The built-in CA finds its key by a hash of its settings, and newer versions include more of them. */
-function pairProviderStates({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecords {
+function pairProviderStates({ onlyBefore, onlyAfter }: UnpairedRecords): ExplainedRecords {
   const why = "the key of the built-in CA has a different ID";
   const toContentWithoutId = ({ fields }: OtherRecord) =>
     toCanonicalRecord({ ...fields, ID: "" }, {}).content;
@@ -43,7 +43,7 @@ function pairProviderStates({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecor
 }
 
 /** Tokens from before 1.4 had no accessor. The first leader adds one and keeps the secret. */
-function pairLegacyTokens({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecords {
+function pairLegacyTokens({ onlyBefore, onlyAfter }: UnpairedRecords): ExplainedRecords {
   const why = "tokens created before 1.4 now have an AccessorID";
   const bySecret = new Map(
     filterByKind(onlyAfter, "acl-token").map((newToken) => [
@@ -70,7 +70,7 @@ function hasSamePermissions(before: RecordFields, after: RecordFields): boolean 
 }
 
 /** Since 1.9, all intentions with the same destination are one config entry. Its sources keep the old IDs. */
-function pairLegacyIntentions({ onlyBefore, onlyAfter }: Unpaired): ExplainedRecords {
+function pairLegacyIntentions({ onlyBefore, onlyAfter }: UnpairedRecords): ExplainedRecords {
   const before = new Map(
     filterByKind(onlyBefore, "intention").map((intention) => [
       getTextField(intention.fields, "ID"),
@@ -82,7 +82,7 @@ function pairLegacyIntentions({ onlyBefore, onlyAfter }: Unpaired): ExplainedRec
   for (const entry of filterByKind(onlyAfter, "config-entry")) {
     if (getTextField(entry.fields, "Kind") !== "service-intentions") continue;
     const fields = getMapField(entry.fields, "Entry");
-    const sources = getListField(fields, "Sources").filter(isFields);
+    const sources = getListField(fields, "Sources").filter(isRecordFields);
     const migratedIntentions = sources.flatMap((source) => {
       const intention = before.get(getTextField(source, "LegacyID"));
       return intention !== undefined && isSource(intention.fields, source, getTextField(fields, "Name"))

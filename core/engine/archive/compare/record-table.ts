@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { isFields } from "../records/msgpack-reader.ts";
-import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
-import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
+import { decodeStateRecord, isKvRecord } from "../records/record-decoder.ts";
+import type { DecodedFieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
 import { classifyKindChurn, type RecordSide } from "./contract.ts";
 import { hasSameBytes } from "./same-bytes.ts";
@@ -30,11 +30,11 @@ export type RecordEntry = RecordSide & {
 };
 
 /** All records of one archive except its keys, by kind and identity. */
-export type RecordTable = ReadonlyMap<RecordKind, ReadonlyMap<string, RecordEntry>>;
+export type RecordsByKind = ReadonlyMap<RecordKind, ReadonlyMap<string, RecordEntry>>;
 
 /** Fills a table: call `add` for each record that `recognizes` hasn't taken. */
 export type TableSide = {
-  readonly table: RecordTable;
+  readonly table: RecordsByKind;
   readonly add: (record: OtherRecord, raw?: Uint8Array) => void;
   readonly recognizes: (raw: Uint8Array) => boolean;
 };
@@ -151,15 +151,15 @@ function toEntry(record: OtherRecord, identity: string, position: number): Recor
 }
 
 /** Returns null if the record's bytes weren't kept. */
-export function toRecord(entry: RecordEntry | null): OtherRecord | null {
+export function decodeRecordEntry(entry: RecordEntry | null): OtherRecord | null {
   if (entry === null || entry.raw === null) return null;
-  const record = decodeRecord(Buffer.from(entry.raw, "latin1"), entry.offset);
+  const record = decodeStateRecord(Buffer.from(entry.raw, "latin1"), entry.offset);
   return isKvRecord(record) ? null : record;
 }
 
 /** Other bytes don't prove a difference, because Go writes the entries of a map in random order. */
 function digestIfDifferent(record: OtherRecord, entry: RecordEntry, counterpart: RecordEntry): void {
-  const counterpartRecord = toRecord(counterpart);
+  const counterpartRecord = decodeRecordEntry(counterpart);
   if (counterpartRecord !== null && isDeepStrictEqual(counterpartRecord.fields, record.fields)) return;
   entry.digest = computeDigest(record);
   if (counterpartRecord !== null) counterpart.digest = computeDigest(counterpartRecord);
@@ -181,7 +181,7 @@ function computeDigest(record: OtherRecord): string {
 /** Services, checks and config entries have their own indexes besides those of the outer record. */
 function findModifyIndex(fields: RecordFields): number | null {
   for (const part of [fields.Service, fields.Check, fields.Entry, fields.State, fields]) {
-    const index: FieldValue | undefined = isFields(part) ? part.ModifyIndex : undefined;
+    const index: DecodedFieldValue | undefined = isRecordFields(part) ? part.ModifyIndex : undefined;
     if (typeof index === "number") {
       return index;
     }

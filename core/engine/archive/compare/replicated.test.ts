@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { configEntry } from "#testing/data/record-samples.ts";
 import { compareArchives } from "./compare-archives.ts";
-import type { Difference, Primary } from "./contract.ts";
+import type { Difference, ReplicatingDatacenter } from "./contract.ts";
 
 const at = { CreateIndex: 1, ModifyIndex: 2 };
 const token = (id: string, more: object = {}): TestRecord => ({
@@ -22,7 +22,7 @@ const since: readonly TestRecord[] = [
 ];
 
 /** The types of differences attributed to the primary datacenter. */
-async function replicated(primary: Primary | null, records = since): Promise<string[]> {
+async function replicated(primary: ReplicatingDatacenter | null, records = since): Promise<string[]> {
   const told: string[] = [];
   const onDifference = (one: Difference) => {
     if (one.kind !== "kv" && one.byConsul?.act === "replicated") told.push(`${one.kind} ${one.identity}`);

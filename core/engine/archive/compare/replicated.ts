@@ -2,7 +2,7 @@
 // changes and deletes them until they match.
 import { getTextField } from "../records/identity.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
-import type { ByConsul, Primary } from "./contract.ts";
+import type { AutomaticChange, ReplicatingDatacenter } from "./contract.ts";
 
 /** The primary never replicates entries of this kind. */
 const neverSent = /(?:^|\] )exported-services\//;
@@ -15,8 +15,8 @@ const neverSent = /(?:^|\] )exported-services\//;
 export function explainReplicated(
   { kind, identity }: { readonly kind: RecordKind; readonly identity: string },
   record: Pick<OtherRecord, "fields"> | null,
-  { datacenter, acls }: Primary,
-): ByConsul | null {
+  { datacenter, acls }: ReplicatingDatacenter,
+): AutomaticChange | null {
   const isSent = () => {
     switch (kind) {
       case "config-entry":

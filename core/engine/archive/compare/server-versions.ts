@@ -17,7 +17,7 @@ export function createServerVersions() {
       }
     },
     /** The latest version among the servers of the raft configuration, or null if the catalog doesn't contain it. */
-    of(meta: SnapshotMeta | null): string | null {
+    findNewestServerVersion(meta: SnapshotMeta | null): string | null {
       const serverVersions = (meta?.servers ?? [])
         .map(({ id }) => versions.get(id))
         .filter((version) => version !== undefined);

@@ -13,7 +13,7 @@ export type PushVerifier = {
 export type StartVerifier = (visitor: RecordVisitor) => PushVerifier;
 
 /** Receives the records of one archive. */
-export type RecordSink = Required<RecordVisitor> & {
+export type ComparisonSink = Required<RecordVisitor> & {
   /** Whether reading should pause. */
   readonly full: () => boolean;
   /** Drops all waiting and later records. The archive is then only verified. */
@@ -21,23 +21,23 @@ export type RecordSink = Required<RecordVisitor> & {
 };
 
 /** An archive that is being read. */
-export type Side = {
+export type ArchiveReading = {
   /** Resolves with the report at the end of the archive. Rejects with the source's error or the signal's reason. */
   readonly done: Promise<VerifyReport>;
   /** The report, or null while reading. */
   readonly report: () => VerifyReport | null;
   /** Call it after removing records from the sink. */
-  readonly taken: () => void;
+  readonly onRecordsTaken: () => void;
   readonly discard: () => void;
 };
 
 /** Reads and verifies a whole archive, no faster than its sink can accept the records. */
-export function readSide(
+export function readArchiveIntoSink(
   source: AsyncIterable<Uint8Array>,
-  sink: RecordSink,
+  sink: ComparisonSink,
   start: StartVerifier,
   signal: AbortSignal,
-): Side {
+): ArchiveReading {
   const flow = createFlow();
   const pace = createPace();
   let report: VerifyReport | null = null;
@@ -85,7 +85,7 @@ export function readSide(
   return {
     done: run(),
     report: () => report,
-    taken: flow.wake,
+    onRecordsTaken: flow.wake,
     discard: () => {
       sink.discard();
       flow.wake();

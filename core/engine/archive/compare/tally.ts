@@ -11,7 +11,7 @@ type Counts = { -readonly [name in keyof DifferenceCounts]: number };
 type Row = Counts & Pick<KindCounts, "kind" | "type" | "typeName">;
 
 /** Counts the results of a comparison by kind and type. */
-export type Tally = {
+export type DifferenceTally = {
   readonly addDifference: (difference: Difference) => void;
   readonly addIdentical: (kind: RecordKind, type: number, typeName: string) => void;
   readonly summary: () => CompareSummary;
@@ -28,7 +28,7 @@ const zeroCounts: DifferenceCounts = {
   replicated: 0,
 };
 
-export function createTally(): Tally {
+export function createDifferenceTally(): DifferenceTally {
   const rows = new Map<RecordKind, Map<number, Row>>();
   let last: Row | null = null;
   const getOrCreateRow = (kind: RecordKind, type: number, typeName: string): Row => {

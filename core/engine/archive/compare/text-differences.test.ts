@@ -1,14 +1,20 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { toPrettyJson } from "./json-text.ts";
-import { type DiffHunk, type DiffLine, diffTexts, type TextDiff, toSplitRows } from "./text-differences.ts";
-import { describeValue } from "./value-text.ts";
+import {
+  type DiffHunk,
+  type DiffLine,
+  diffTexts,
+  type TextDiffResult,
+  toSplitViewRows,
+} from "./text-differences.ts";
+import { classifyValueBytes } from "./value-text.ts";
 
 // The search gives up after a second. On a busy host, only the time that this process gets may count.
 beforeEach(() => void vi.spyOn(Date, "now").mockImplementation(() => process.cpuUsage().user / 1_000));
 afterEach(() => void vi.restoreAllMocks());
 
-function hunksOf(diff: TextDiff): readonly DiffHunk[] {
+function hunksOf(diff: TextDiffResult): readonly DiffHunk[] {
   if (diff.kind !== "lines") {
     throw new Error(`The texts are ${diff.kind}.`);
   }
@@ -17,11 +23,11 @@ function hunksOf(diff: TextDiff): readonly DiffHunk[] {
 
 const textOf = (line: DiffLine) => line.parts.map(({ text }) => text).join("");
 const signs = { same: " ", removed: "-", added: "+" };
-const unified = (diff: TextDiff) =>
+const unified = (diff: TextDiffResult) =>
   hunksOf(diff).map(({ lines }) => lines.map((line) => `${signs[line.kind]}${textOf(line)}`));
 
 /** The text of one side, from hunks with all surrounding lines. */
-function sideOf(diff: TextDiff, side: "before" | "after"): string {
+function sideOf(diff: TextDiffResult, side: "before" | "after"): string {
   return hunksOf(diff)
     .flatMap(({ lines }) => lines)
     .filter((line) => line[side] !== null)
@@ -85,7 +91,7 @@ describe("diffTexts", () => {
 
   it("gives the rows of a split view", () => {
     const hunk = hunksOf(diffTexts("a\nb\nc\nd\n", "a\nB\nC\nX\nd\nY\n"))[0];
-    const rows = hunk === undefined ? [] : toSplitRows(hunk);
+    const rows = hunk === undefined ? [] : toSplitViewRows(hunk);
     const text = (line: DiffLine | null) => (line === null ? null : textOf(line));
     expect(rows.map(({ before, after }) => [text(before), text(after)])).toEqual([
       ["a", "a"],
@@ -178,6 +184,6 @@ describe("describeValue", () => {
     [Buffer.from([0xff, 0xfe]), "binary"],
     [Buffer.from([0xed, 0xa0, 0x80]), "binary"],
   ])("%j is %s", (value, kind) => {
-    expect(describeValue(Buffer.from(value as string))).toBe(kind);
+    expect(classifyValueBytes(Buffer.from(value as string))).toBe(kind);
   });
 });

@@ -23,7 +23,7 @@ export type DiffHunk = {
   readonly lines: readonly DiffLine[];
 };
 
-export type TextDiff =
+export type TextDiffResult =
   | {
       readonly kind: "lines";
       /** Whether both were JSON and were formatted before the comparison. */
@@ -52,7 +52,7 @@ const defaults = { contextLines: 3, charactersMax: 1024 * 1024, linesMax: 20_000
 const editsMax = 4_000;
 
 /** Compares two texts. This takes up to 1.5 s, so compare large values in a worker thread. */
-export function diffTexts(before: string, after: string, options: DiffTextOptions = {}): TextDiff {
+export function diffTexts(before: string, after: string, options: DiffTextOptions = {}): TextDiffResult {
   const { contextLines, charactersMax, linesMax } = { ...defaults, ...options };
   const [a, b, pretty] = prettifyIfJson(before, after, options.pretty === true);
   if (a === b) {
@@ -175,7 +175,7 @@ function toHunk(allLines: readonly DiffLine[], from: number, to: number): DiffHu
 }
 
 /** The rows of a split view, with removed lines next to added ones. */
-export function toSplitRows(
+export function toSplitViewRows(
   hunk: DiffHunk,
 ): { readonly before: DiffLine | null; readonly after: DiffLine | null }[] {
   const rows: { before: DiffLine | null; after: DiffLine | null }[] = [];

@@ -7,7 +7,7 @@ export type ValueKind = "json" | "text" | "binary";
 const jsonBytesMax = 4 * 1024 * 1024;
 
 /** Decodes UTF-8 without control characters (except tab, line ends and form feed), or returns null. */
-export function toText(bytes: Uint8Array): string | null {
+export function decodePrintableText(bytes: Uint8Array): string | null {
   for (const byte of bytes) {
     if ((byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0c && byte !== 0x0d) || byte === 0x7f) {
       return null;
@@ -21,8 +21,8 @@ export function toText(bytes: Uint8Array): string | null {
 }
 
 /** `json` means an object or a list. A single number or word counts as text. */
-export function describeValue(bytes: Uint8Array): ValueKind {
-  const text = toText(bytes);
+export function classifyValueBytes(bytes: Uint8Array): ValueKind {
+  const text = decodePrintableText(bytes);
   if (text === null) {
     return "binary";
   }

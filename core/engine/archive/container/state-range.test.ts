@@ -1,9 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
-import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
+import { decodeStateRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { KvRecord } from "../records/visitor.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
 import { readStateRange } from "./state-range.ts";
 
 // The third value spans three of the buffers that are freed on the way.
@@ -21,12 +21,12 @@ describe("bytes of state.bin, read out of an archive", () => {
     "match each record's range, when read in chunks of %i bytes",
     async (size) => {
       const ranges: Pick<KvRecord, "offset" | "bytes">[] = [];
-      await verifyArchive(pieces(archive.length), {
+      await verifySnapshotArchive(pieces(archive.length), {
         visitor: { kv: ({ offset, bytes }) => void ranges.push({ offset, bytes }) },
       });
       const read: string[] = [];
       for (const range of ranges) {
-        const record = decodeRecord(await readStateRange(pieces(size), range));
+        const record = decodeStateRecord(await readStateRange(pieces(size), range));
         if (isKvRecord(record)) read.push(Buffer.from(record.value ?? []).toString());
       }
       expect(read).toEqual(values);

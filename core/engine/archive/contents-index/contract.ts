@@ -26,7 +26,7 @@ export type KindCount = {
 };
 
 /** Keys consist of bytes. A string means its UTF-8. For bytes that aren't UTF-8, use the ID. */
-export type KeyName = {
+export type IndexedKeyName = {
   /**
    * The key's bytes in base64url without padding: lossless, and used in queries. If the key exists in several
    * partitions or namespaces, a dot and the chosen one follow.
@@ -44,7 +44,7 @@ export type KvTotals = {
   readonly valueBytes: number;
 };
 
-export type KvEntry = KeyName & KvNumbers;
+export type IndexedKvEntry = IndexedKeyName & KvNumbers;
 
 /** The data of a key besides its bytes. */
 export type KvNumbers = {
@@ -72,10 +72,10 @@ export type KvChild = KvTotals & {
   /** The text after the prefix, for a folder with its separator. Empty for the key that equals the prefix. */
   readonly name: string;
   /** The whole key, or the whole prefix of the folder. */
-  readonly path: KeyName;
+  readonly path: IndexedKeyName;
   readonly isFolder: boolean;
   /** If the key exists several times in state.bin (see `keys`), its last record. */
-  readonly entry?: KvEntry;
+  readonly entry?: IndexedKvEntry;
 };
 
 export type KvChildrenPage = {
@@ -87,7 +87,7 @@ export type KvChildrenPage = {
 };
 
 export type KvSearchPage = {
-  readonly items: readonly KvEntry[];
+  readonly items: readonly IndexedKvEntry[];
   readonly next: string | null;
   /** Why the page ends here. After "budget", there can be more results: continue with `next`. */
   readonly ended: "end" | "limit" | "budget";
@@ -106,7 +106,7 @@ export type IndexedRecord = {
   readonly fields: RecordFields;
 };
 
-export type RecordsPage = {
+export type IndexedRecordsPage = {
   readonly items: readonly IndexedRecord[];
   readonly next: string | null;
   readonly ended: "end" | "limit" | "budget";

@@ -21,7 +21,7 @@ async function answers(bytes: Uint8Array): Promise<string> {
     index.facts,
     index.kinds(),
     scanned,
-    await index.kv.children("app/", { limit: 10 }),
+    await index.kv.listChildren("app/", { limit: 10 }),
     await index.kv.search({ pattern: "*1", limit: 100 }),
     await index.kv.find("app/0/00"),
     await index.records("session", { limit: 10 }),

@@ -37,7 +37,7 @@ async function askEverything(bytes: Uint8Array): Promise<void> {
     for await (const entries of index.kv.scan()) expect(entries.length).toBeLessThanOrEqual(256);
     let after: string | undefined;
     for (let pages = 0; pages < 5; pages += 1) {
-      const page = await index.kv.children("k/", { limit: 7, after });
+      const page = await index.kv.listChildren("k/", { limit: 7, after });
       if (page.next === null) break;
       after = page.next;
     }

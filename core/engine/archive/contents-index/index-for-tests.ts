@@ -48,7 +48,7 @@ export function makeIndex(
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (chunk) => chunks.push(chunk),
-    fingerprintOf: fingerprintForTests,
+    computeFingerprint: fingerprintForTests,
     ...options,
   });
   let offset = 12;

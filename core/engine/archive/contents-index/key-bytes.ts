@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import type { KeyName } from "./contract.ts";
+import type { IndexedKeyName } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { keyBytesMax } from "./limits.ts";
 import { shortenLongKey } from "./short-key.ts";
@@ -20,7 +20,7 @@ export function decodeKeyId(keyId: string): Buffer {
   throw new ContentsQueryError("key", "Invalid key ID.");
 }
 
-export function toKeyName(key: Uint8Array): KeyName {
+export function toKeyName(key: Uint8Array): IndexedKeyName {
   const bytes = Buffer.from(key.buffer, key.byteOffset, key.byteLength);
   return { keyId: bytes.toString("base64url"), text: bytes.toString("utf8"), isUtf8: isUtf8(bytes) };
 }
@@ -55,5 +55,5 @@ export function findSharedFolder(a: Buffer, b: Buffer): Buffer {
 }
 
 /** The name of a key from an archive as pages show it, and as its index lists it. */
-export const toShortName = (keyId: string): KeyName =>
+export const toShortName = (keyId: string): IndexedKeyName =>
   toKeyName(shortenLongKey(Buffer.from(keyId, "base64url")));

@@ -1,9 +1,9 @@
 // In Enterprise, several partitions and namespaces can have the same key, with a different value in each.
-import type { KvEntry } from "./contract.ts";
+import type { IndexedKvEntry } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { decodeKeyId } from "./key-bytes.ts";
 
-type Namespace = Pick<KvEntry, "partition" | "namespace">;
+type Namespace = Pick<IndexedKvEntry, "partition" | "namespace">;
 
 const toNameOrDefault = (ns: string): string => (ns === "" ? "default" : ns);
 /** Neither name can hold a slash. */
@@ -14,7 +14,7 @@ const formatNamespace = ({ partition, namespace }: Namespace): string =>
  * Returns the last record of a key for each partition and namespace, which is what a restore leaves. If there are
  * several, the `keyId` of each entry includes its partition and namespace.
  */
-export function byNamespace(records: readonly KvEntry[]): KvEntry[] {
+export function keepLastPerNamespace(records: readonly IndexedKvEntry[]): IndexedKvEntry[] {
   const entries = [...new Map(records.map((record) => [formatNamespace(record), record])).values()];
   if (entries.length < 2) return entries;
   return entries.map((entry) => ({
@@ -30,10 +30,10 @@ export const toNamespacedKeyId = (keyId: string, ns: Namespace): string =>
   `${keyId}.${Buffer.from(formatNamespace(ns)).toString("base64url")}`;
 
 /** `ns` is null unless the ID contains one. */
-export type WantedKey = { key: Buffer; ns: Namespace | null };
+export type ParsedKeyId = { key: Buffer; ns: Namespace | null };
 
 /** Parses a `keyId`. @throws ContentsQueryError if it is invalid */
-export function parseKeyId(keyId: string): WantedKey {
+export function parseKeyId(keyId: string): ParsedKeyId {
   const [id = "", namespaceId, ...more] = keyId.split(".");
   const key = decodeKeyId(id);
   if (namespaceId === undefined) return { key, ns: null };

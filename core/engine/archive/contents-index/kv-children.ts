@@ -1,4 +1,4 @@
-import type { KvChild, KvChildrenPage, KvEntry } from "./contract.ts";
+import type { KvChild, KvChildrenPage, IndexedKvEntry } from "./contract.ts";
 import { checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import {
@@ -28,9 +28,9 @@ export type ChildrenQuery = {
  *
  * @throws ContentsQueryError; ContentsIndexError
  */
-export async function listChildren(
+export async function listIndexedChildren(
   keys: KvSequence,
-  readEntries: (from: KvCursor, to: KvCursor) => Promise<readonly KvEntry[]>,
+  readEntries: (from: KvCursor, to: KvCursor) => Promise<readonly IndexedKvEntry[]>,
   prefixInput: KeyInput,
   query: ChildrenQuery,
 ): Promise<KvChildrenPage> {
@@ -87,7 +87,7 @@ export async function listChildren(
 }
 
 /** A key in one partition and namespace. */
-function toItem(name: string, entry: KvEntry): KvChild {
+function toItem(name: string, entry: IndexedKvEntry): KvChild {
   const { keyId, text, isUtf8, valueBytes } = entry;
   return { name, path: { keyId, text, isUtf8 }, isFolder: false, keys: 1, valueBytes, entry };
 }

@@ -1,12 +1,12 @@
-import type { KvEntry, KvNumbers } from "./contract.ts";
+import type { IndexedKvEntry, KvNumbers } from "./contract.ts";
 import { createDamagedIndexError } from "./errors.ts";
 import { toKeyName } from "./key-bytes.ts";
-import { byNamespace } from "./key-namespaces.ts";
+import { keepLastPerNamespace } from "./key-namespaces.ts";
 import type { KvCursor, KvSequence } from "./kv-sequence.ts";
 import { pageItemsMax } from "./limits.ts";
 
 /** Copies each field, because two spreads take ten times as long, which matters for a million keys. */
-export function toKvEntry(key: Uint8Array, numbers: KvNumbers): KvEntry {
+export function toKvEntry(key: Uint8Array, numbers: KvNumbers): IndexedKvEntry {
   const { keyId, text, isUtf8 } = toKeyName(key);
   return {
     keyId,
@@ -27,7 +27,11 @@ export function toKvEntry(key: Uint8Array, numbers: KvNumbers): KvEntry {
 }
 
 /** The last of several records with the same key, which is what a restore leaves. */
-export async function readLastKvEntry(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry> {
+export async function readLastKvEntry(
+  keys: KvSequence,
+  from: KvCursor,
+  to: KvCursor,
+): Promise<IndexedKvEntry> {
   let remainingKeys = to.keysBefore - from.keysBefore;
   for await (const { block, start, end } of keys.slices(from)) {
     const count = end - start;
@@ -45,14 +49,14 @@ export async function readEntryPerNamespace(
   keys: KvSequence,
   from: KvCursor,
   to: KvCursor,
-): Promise<KvEntry[]> {
-  const entries = byNamespace(await readEntriesBetween(keys, from, to));
+): Promise<IndexedKvEntry[]> {
+  const entries = keepLastPerNamespace(await readEntriesBetween(keys, from, to));
   return entries.length > 1 ? entries : [await readLastKvEntry(keys, from, to)];
 }
 
 /** The records between two positions, at most 1,000. */
-async function readEntriesBetween(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
-  const entries: KvEntry[] = [];
+async function readEntriesBetween(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<IndexedKvEntry[]> {
+  const entries: IndexedKvEntry[] = [];
   const count = Math.min(to.keysBefore - from.keysBefore, pageItemsMax);
   for await (const { block, start, end } of keys.slices(from)) {
     for (let i = start; i < end && entries.length < count; i += 1) {

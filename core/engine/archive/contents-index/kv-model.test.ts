@@ -67,7 +67,7 @@ async function allChildren(index: ContentsIndex, prefix: Uint8Array, limit: numb
   const items: KvChild[] = [];
   let after: string | undefined;
   for (let pages = 0; pages < 2000; pages += 1) {
-    const page = await index.kv.children(prefix, { limit, after });
+    const page = await index.kv.listChildren(prefix, { limit, after });
     items.push(...page.items);
     if (page.next === null) return { items, totals: page.totals };
     expect(page.items).toHaveLength(limit);
@@ -98,7 +98,7 @@ describe("the keys of an index, against a naive model", () => {
           }));
           expect(found).toEqual(modelChildren(model, asked));
           expect(totals).toEqual(totalsOf(below(model, asked)));
-          expect(await index.kv.stats(asked)).toEqual(totals);
+          expect(await index.kv.readTotals(asked)).toEqual(totals);
           for (const item of items)
             expect(item.entry?.keyId).toBe(item.isFolder ? undefined : item.path.keyId);
         }

@@ -1,9 +1,9 @@
 import { createBlockCache } from "./block-cache.ts";
 import type { IndexSource } from "./blocks.ts";
-import type { KvChildrenPage, KvEntry, KvScanEntry, KvSearchPage, KvTotals } from "./contract.ts";
+import type { KvChildrenPage, IndexedKvEntry, KvScanEntry, KvSearchPage, KvTotals } from "./contract.ts";
 import { type KeyInput, toKeyBytes, toKeySuccessor, toPrefixEnd } from "./key-bytes.ts";
 import type { KvBlock } from "./kv-block.ts";
-import { type ChildrenQuery, listChildren } from "./kv-children.ts";
+import { type ChildrenQuery, listIndexedChildren } from "./kv-children.ts";
 import { readEntryPerNamespace, readLastKvEntry } from "./kv-entry.ts";
 import { createKvRunReader } from "./kv-run-reader.ts";
 import { type SearchQuery, searchKeys } from "./kv-search.ts";
@@ -14,15 +14,15 @@ import type { RunDirectory } from "./tail-reader.ts";
  * The keys of an archive in byte order. A `KeyInput` is text (its UTF-8) or bytes (`decodeKeyId` of a key's ID). Every
  * method can raise ContentsIndexError, ContentsQueryError and errors of the source's `read`.
  */
-export type KvReader = {
+export type IndexKvReader = {
   /** Lists the keys and folders directly below a prefix, with totals. See `listIndexedChildren`. */
-  readonly children: (prefix: KeyInput, query: ChildrenQuery) => Promise<KvChildrenPage>;
+  readonly listChildren: (prefix: KeyInput, query: ChildrenQuery) => Promise<KvChildrenPage>;
   /** Exact totals of all keys with a prefix, from at most two blocks. "" means all keys. */
-  readonly stats: (prefix: KeyInput) => Promise<KvTotals>;
+  readonly readTotals: (prefix: KeyInput) => Promise<KvTotals>;
   /** Returns the last record of a key, or null if the key doesn't exist. */
-  readonly find: (key: KeyInput) => Promise<KvEntry | null>;
+  readonly find: (key: KeyInput) => Promise<IndexedKvEntry | null>;
   /** A key in each partition and namespace that has it, up to 1,000. See `keepLastPerNamespace`. [] if the key doesn't exist. */
-  readonly findAll: (key: KeyInput) => Promise<readonly KvEntry[]>;
+  readonly findAll: (key: KeyInput) => Promise<readonly IndexedKvEntry[]>;
   readonly search: (query: SearchQuery) => Promise<KvSearchPage>;
   /**
    * All records from the key `from` on, in byte order, in lists of up to 256, because a million single results would
@@ -46,7 +46,7 @@ export function createKvReader(
   source: IndexSource,
   directories: readonly RunDirectory[],
   cacheBytes: number,
-): KvReader {
+): IndexKvReader {
   const cache = createBlockCache<KvBlock>(cacheBytes);
   const keys = createKvSequence(directories.map((run) => createKvRunReader(source, run, cache)));
   const locateRange = async (from: Uint8Array, to: Uint8Array | null) => {
@@ -55,9 +55,9 @@ export function createKvReader(
     return { start, end, count: end.keysBefore - start.keysBefore };
   };
   return {
-    children: (prefix, query) =>
-      listChildren(keys, (from, to) => readEntryPerNamespace(keys, from, to), prefix, query),
-    stats: async (prefixInput) => {
+    listChildren: (prefix, query) =>
+      listIndexedChildren(keys, (from, to) => readEntryPerNamespace(keys, from, to), prefix, query),
+    readTotals: async (prefixInput) => {
       const prefix = toKeyBytes(prefixInput);
       const { start, end, count } = await locateRange(prefix, toPrefixEnd(prefix));
       return { keys: count, valueBytes: end.valueBytesBefore - start.valueBytesBefore };

@@ -1,9 +1,9 @@
 import { setImmediate } from "node:timers/promises";
-import type { KvEntry, KvSearchPage } from "./contract.ts";
+import type { IndexedKvEntry, KvSearchPage } from "./contract.ts";
 import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { type Glob, parseGlob } from "./glob.ts";
 import { hasKeyPrefix, type KeyInput, toKeyBytes, toKeySuccessor, toPrefixEnd } from "./key-bytes.ts";
-import { byNamespace } from "./key-namespaces.ts";
+import { keepLastPerNamespace } from "./key-namespaces.ts";
 import type { KvBlock } from "./kv-block.ts";
 import { readEntryPerNamespace, toKvEntry } from "./kv-entry.ts";
 import type { KvSequence } from "./kv-sequence.ts";
@@ -63,7 +63,7 @@ export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<
  * Collects matches. Those of the last key stay pending until another key comes, because more records of it can follow.
  */
 class Page {
-  private readonly items: KvEntry[] = [];
+  private readonly items: IndexedKvEntry[] = [];
   private readonly glob: Glob;
   private readonly limit: number;
   private remainingKeys: number;
@@ -119,11 +119,12 @@ class Page {
 
   /** Merges the records of the last key after all of them have come. */
   private settle(): void {
-    if (this.items.length - this.lastFrom > 1) this.putLast(byNamespace(this.items.slice(this.lastFrom)));
+    if (this.items.length - this.lastFrom > 1)
+      this.putLast(keepLastPerNamespace(this.items.slice(this.lastFrom)));
     this.lastFrom = this.items.length;
   }
 
-  private putLast(entries: readonly KvEntry[]): void {
+  private putLast(entries: readonly IndexedKvEntry[]): void {
     this.items.splice(this.lastFrom, this.items.length, ...entries);
   }
 

@@ -36,7 +36,7 @@ describe("an index of keys", () => {
     const chunks: Uint8Array[] = [];
     const writer = createContentsIndexWriter({
       onBytes: (chunk) => chunks.push(chunk),
-      fingerprintOf: fingerprintForTests,
+      computeFingerprint: fingerprintForTests,
     });
     const names = Array.from({ length: 1000 }, (_, i) => `k${(i * 7) % 1000}`.padEnd(6, "x"));
     for (const name of names) {
@@ -52,21 +52,21 @@ describe("an index of keys", () => {
     const index = await openKeys([]);
     expect(index.kinds()).toEqual([]);
     const totals = { keys: 0, valueBytes: 0 };
-    expect(await index.kv.children("", { limit: 10 })).toEqual({ items: [], totals, next: null });
+    expect(await index.kv.listChildren("", { limit: 10 })).toEqual({ items: [], totals, next: null });
     expect(await index.kv.find("a")).toBeNull();
     expect((await index.kv.search({ limit: 5 })).ended).toBe("end");
   });
 
   it("shows a key that is also a folder as both", async () => {
     const index = await openKeys(["a", "a.b", "a/", "a/x", "b"]);
-    const { items } = await index.kv.children("", { limit: 10 });
+    const { items } = await index.kv.listChildren("", { limit: 10 });
     expect(items.map((item) => [item.name, item.isFolder, item.keys])).toEqual([
       ["a", false, 1],
       ["a.b", false, 1],
       ["a/", true, 2],
       ["b", false, 1],
     ]);
-    const inside = await index.kv.children("a/", { limit: 10 });
+    const inside = await index.kv.listChildren("a/", { limit: 10 });
     expect(inside.items.map((item) => [item.name, item.path.text])).toEqual([
       ["", "a/"],
       ["x", "a/x"],
@@ -75,20 +75,20 @@ describe("an index of keys", () => {
 
   it("shows empty segments as folders without a name", async () => {
     const index = await openKeys(["", "/", "/a", "a//b"]);
-    const { items } = await index.kv.children("", { limit: 10 });
+    const { items } = await index.kv.listChildren("", { limit: 10 });
     expect(items.map((item) => [item.name, item.isFolder])).toEqual([
       ["", false],
       ["/", true],
       ["a/", true],
     ]);
-    const inside = await index.kv.children("a/", { limit: 10 });
+    const inside = await index.kv.listChildren("a/", { limit: 10 });
     expect(inside.items.map((item) => item.path.text)).toEqual(["a//"]);
   });
 
   it("names bytes that are no UTF-8 without loss", async () => {
     const key = Uint8Array.of(0x61, 0xff, 0x00);
     const index = await openKeys([key]);
-    const { items } = await index.kv.children("", { limit: 1 });
+    const { items } = await index.kv.listChildren("", { limit: 1 });
     expect(items[0]?.path).toEqual({ keyId: "Yf8A", text: "a\ufffd\u0000", isUtf8: false });
     expect(await index.kv.find(decodeKeyId("Yf8A"))).not.toBeNull();
     expect(() => decodeKeyId("Yf8A=")).toThrow(ContentsQueryError);
@@ -134,9 +134,9 @@ describe("an index of keys", () => {
       (_, i) => `long/${"ü".repeat(2_100)}${String(i).padStart(3, "0")}`,
     );
     const index = await openKeys([...keys, "m".repeat(4_096), "n".repeat(5_000_000)]);
-    expect(await index.kv.stats("long/")).toEqual({ keys: 200, valueBytes: 1_000 });
-    const first = await index.kv.children("long/", { limit: 500 });
-    const last = await index.kv.children("long/", { limit: 500, after: first.next ?? "" });
+    expect(await index.kv.readTotals("long/")).toEqual({ keys: 200, valueBytes: 1_000 });
+    const first = await index.kv.listChildren("long/", { limit: 500 });
+    const last = await index.kv.listChildren("long/", { limit: 500, after: first.next ?? "" });
     expect([first.items.length, last.items.length, last.next]).toEqual([130, 70, null]);
     expect(first.items[0]?.path).toMatchObject({
       isUtf8: true,
@@ -147,7 +147,7 @@ describe("an index of keys", () => {
       scanned: 130,
     });
     expect(await index.kv.find("m".repeat(4_096))).not.toBeNull();
-    expect((await index.kv.children("n", { limit: 1 })).items[0]?.name).toContain("5000000 bytes");
+    expect((await index.kv.listChildren("n", { limit: 1 })).items[0]?.name).toContain("5000000 bytes");
   });
 
   it("finds by a pattern over the whole key, and by prefix when it has no wildcard", async () => {
@@ -167,16 +167,19 @@ describe("an index of keys", () => {
 
   it("refuses another query's cursor, a changed cursor, and limits out of range", async () => {
     const index = await openKeys(["a/1", "a/2", "b/1", "b/2"]);
-    const { next } = await index.kv.children("a/", { limit: 1 });
+    const { next } = await index.kv.listChildren("a/", { limit: 1 });
     const after = next ?? "";
     const refused = [
-      () => index.kv.children("b/", { limit: 1, after }),
-      () => index.kv.children("a/", { limit: 1, after, separator: "." }),
+      () => index.kv.listChildren("b/", { limit: 1, after }),
+      () => index.kv.listChildren("a/", { limit: 1, after, separator: "." }),
       () =>
-        index.kv.children("a/", { limit: 1, after: `${after.startsWith("A") ? "B" : "A"}${after.slice(1)}` }),
-      () => index.kv.children("a/", { limit: 1, after: "" }),
-      () => index.kv.children("a/", { limit: 0 }),
-      () => index.kv.children("a/", { limit: 1001 }),
+        index.kv.listChildren("a/", {
+          limit: 1,
+          after: `${after.startsWith("A") ? "B" : "A"}${after.slice(1)}`,
+        }),
+      () => index.kv.listChildren("a/", { limit: 1, after: "" }),
+      () => index.kv.listChildren("a/", { limit: 0 }),
+      () => index.kv.listChildren("a/", { limit: 1001 }),
       () => index.kv.search({ limit: 1, after }),
     ];
     for (const one of refused) await expect(one()).rejects.toBeInstanceOf(ContentsQueryError);
@@ -213,7 +216,7 @@ describe("keys out of order", () => {
       found.map(({ partition, namespace }) => ({ key: Buffer.from("key"), ns: { partition, namespace } })),
     );
     expect(await index.kv.findAll("ke")).toEqual([]);
-    const { items, totals } = await index.kv.children("", { limit: 1 });
+    const { items, totals } = await index.kv.listChildren("", { limit: 1 });
     expect(items.map(({ entry, keys }) => [entry, keys])).toEqual(found.map((entry) => [entry, 1]));
     expect(totals.keys).toBe(3);
     for (const budgetMs of [0, 1000])
@@ -226,7 +229,7 @@ describe("keys out of order", () => {
     );
     for (const lateBytesFull of [1, 700, 1e6]) {
       const index = await openContentsIndex(createTestIndexSource(makeIndex(records, { lateBytesFull })));
-      const { items, totals } = await index.kv.children("", { limit: 10 });
+      const { items, totals } = await index.kv.listChildren("", { limit: 10 });
       expect(items.map((item) => [item.name, item.keys, item.entry?.valueBytes])).toEqual([
         ["a", 2, 5],
         ["b", 3, 4],

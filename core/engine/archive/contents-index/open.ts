@@ -2,7 +2,7 @@ import type { RecordKind } from "../records/visitor.ts";
 import { type IndexSource, readExactly } from "./blocks.ts";
 import type { ContentsFacts, KindCount } from "./contract.ts";
 import { ContentsIndexError } from "./errors.ts";
-import { createKvReader, type KvReader } from "./kv-reader.ts";
+import { createKvReader, type IndexKvReader } from "./kv-reader.ts";
 import { readTail } from "./layout.ts";
 import { createRecordsReader, type RecordsReader, readLines } from "./records-reader.ts";
 import { decodeTail, type IndexDirectory } from "./tail-reader.ts";
@@ -13,10 +13,10 @@ export type ContentsIndex = {
   /** The kinds of records in the archive, largest first, without empty kinds. */
   readonly kinds: () => readonly KindCount[];
   readonly count: (kind: RecordKind) => number;
-  readonly kv: KvReader;
+  readonly kv: IndexKvReader;
   readonly records: RecordsReader;
   /** All records of a kind as lines for `decodeRecordLine`, block by block. Comparing most lines needs no decoding. */
-  readonly lines: (kind: RecordKind) => AsyncGenerator<readonly string[], void, undefined>;
+  readonly readRecordLines: (kind: RecordKind) => AsyncGenerator<readonly string[], void, undefined>;
 };
 
 export type OpenOptions = {
@@ -49,7 +49,7 @@ export async function openContentsIndex(
     count: (wanted) => counts.find(({ kind }) => kind === wanted)?.count ?? 0,
     kv: createKvReader(ahead, directory.runs, cacheBytes),
     records: createRecordsReader(ahead, directory.kinds, cacheBytes),
-    lines: async function* (wanted) {
+    readRecordLines: async function* (wanted) {
       const kindDirectory = directory.kinds.find(({ kind }) => kind === wanted);
       for (let at = 0; at < (kindDirectory?.ranges.length ?? 0); at += 1)
         if (kindDirectory !== undefined) yield await readLines(ahead, kindDirectory, at);

@@ -1,5 +1,5 @@
 import { newFields } from "../records/new-fields.ts";
-import type { FieldValue, RecordFields } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 import { createDamagedIndexError } from "./errors.ts";
 import { depthMax, fieldBytesMax, recordCharsMax } from "./limits.ts";
 
@@ -28,7 +28,7 @@ export const isCutInIndex = (fields: RecordFields): boolean => hasCutValue(encod
 export function encodeFields(fields: RecordFields): string {
   const whole = isPlainJson(fields, 0) ? JSON.stringify(fields) : encodeValue(fields, 0);
   if (whole.length <= recordCharsMax) return whole;
-  const short: Record<string, FieldValue> = Object.create(null);
+  const short: Record<string, DecodedFieldValue> = Object.create(null);
   for (const [name, value] of Object.entries(fields)) {
     const chars = encodeValue(value, 1).length;
     short[name] = chars > fieldBytesMax / 4 ? { cut: true, bytes: chars } : value;
@@ -39,7 +39,7 @@ export function encodeFields(fields: RecordFields): string {
 }
 
 /** Whether `JSON.stringify`, which is several times as fast, gives the same text as `encodeValue`. */
-function isPlainJson(value: FieldValue | undefined, depth: number): boolean {
+function isPlainJson(value: DecodedFieldValue | undefined, depth: number): boolean {
   if (typeof value === "string") return value.length * 3 <= fieldBytesMax;
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value === "boolean" || value === null) return true;
@@ -49,7 +49,7 @@ function isPlainJson(value: FieldValue | undefined, depth: number): boolean {
   return true;
 }
 
-function encodeValue(value: FieldValue, depth: number): string {
+function encodeValue(value: DecodedFieldValue, depth: number): string {
   switch (typeof value) {
     case "string":
       return value.length * 3 > fieldBytesMax && Buffer.byteLength(value) > fieldBytesMax
@@ -68,7 +68,7 @@ function encodeValue(value: FieldValue, depth: number): string {
   }
 }
 
-function encodeObject(value: Exclude<FieldValue & object, null>, depth: number): string {
+function encodeObject(value: Exclude<DecodedFieldValue & object, null>, depth: number): string {
   if (value instanceof Uint8Array) {
     if (value.length > fieldBytesMax) return encodeCut(value.length);
     return `{"$":"bytes","v":"${Buffer.from(value).toString("base64")}"}`;
@@ -92,7 +92,7 @@ function encodeObject(value: Exclude<FieldValue & object, null>, depth: number):
   return `{${pairs}}`;
 }
 
-function isList(value: object): value is readonly FieldValue[] {
+function isList(value: object): value is readonly DecodedFieldValue[] {
   return Array.isArray(value);
 }
 
@@ -109,7 +109,7 @@ export function decodeFields(json: unknown): RecordFields {
   return value;
 }
 
-function decodeValue(json: unknown, depth: number): FieldValue {
+function decodeValue(json: unknown, depth: number): DecodedFieldValue {
   if (depth > depthMax + 2) throw createDamagedIndexError("a record is nested too deeply");
   if (json === null || typeof json === "boolean" || typeof json === "number" || typeof json === "string") {
     return json;
@@ -123,7 +123,7 @@ function decodeValue(json: unknown, depth: number): FieldValue {
   return fields;
 }
 
-function decodeMarked(mark: unknown, content: unknown, depth: number): FieldValue {
+function decodeMarked(mark: unknown, content: unknown, depth: number): DecodedFieldValue {
   if (mark === "object" && Array.isArray(content)) return toObject(content, depth);
   if (typeof content !== "string") throw createDamagedIndexError("a marked value has no content");
   if (mark === "bytes") return Uint8Array.from(Buffer.from(content, "base64"));
@@ -133,7 +133,7 @@ function decodeMarked(mark: unknown, content: unknown, depth: number): FieldValu
 }
 
 function toObject(pairs: readonly unknown[], depth: number): RecordFields {
-  const fields: Record<string, FieldValue> = Object.create(null);
+  const fields: Record<string, DecodedFieldValue> = Object.create(null);
   for (const pair of pairs) {
     if (!Array.isArray(pair)) throw createDamagedIndexError("a record has a field that is no pair");
     fields[String(pair[0])] = decodeValue(pair[1], depth + 1);

@@ -1,11 +1,11 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import type { FieldValue, RecordKind } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordKind } from "../records/visitor.ts";
 import type { IndexedRecord } from "./contract.ts";
 import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import { decodeFields } from "./record-json.ts";
 
 /** @throws ContentsIndexError DAMAGED */
-export function decodeRecord(kind: RecordKind, line: string): IndexedRecord {
+export function decodeRecordLine(kind: RecordKind, line: string): IndexedRecord {
   let parts: unknown;
   try {
     parts = JSON.parse(line);
@@ -42,34 +42,34 @@ export const parseLineIdentity = (line: string): string =>
 export const extractFieldsText = (line: string): string => line.slice(matchLineHead(line)[0].length);
 
 /** A text to search for. */
-export type Needle = {
+export type RecordFilter = {
   /** Lower case; empty when everything is wanted. */
   readonly text: string;
   /** The same text as escaped in JSON. */
   readonly json: string;
-  readonly isIn: (record: IndexedRecord) => boolean;
+  readonly matches: (record: IndexedRecord) => boolean;
 };
 
 const filterCharsMax = 256;
 
 /** @throws ContentsQueryError if it has more than 256 characters */
-export function toNeedle(filter: string): Needle {
+export function toRecordFilter(filter: string): RecordFilter {
   if (filter.length > filterCharsMax) {
     throw new ContentsQueryError("filter", `A filter has at most ${filterCharsMax} characters.`);
   }
   const text = filter.toLowerCase();
   const json = JSON.stringify(text).slice(1, -1);
-  const isIn = (record: IndexedRecord) =>
+  const matches = (record: IndexedRecord) =>
     text === "" || record.identity.toLowerCase().includes(text) || containsText(record.fields, text);
-  return { text, json, isIn };
+  return { text, json, matches };
 }
 
 /** A fast check with false positives, so that most lines need no parsing. */
-export function matchesText(line: string, needle: Needle): boolean {
+export function matchesText(line: string, needle: RecordFilter): boolean {
   return line.toLowerCase().includes(needle.json);
 }
 
-function containsText(value: FieldValue, text: string): boolean {
+function containsText(value: DecodedFieldValue, text: string): boolean {
   if (typeof value === "string") return value.toLowerCase().includes(text);
   if (typeof value === "number" || typeof value === "bigint") return String(value).includes(text);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;

@@ -2,11 +2,11 @@ import { setImmediate } from "node:timers/promises";
 import type { RecordFields, RecordKind } from "../records/visitor.ts";
 import { createBlockCache } from "./block-cache.ts";
 import { type IndexSource, readBlock } from "./blocks.ts";
-import type { IndexedRecord, RecordsPage } from "./contract.ts";
+import type { IndexedRecord, IndexedRecordsPage } from "./contract.ts";
 import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import { pageRecordCharsFull } from "./limits.ts";
-import { decodeRecord, matchesText, toNeedle } from "./record-lines.ts";
+import { decodeRecordLine, matchesText, toRecordFilter } from "./record-lines.ts";
 import type { KindDirectory } from "./tail-reader.ts";
 
 export type RecordsQuery = {
@@ -20,9 +20,9 @@ export type RecordsQuery = {
   readonly budgetMs?: number | undefined;
 };
 
-export type RecordsReader = (kind: RecordKind, query: RecordsQuery) => Promise<RecordsPage>;
+export type RecordsReader = (kind: RecordKind, query: RecordsQuery) => Promise<IndexedRecordsPage>;
 
-const emptyPage: RecordsPage = { items: [], next: null, ended: "end", scanned: 0 };
+const emptyPage: IndexedRecordsPage = { items: [], next: null, ended: "end", scanned: 0 };
 
 /** Returns pages with the records of one kind, in the order of state.bin. */
 export function createRecordsReader(
@@ -43,7 +43,7 @@ export function createRecordsReader(
   return async (kind, query) => {
     const limit = checkLimit(query.limit);
     const endsAtMs = performance.now() + checkBudget(query.budgetMs, 250);
-    const filter = toNeedle(query.filter ?? "");
+    const filter = toRecordFilter(query.filter ?? "");
     const queryKey = `records ${kind} ${filter.text}`;
     const first = query.after === undefined ? 0 : decodeOrdinal(decodeCursor(queryKey, query.after));
     const directory = kinds.find((candidate) => candidate.kind === kind);
@@ -51,7 +51,7 @@ export function createRecordsReader(
     const items: IndexedRecord[] = [];
     let at = first;
     let chars = 0;
-    const buildPage = (ended: RecordsPage["ended"]): RecordsPage => {
+    const buildPage = (ended: IndexedRecordsPage["ended"]): IndexedRecordsPage => {
       const next = ended === "end" ? null : encodeCursor(queryKey, Buffer.from(String(at)));
       return { items, next, ended, scanned: at - first };
     };
@@ -62,10 +62,10 @@ export function createRecordsReader(
         if (items.length >= limit || chars >= pageRecordCharsFull) return buildPage("limit");
         at += 1;
         if (filter.text !== "" && !matchesText(line, filter)) continue;
-        const stored = decodeRecord(kind, line);
+        const stored = decodeRecordLine(kind, line);
         const record =
           query.redact === undefined ? stored : { ...stored, fields: query.redact(stored.fields) };
-        if (!filter.isIn(record)) continue;
+        if (!filter.matches(record)) continue;
         items.push(record);
         chars += line.length;
       }

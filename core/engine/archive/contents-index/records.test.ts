@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { FieldValue } from "../records/visitor.ts";
+import type { DecodedFieldValue } from "../records/visitor.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { createTestIndexSource, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { openContentsIndex } from "./open.ts";
 import { decodeFields, encodeFields } from "./record-json.ts";
 
-const nullObject = (fields: Record<string, FieldValue>) => Object.assign(Object.create(null), fields);
+const nullObject = (fields: Record<string, DecodedFieldValue>) => Object.assign(Object.create(null), fields);
 
-const fieldValue = fc.letrec<{ value: FieldValue }>((tie) => ({
+const fieldValue = fc.letrec<{ value: DecodedFieldValue }>((tie) => ({
   value: fc.oneof(
     { depthSize: "small" },
     fc.constant(null),
@@ -24,7 +24,7 @@ const fieldValue = fc.letrec<{ value: FieldValue }>((tie) => ({
         maxLength: 4,
       })
       .map((pairs) => {
-        const fields: Record<string, FieldValue> = Object.create(null);
+        const fields: Record<string, DecodedFieldValue> = Object.create(null);
         for (const [name, value] of pairs) fields[name] = value;
         return fields;
       }),
@@ -57,7 +57,7 @@ describe("fields in an index", () => {
   });
 
   it("are cut off if they are nested too deeply", () => {
-    let deep: FieldValue = "bottom";
+    let deep: DecodedFieldValue = "bottom";
     for (let i = 0; i < 20_000; i += 1) deep = [deep];
     expect(encodeFields({ deep }).length).toBeLessThan(1000);
   });

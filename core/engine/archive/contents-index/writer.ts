@@ -15,7 +15,7 @@ export type ContentsIndexWriterOptions = {
   /** Gets the index piece by piece, in order. The callee owns each piece. */
   readonly onBytes: (chunk: Uint8Array) => void;
   /** Calculates the keyed fingerprint that replaces a secret. */
-  readonly fingerprintOf: Fingerprinter;
+  readonly computeFingerprint: Fingerprinter;
   /** How much memory unsorted keys can use before they are written. For tests. */
   readonly lateBytesFull?: number;
   /** Lists long keys in full, as earlier versions did. For tests. */
@@ -65,7 +65,7 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
   const other = (record: OtherRecord) => {
     let kind = kinds.get(record.kind);
     if (kind === undefined) {
-      kind = createKindWriter(record.kind, sink, options.fingerprintOf);
+      kind = createKindWriter(record.kind, sink, options.computeFingerprint);
       kinds.set(record.kind, kind);
     }
     kind.add(record);

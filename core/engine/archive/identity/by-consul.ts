@@ -1,20 +1,21 @@
-import type { ByConsul } from "../compare/contract.ts";
-import type { DoneByConsul, IdentityReport } from "./contract.ts";
+import type { AutomaticChange } from "../compare/contract.ts";
+import type { AutomaticChangeGroup, IdentityReport } from "./contract.ts";
 
 const sentencesMax = 20;
 
 /** Groups the records that a Consul migrated or lost: one sentence with a count instead of a line for each record. */
-export function createDoneByConsul() {
-  const notesByText = new Map<string, DoneByConsul>();
+export function createAutomaticChangeGroups() {
+  const notesByText = new Map<string, AutomaticChangeGroup>();
   return {
-    add({ act, text }: ByConsul, example: string): void {
+    add({ act, text }: AutomaticChange, example: string): void {
       const existingNote = notesByText.get(text);
       if (existingNote !== undefined)
         notesByText.set(text, { ...existingNote, count: existingNote.count + 1 });
       else if (notesByText.size < sentencesMax) notesByText.set(text, { act, text, count: 1, example });
     },
     /** Lost records first. */
-    result: (): DoneByConsul[] => [...notesByText.values()].sort((a, b) => a.act.localeCompare(b.act)),
+    result: (): AutomaticChangeGroup[] =>
+      [...notesByText.values()].sort((a, b) => a.act.localeCompare(b.act)),
   };
 }
 

@@ -1,5 +1,5 @@
 // Whether a datacenter has the data of an archive. Browser-safe: types only.
-import type { ByConsul } from "../compare/contract.ts";
+import type { AutomaticChange } from "../compare/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 
 /** Numbers of records. */
@@ -28,14 +28,14 @@ type Counts = {
 export type KindIdentity = Counts & { readonly kind: RecordKind; readonly typeName: string };
 
 /** What Consul did to `count` records as a sentence, with the kind and name of one of them. */
-export type DoneByConsul = ByConsul & { readonly count: number; readonly example: string };
+export type AutomaticChangeGroup = AutomaticChange & { readonly count: number; readonly example: string };
 
 export type IdentityReport = Counts & {
   /** True if there is no unexplained difference. */
   readonly matches: boolean;
   /** True if there is no difference at all. */
   readonly isExact: boolean;
-  readonly byConsul: readonly DoneByConsul[];
+  readonly byConsul: readonly AutomaticChangeGroup[];
   readonly kinds: readonly KindIdentity[];
   /** Up to ten unexplained differences, by kind and name, never with a value. */
   readonly examples: readonly string[];

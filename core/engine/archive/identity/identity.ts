@@ -6,12 +6,12 @@ import {
   type CompareSummary,
   classifyKindChurn,
   type KindCounts,
-  type Primary,
+  type ReplicatingDatacenter,
 } from "../compare/contract.ts";
 import type { VerifyReport } from "../contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import { createDifferenceLines, type DifferenceLine, readInThread } from "../thread/index.ts";
-import { createDoneByConsul } from "./by-consul.ts";
+import { createAutomaticChangeGroups } from "./by-consul.ts";
 import type { IdentityReport, KindIdentity } from "./contract.ts";
 import { toKindAndIdentityKey, toNodeIdentity } from "./restore-facts.ts";
 
@@ -35,7 +35,7 @@ export type IdentityOptions = {
   /** The Consul version of the restored datacenter, if known, for the explanations. */
   readonly version?: string;
   /** The primary datacenter, if ACLs and config entries come from another one. */
-  readonly primary?: Primary | null;
+  readonly primary?: ReplicatingDatacenter | null;
   /** If not set, a worker thread does the work. The single-file program can't start one. */
   readonly inProcess?: boolean;
   readonly signal?: AbortSignal;
@@ -123,7 +123,7 @@ function createJudge(
 ) {
   const tallies = new Map<string, Tally>();
   const examples: string[] = [];
-  const automaticChanges = createDoneByConsul();
+  const automaticChanges = createAutomaticChangeGroups();
   const removedKeys = new Set<string>();
   const isSince = (index: number | null | undefined) =>
     sinceIndex !== null && index !== null && index !== undefined && index > sinceIndex;

@@ -1,6 +1,6 @@
 import { readInThread } from "../thread/index.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
-import { createRestoreFacts, type RestoreFacts, type RestoreFactsOptions } from "./restore-facts.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
+import { createRestoreFacts, type ArchiveRestoreFacts, type RestoreFactsOptions } from "./restore-facts.ts";
 
 type ReadFactsOptions = RestoreFactsOptions & {
   readonly open: () => Promise<AsyncIterable<Uint8Array>>;
@@ -10,11 +10,13 @@ type ReadFactsOptions = RestoreFactsOptions & {
 };
 
 /** Verifies an archive and collects the facts that a restore needs. The report says whether the archive is bad. */
-export async function readRestoreFacts(options: ReadFactsOptions): Promise<RestoreFacts> {
+export async function readRestoreFacts(options: ReadFactsOptions): Promise<ArchiveRestoreFacts> {
   const { open, inThread, signal, sampleKeys, endsBeforeMs } = options;
   if (!inThread) {
     const facts = createRestoreFacts({ sampleKeys, endsBeforeMs });
-    return facts.result(await verifyArchive(await open(), { visitor: facts.visitor, values: true, signal }));
+    return facts.result(
+      await verifySnapshotArchive(await open(), { visitor: facts.visitor, values: true, signal }),
+    );
   }
   return readInThread({ kind: "facts", sampleKeys, endsBeforeMs }, [open], { signal });
 }

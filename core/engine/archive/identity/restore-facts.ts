@@ -14,7 +14,7 @@ export type SampledKey = {
 };
 
 /** The facts about an archive that a restore needs. Plain data, because it can come from a thread. */
-export type RestoreFacts = {
+export type ArchiveRestoreFacts = {
   readonly report: VerifyReport;
   /** The name in the node records. */
   readonly datacenter: string | null;
@@ -80,13 +80,13 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
       nodes.take(record);
       if (issuedTokens.length < recordNamesMax && isIssuedToken(record))
         issuedTokens.push(toKindAndIdentityKey(record.kind, record.identity));
-      if (expiringRecords.length < recordNamesMax && mayEnd(record, options.endsBeforeMs))
+      if (expiringRecords.length < recordNamesMax && mayBeRemovedByConsul(record, options.endsBeforeMs))
         expiringRecords.push(toKindAndIdentityKey(record.kind, record.identity));
     },
   };
   return {
     visitor,
-    result: (report: VerifyReport): RestoreFacts => {
+    result: (report: VerifyReport): ArchiveRestoreFacts => {
       const { datacenters, serverVersions, consulVersions, counts, edition } = inspector.result(report);
       const versions = serverVersions.names.length > 0 ? serverVersions : consulVersions;
       return {
@@ -106,7 +106,7 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
 }
 
 /** Expired tokens and replaced root certificates, which the leader removes, and queries that end with their session. */
-export function mayEnd(
+export function mayBeRemovedByConsul(
   { kind, fields }: Pick<OtherRecord, "kind" | "fields">,
   endsBeforeMs: number,
 ): boolean {

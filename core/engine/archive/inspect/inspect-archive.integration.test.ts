@@ -9,7 +9,7 @@ import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.t
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import {
-  decodeRecord,
+  decodeStateRecord,
   type Inspection,
   inspectArchive,
   isKvRecord,
@@ -17,7 +17,7 @@ import {
   toConsulInspectJson,
   toConsulInspectTable,
   type VerifyReport,
-  verifyArchive,
+  verifySnapshotArchive,
 } from "../index.ts";
 
 let server: SingleServer;
@@ -58,7 +58,7 @@ describe("a snapshot of a real server", () => {
     const add = () => {
       records += 1;
     };
-    await verifyArchive(Readable.from([archive]), { visitor: { kv: add, other: add } });
+    await verifySnapshotArchive(Readable.from([archive]), { visitor: { kv: add, other: add } });
     expect(records).toBe(report.records.total);
   });
 
@@ -108,7 +108,7 @@ describe("a snapshot of a real server", () => {
     const entries = await callConsul<Entry[]>(server.target(), "GET", "/v1/kv/?recurse");
     const seen: Entry[] = [];
     const order: Buffer[] = [];
-    const kv: NonNullable<Parameters<typeof verifyArchive>[1]> = {
+    const kv: NonNullable<Parameters<typeof verifySnapshotArchive>[1]> = {
       values: true,
       visitor: {
         kv: ({ key, value, flags, modifyIndex, session }) => {
@@ -123,7 +123,7 @@ describe("a snapshot of a real server", () => {
         },
       },
     };
-    await verifyArchive(Readable.from([archive]), kv);
+    await verifySnapshotArchive(Readable.from([archive]), kv);
     expect(seen).toEqual(
       entries.map(({ Key, Value, Flags, ModifyIndex, Session }) => ({
         Key,
@@ -138,7 +138,9 @@ describe("a snapshot of a real server", () => {
 
   it("names every token, policy and service as the server does, once", async () => {
     const others: OtherRecord[] = [];
-    await verifyArchive(Readable.from([archive]), { visitor: { other: (record) => others.push(record) } });
+    await verifySnapshotArchive(Readable.from([archive]), {
+      visitor: { other: (record) => others.push(record) },
+    });
     const names = others.map(({ kind, identity }) => `${kind} ${identity}`);
     expect(new Set(names).size).toBe(names.length);
     expect(names).toEqual(
@@ -177,15 +179,15 @@ describe("a snapshot of a real server", () => {
     const at = tar.indexOf(Buffer.from("\x81\xa9LastIndex", "latin1"));
     const again: string[] = [];
     const first: string[] = [];
-    await verifyArchive(Readable.from([archive]), {
+    await verifySnapshotArchive(Readable.from([archive]), {
       visitor: {
         kv: ({ offset, bytes, key }) => {
-          const record = decodeRecord(tar.subarray(at + offset, at + offset + bytes));
+          const record = decodeStateRecord(tar.subarray(at + offset, at + offset + bytes));
           again.push(isKvRecord(record) ? Buffer.from(record.key).toString() : record.identity);
           first.push(Buffer.from(key).toString());
         },
         other: ({ offset, bytes, identity }) => {
-          const record = decodeRecord(tar.subarray(at + offset, at + offset + bytes));
+          const record = decodeStateRecord(tar.subarray(at + offset, at + offset + bytes));
           again.push(isKvRecord(record) ? Buffer.from(record.key).toString() : record.identity);
           first.push(identity);
         },

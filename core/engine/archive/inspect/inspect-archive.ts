@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 import type { ArchiveLimits, VerifyReport } from "../contract.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
 import type { Inspection } from "./contract.ts";
 import { createInspector, type InspectorOptions } from "./inspector.ts";
 
@@ -18,6 +18,6 @@ export async function inspectArchive(
   { kvDepth, kvFilter, ...options }: InspectArchiveOptions = {},
 ): Promise<{ report: VerifyReport; inspection: Inspection }> {
   const inspector = createInspector({ kvDepth, kvFilter });
-  const report = await verifyArchive(source, { freesOutput: true, ...options, visitor: inspector });
+  const report = await verifySnapshotArchive(source, { freesOutput: true, ...options, visitor: inspector });
   return { report, inspection: inspector.result(report) };
 }

@@ -1,6 +1,6 @@
 import { getMapField, getTextField } from "../records/identity.ts";
-import { isFields } from "../records/msgpack-reader.ts";
-import type { FieldValue, OtherRecord, RecordFields } from "../records/visitor.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
+import type { DecodedFieldValue, OtherRecord, RecordFields } from "../records/visitor.ts";
 import type { FaultList } from "./fault-list.ts";
 
 /** How many node names are remembered, in about 15 MB. Duplicate names aren't detected beyond that. */
@@ -125,15 +125,15 @@ const valueBytesMax = 512;
 const federationKey = "consul-wan-federation";
 
 /** Whether Consul accepts a service with this metadata. Each restore checks it again. */
-function isServiceMetaAccepted(serviceKind: string, meta: FieldValue | undefined): boolean {
-  if (!isFields(meta)) {
+function isServiceMetaAccepted(serviceKind: string, meta: DecodedFieldValue | undefined): boolean {
+  if (!isRecordFields(meta)) {
     return true;
   }
   const pairs = Object.entries(meta);
   return pairs.length <= pairsMax && pairs.every(([key, value]) => isPairAccepted(serviceKind, key, value));
 }
 
-function isPairAccepted(serviceKind: string, key: string, value: FieldValue): boolean {
+function isPairAccepted(serviceKind: string, key: string, value: DecodedFieldValue): boolean {
   if (key.length > keyBytesMax || !/^[a-zA-Z0-9_-]+$/.test(key)) {
     return false;
   }

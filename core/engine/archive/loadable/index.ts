@@ -9,6 +9,6 @@ export {
   isEnterpriseType,
   keepsOneAuthMethod,
   oneAuthMethodText,
-  tokenRulesGone,
+  firstVersionWithoutTokenRules,
 } from "./versions.ts";
 export { describeLoadFaults, describeOwnLoad } from "./words.ts";

@@ -2,14 +2,14 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { loadCases } from "#testing/data/load-cases.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
 import type { LoadFault } from "./contract.ts";
 import { createLoadCheck } from "./load-check.ts";
 import { loadRules } from "./rules.ts";
 
 async function faultsOf(records: readonly TestRecord[]): Promise<readonly LoadFault[]> {
   const visitor = createLoadCheck();
-  const report = await verifyArchive(Readable.from([writeArchive({ records })]), { visitor });
+  const report = await verifySnapshotArchive(Readable.from([writeArchive({ records })]), { visitor });
   expect(report.findings).toEqual([]);
   return visitor.result();
 }

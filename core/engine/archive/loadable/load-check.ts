@@ -1,5 +1,5 @@
 import { getListField, getMapField, getTextField } from "../records/identity.ts";
-import { isFields } from "../records/msgpack-reader.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
 import {
   type KvRecord,
   type OtherRecord,
@@ -73,7 +73,7 @@ function checkSession(record: OtherRecord, faults: FaultList): void {
     ...getListField(fields, "Checks"),
     ...getListField(fields, "NodeChecks"),
     ...getListField(fields, "ServiceChecks").map((check) =>
-      isFields(check) ? getTextField(check, "ID") : check,
+      isRecordFields(check) ? getTextField(check, "ID") : check,
     ),
   ];
   if (checks.includes("")) {
@@ -92,7 +92,7 @@ function checkToken(record: OtherRecord, faults: FaultList): void {
     faults.add("token-expiry", describeRecord(record));
   }
   const links = [...getListField(fields, "Policies"), ...getListField(fields, "Roles")];
-  if (links.some((link) => isFields(link) && !isStoredUuid(getTextField(link, "ID")))) {
+  if (links.some((link) => isRecordFields(link) && !isStoredUuid(getTextField(link, "ID")))) {
     faults.add("policy-link", describeRecord(record));
   }
 }

@@ -1,7 +1,7 @@
 // `testing/data/load-cases.ts` has a case for each rule. These rows cover the other places where a rule applies.
 import { expect, it } from "vitest";
 import { encodeMsgpack, type MsgpackValue, type TestRecord } from "#testing/data/archive-writer.ts";
-import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
+import { decodeStateRecord, isKvRecord } from "../records/record-decoder.ts";
 import { createLoadCheck } from "./load-check.ts";
 import type { LoadRuleName } from "./rules.ts";
 
@@ -46,7 +46,7 @@ it.each<[string, LoadRuleName | null, TestRecord]>([
 ])("%s breaks the rule %s", (_, rule, { type, value }) => {
   const check = createLoadCheck();
   const bytes = Buffer.concat([Buffer.from([type]), encodeMsgpack(value)]);
-  const record = decodeRecord(bytes);
+  const record = decodeStateRecord(bytes);
   if (isKvRecord(record)) check.kv(record);
   else check.other(record, bytes);
   expect(check.result().map((fault) => fault.rule)).toEqual(rule === null ? [] : [rule]);

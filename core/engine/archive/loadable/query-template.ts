@@ -1,6 +1,6 @@
 import { getMapField, getTextField } from "../records/identity.ts";
-import { isFields } from "../records/msgpack-reader.ts";
-import type { FieldValue, RecordFields } from "../records/visitor.ts";
+import { isRecordFields } from "../records/msgpack-reader.ts";
+import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 
 const knownType = "name_prefix_match";
 /** The names that an interpolation can use. */
@@ -33,14 +33,14 @@ export function findTemplateFault(query: RecordFields): "query-template-type" | 
   return isGood ? null : "query-template";
 }
 
-function collectStrings(value: FieldValue | undefined): string[] {
+function collectStrings(value: DecodedFieldValue | undefined): string[] {
   if (typeof value === "string") {
     return [value];
   }
   if (Array.isArray(value)) {
     return value.flatMap(collectStrings);
   }
-  return isFields(value) ? Object.values(value).flatMap(collectStrings) : [];
+  return isRecordFields(value) ? Object.values(value).flatMap(collectStrings) : [];
 }
 
 /** Go's expressions have no look-around, no atomic groups and no back references. */

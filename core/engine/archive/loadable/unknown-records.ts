@@ -10,8 +10,8 @@ import {
   canLoadRecordType,
   isEnterpriseKind,
   isEnterpriseType,
-  isReadHere,
-  type Loads,
+  isVersionCovered,
+  type CanLoad,
 } from "./versions.ts";
 
 export type RecordQuestion = {
@@ -33,7 +33,7 @@ export type UnknownRecords = {
   isOwn: boolean;
 };
 
-type Doubt = { label: string; loads: Loads };
+type Doubt = { label: string; loads: CanLoad };
 
 /** Finds the records that the target's version doesn't know. Those of Enterprise are judged separately. */
 export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
@@ -49,7 +49,7 @@ export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
 
 /** Whether a server refuses unknown records. That is only certain if it is older than the version that wrote them. */
 function isRefused(target: ConsulVersion, source: ConsulVersion | null): boolean {
-  return source === null ? isReadHere(target) : isOlder(target, source);
+  return source === null ? isVersionCovered(target) : isOlder(target, source);
 }
 
 function findDoubtfulRecords(

@@ -1,7 +1,7 @@
 import { type ConsulVersion, isEnterprise, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import type { LoadFault } from "./contract.ts";
 import { type LoadRule, loadRules } from "./rules.ts";
-import { isWithin, type VersionSpan } from "./version-span.ts";
+import { isVersionInSpans, type VersionSpan } from "./version-span.ts";
 
 export type LoadVerdict = {
   /** Problems that stop this version. */
@@ -52,5 +52,5 @@ const coversAllVersions = ({ from, before }: VersionSpan): boolean =>
 
 function canStop(rule: LoadRule, version: ConsulVersion | null, hasEnterprise: boolean): boolean {
   if (rule.onlyCommunity === true && hasEnterprise) return false;
-  return version === null || isWithin(version, rule.fails);
+  return version === null || isVersionInSpans(version, rule.fails);
 }

@@ -3,7 +3,7 @@ import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
 /** The versions from `from` up to but without `before`. A missing end is open. */
 export type VersionSpan = { readonly from?: ConsulVersion; readonly before?: ConsulVersion };
 
-export function isWithin(version: ConsulVersion, spans: readonly VersionSpan[]): boolean {
+export function isVersionInSpans(version: ConsulVersion, spans: readonly VersionSpan[]): boolean {
   return spans.some(
     ({ from, before }) =>
       (from === undefined || !isOlder(version, from)) && (before === undefined || isOlder(version, before)),

@@ -13,7 +13,7 @@ export function findNewestConsulVersion(versions: readonly string[]): string | n
 
 const readUntil: ConsulVersion = [2, 1, 0];
 /** Whether this file covers all types of a version. */
-export const isReadHere = (version: ConsulVersion): boolean => !isOlder(readUntil, version);
+export const isVersionCovered = (version: ConsulVersion): boolean => !isOlder(readUntil, version);
 
 type Span = { readonly since: ConsulVersion; readonly until?: ConsulVersion };
 const always: Span = { since: [0, 0, 0] };
@@ -71,17 +71,17 @@ const enterpriseKinds: ReadonlyMap<string, Span> = new Map([
 ]);
 
 /** Whether a server of this version loads it. null: unknown. */
-export type Loads = boolean | null;
+export type CanLoad = boolean | null;
 
-export function canLoadRecordType(version: ConsulVersion, type: number): Loads {
+export function canLoadRecordType(version: ConsulVersion, type: number): CanLoad {
   return isLoaded(version, types.get(type));
 }
 
-export function canLoadConfigKind(version: ConsulVersion, kind: string): Loads {
+export function canLoadConfigKind(version: ConsulVersion, kind: string): CanLoad {
   return isLoaded(version, configKinds.get(kind) ?? enterpriseKinds.get(kind));
 }
 
-function isLoaded(version: ConsulVersion, span: Span | undefined): Loads {
+function isLoaded(version: ConsulVersion, span: Span | undefined): CanLoad {
   if (span === undefined) return null;
   return !isOlder(version, span.since) && (span.until === undefined || isOlder(version, span.until));
 }
@@ -97,7 +97,7 @@ export const downgradeMode = "CONSUL_ENTERPRISE_DOWNGRADE_TO_CE=true";
 export const hasDowngradeMode = (version: ConsulVersion): boolean => !isOlder(version, [1, 18, 2]);
 
 /** Since when a token has only policies, roles and identities. Those of before 1.4 had rules of their own, or a type. */
-export const tokenRulesGone: ConsulVersion = [1, 15, 0];
+export const firstVersionWithoutTokenRules: ConsulVersion = [1, 15, 0];
 
 /**
  * The first version with auth methods, and the first ones that write all of them into a snapshot instead of only one.

@@ -1,14 +1,14 @@
 import type { LoadFault } from "./contract.ts";
 import { getLoadRule, judgeOwnLoad } from "./verdict.ts";
 
-export type LoadWords = {
+export type LoadFaultTexts = {
   /** The problem with the names of the records, in complete sentences. */
   readonly detail: string;
   /** How to fix it in the cluster with these records, or null if a cluster can't have such records. */
   readonly fix: string | null;
 };
 
-export function describeLoadFaults(faults: readonly LoadFault[]): LoadWords {
+export function describeLoadFaults(faults: readonly LoadFault[]): LoadFaultTexts {
   const fixes = faults.map((fault) => getLoadRule(fault).fix).filter((fix) => fix !== null);
   return { detail: faults.map(toSentences).join(" "), fix: fixes.length === 0 ? null : fixes.join(" ") };
 }

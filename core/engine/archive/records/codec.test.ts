@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeMsgpack, kvsEntry, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
-import { ArchiveFormatError, decodeRecord, type FieldValue, isKvRecord } from "../index.ts";
+import { ArchiveFormatError, decodeStateRecord, type DecodedFieldValue, isKvRecord } from "../index.ts";
 
 /** The expected decoded value: bytes with valid UTF-8 can't be distinguished from text. */
 function expected(value: MsgpackValue): unknown {
@@ -23,7 +23,7 @@ function expected(value: MsgpackValue): unknown {
   return value === 0 ? 0 : value;
 }
 
-function plain(value: FieldValue | undefined): unknown {
+function plain(value: DecodedFieldValue | undefined): unknown {
   if (Array.isArray(value)) {
     return value.map(plain);
   }
@@ -52,7 +52,7 @@ describe("encoded values", () => {
   it("are decoded unchanged from a record of an unknown type", () => {
     fc.assert(
       fc.property(values, (value) => {
-        const record = decodeRecord(Buffer.concat([Buffer.from([200]), encodeMsgpack({ of: value })]));
+        const record = decodeStateRecord(Buffer.concat([Buffer.from([200]), encodeMsgpack({ of: value })]));
         if (isKvRecord(record)) {
           throw new Error("This is a key.");
         }
@@ -75,7 +75,7 @@ describe("encoded values", () => {
     });
     fc.assert(
       fc.property(fields, (value) => {
-        const record = decodeRecord(Buffer.concat([Buffer.from([2]), encodeMsgpack(value)]));
+        const record = decodeStateRecord(Buffer.concat([Buffer.from([2]), encodeMsgpack(value)]));
         if (!isKvRecord(record)) {
           throw new Error("This is no key.");
         }
@@ -133,7 +133,7 @@ describe("any bytes", () => {
       const bytes = mutate(seeds[run % seeds.length] ?? Buffer.alloc(1), random);
       const start = process.cpuUsage();
       try {
-        decodeRecord(bytes);
+        decodeStateRecord(bytes);
         counts.decoded += 1;
       } catch (error) {
         if (!(error instanceof ArchiveFormatError)) {

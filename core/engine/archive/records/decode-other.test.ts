@@ -3,7 +3,7 @@ import { encodeMsgpack, type TestRecord } from "#testing/data/archive-writer.ts"
 import { configEntry, encodeProto, goTime, goZeroTime, recordSamples } from "#testing/data/record-samples.ts";
 import {
   ArchiveFormatError,
-  decodeRecord,
+  decodeStateRecord,
   isKvRecord,
   type OtherRecord,
   recordKinds,
@@ -15,7 +15,7 @@ function bytesOf({ type, value }: TestRecord): Buffer {
 }
 
 function decodeSample(record: TestRecord): OtherRecord {
-  const decoded = decodeRecord(bytesOf(record), 100);
+  const decoded = decodeStateRecord(bytesOf(record), 100);
   if (isKvRecord(decoded)) {
     throw new Error("This is a key.");
   }
@@ -172,7 +172,7 @@ describe("fields", () => {
     ]);
     const { fields } = decodeSample({ type: 0, value: { Node: "n", NodeMeta: null } });
     expect("toString" in fields).toBe(false);
-    const decoded = decodeRecord(Buffer.concat([Buffer.from([200]), named]));
+    const decoded = decodeStateRecord(Buffer.concat([Buffer.from([200]), named]));
     if (isKvRecord(decoded)) {
       throw new Error("This is a key.");
     }
@@ -229,7 +229,7 @@ describe("undecodable records", () => {
 
   it.each(cases)("%s is reported with its position", (_name, bytes) => {
     try {
-      decodeRecord(bytes, 77);
+      decodeStateRecord(bytes, 77);
     } catch (error) {
       expect(error).toBeInstanceOf(ArchiveFormatError);
       expect(error).toMatchObject({ code: "RECORD_UNDECODABLE", member: "state.bin", offset: 77 });

@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
-import { isFields, MsgpackReader, type ValueBudget } from "./msgpack-reader.ts";
+import { isRecordFields, MsgpackReader, type ValueBudget } from "./msgpack-reader.ts";
 import { newFields } from "./new-fields.ts";
 import { decodeProto } from "./protobuf.ts";
 import { type RecordForm, recordForms } from "./record-forms.ts";
 import { configEntryShape } from "./record-shapes.ts";
 import { formatRecordType } from "./record-types.ts";
-import { Undecodable } from "./undecodable.ts";
-import type { FieldValue, OtherRecord, RecordFields } from "./visitor.ts";
+import { UndecodableValueError } from "./undecodable.ts";
+import type { DecodedFieldValue, OtherRecord, RecordFields } from "./visitor.ts";
 
 /**
  * Decodes any record except KVS: `bytes` from its type byte to its end.
@@ -24,7 +24,7 @@ export function decodeOther(bytes: Buffer, offset: number, valuesMax: number): O
     const { kind, identity } = form.describe(fields);
     return { type, offset, bytes: bytes.length, typeName: formatRecordType(type), kind, identity, fields };
   } catch (error) {
-    if (form.isGuess && error instanceof Undecodable) {
+    if (form.isGuess && error instanceof UndecodableValueError) {
       return decodeUnknown(bytes, offset, valuesMax);
     }
     throw error;
@@ -61,11 +61,11 @@ function readWhole(
   bytes: Buffer,
   shape: Parameters<MsgpackReader["value"]>[0],
   budget: ValueBudget,
-): FieldValue {
+): DecodedFieldValue {
   const reader = new MsgpackReader(bytes, 1, bytes.length, budget);
   const value = reader.value(shape);
   if (!reader.atEnd()) {
-    throw new Undecodable("bytes follow its value.");
+    throw new UndecodableValueError("bytes follow its value.");
   }
   return value;
 }
@@ -73,7 +73,7 @@ function readWhole(
 function readBlob(bytes: Buffer, budget: ValueBudget): Buffer {
   const blob = readWhole(bytes, "bytes", budget);
   if (!(blob instanceof Uint8Array)) {
-    throw new Undecodable("it is not packed into text.");
+    throw new UndecodableValueError("it is not packed into text.");
   }
   return Buffer.from(blob.buffer, blob.byteOffset, blob.length);
 }
@@ -84,14 +84,14 @@ function readConfigEntry(blob: Buffer, budget: ValueBudget): RecordFields {
   const kind = reader.value("text");
   const request = reader.value(configEntryShape);
   if (!reader.atEnd()) {
-    throw new Undecodable("bytes follow its entry.");
+    throw new UndecodableValueError("bytes follow its entry.");
   }
   return Object.assign(newFields(), { Kind: kind }, toFields(request, "Entry"));
 }
 
 /** A value that isn't a structure becomes a field with this `name`. */
-function toFields(value: FieldValue, name: string): RecordFields {
-  if (isFields(value)) {
+function toFields(value: DecodedFieldValue, name: string): RecordFields {
+  if (isRecordFields(value)) {
     return value;
   }
   return Object.assign(newFields(), value === null ? {} : { [name]: value });

@@ -9,19 +9,19 @@ const dateSecondsMax = 8_640_000_000_000;
  * The time in ISO 8601, UTC, with as many decimals as it has. Returns null if the bytes aren't a time, and undefined if
  * the time is outside of any calendar. Go's zero time is `0001-01-01T00:00:00Z`, as in Consul's API.
  */
-export function parseTime(bytes: Buffer): string | null | undefined {
+export function parseEncodedTime(bytes: Buffer): string | null | undefined {
   switch (bytes.length) {
     case 15:
     case 16:
       return parseGoTime(bytes);
     case 4:
-      return toIso(bytes.readUInt32BE(0), 0);
+      return formatUnixTimeAsIso(bytes.readUInt32BE(0), 0);
     case 8: {
       const both = bytes.readBigUInt64BE(0);
-      return toIso(Number(both & 0x3_ffff_ffffn), Number(both >> 34n));
+      return formatUnixTimeAsIso(Number(both & 0x3_ffff_ffffn), Number(both >> 34n));
     }
     case 12:
-      return toIso(Number(bytes.readBigInt64BE(4)), bytes.readUInt32BE(0));
+      return formatUnixTimeAsIso(Number(bytes.readBigInt64BE(4)), bytes.readUInt32BE(0));
     default:
       return null;
   }
@@ -35,10 +35,10 @@ function parseGoTime(bytes: Buffer): string | null | undefined {
   if (bytes[0] !== bytes.length - 14) {
     return null;
   }
-  return toIso(Number(bytes.readBigInt64BE(1)) - unixOfGoSeconds, bytes.readInt32BE(9));
+  return formatUnixTimeAsIso(Number(bytes.readBigInt64BE(1)) - unixOfGoSeconds, bytes.readInt32BE(9));
 }
 
-export function toIso(unixSeconds: number, nanoseconds: number): string | undefined {
+export function formatUnixTimeAsIso(unixSeconds: number, nanoseconds: number): string | undefined {
   if (Math.abs(unixSeconds) > dateSecondsMax || nanoseconds < 0 || nanoseconds > 999_999_999) {
     return undefined;
   }

@@ -1,5 +1,5 @@
-import { isFields } from "./msgpack-reader.ts";
-import type { FieldValue, RecordFields } from "./visitor.ts";
+import { isRecordFields } from "./msgpack-reader.ts";
+import type { DecodedFieldValue, RecordFields } from "./visitor.ts";
 
 /** The text of a field: empty if it is missing, and in hex if it isn't UTF-8. */
 export function getTextField(fields: RecordFields | null, name: string): string {
@@ -11,12 +11,12 @@ export function getTextField(fields: RecordFields | null, name: string): string 
 }
 
 export function getMapField(fields: RecordFields | null, name: string): RecordFields | null {
-  const value: FieldValue | undefined = fields?.[name];
-  return isFields(value) ? value : null;
+  const value: DecodedFieldValue | undefined = fields?.[name];
+  return isRecordFields(value) ? value : null;
 }
 
-export function getListField(fields: RecordFields | null, name: string): readonly FieldValue[] {
-  const value: FieldValue | undefined = fields?.[name];
+export function getListField(fields: RecordFields | null, name: string): readonly DecodedFieldValue[] {
+  const value: DecodedFieldValue | undefined = fields?.[name];
   return Array.isArray(value) ? value : [];
 }
 

@@ -38,7 +38,7 @@ const indexHighMax = 2 ** 21;
  * Reads KVS records in place without copying, because there can be millions, and their values are most of a snapshot.
  * The fields hold the positions of the last record that `read` found.
  */
-export class KvReader {
+export class KvRecordParser {
   keyFrom = 0;
   keyTo = 0;
   valueFrom = 0;

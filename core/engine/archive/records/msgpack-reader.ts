@@ -1,11 +1,11 @@
 import { isUtf8 } from "node:buffer";
 import { lengthBytesByLead, msgpackNeverUsed, payloadBytesByLead } from "../state/msgpack-lead.ts";
-import { parseTime } from "./go-time.ts";
+import { parseEncodedTime } from "./go-time.ts";
 import { internFieldName } from "./name-cache.ts";
 import { newFields } from "./new-fields.ts";
 import type { Shape } from "./shape.ts";
-import { Undecodable } from "./undecodable.ts";
-import type { FieldValue, RecordFields } from "./visitor.ts";
+import { UndecodableValueError } from "./undecodable.ts";
+import type { DecodedFieldValue, RecordFields } from "./visitor.ts";
 
 /** Users' settings have only a few levels. The limit protects the stack. */
 const depthMax = 256;
@@ -36,9 +36,9 @@ export class MsgpackReader {
     return this.#at === this.#end;
   }
 
-  value(shape: Shape): FieldValue {
+  value(shape: Shape): DecodedFieldValue {
     if (--this.#budget.valuesLeft < 0) {
-      throw new Undecodable("it holds more values than are decoded.", "RECORD_LIMIT");
+      throw new UndecodableValueError("it holds more values than are decoded.", "RECORD_LIMIT");
     }
     const lead = this.#take(1, "a value");
     const byte = this.#bytes[lead] ?? 0;
@@ -67,7 +67,7 @@ export class MsgpackReader {
   #take(bytes: number, what: string): number {
     const at = this.#at;
     if (bytes > this.#end - at) {
-      throw new Undecodable(`it ends where ${what} should be.`);
+      throw new UndecodableValueError(`it ends where ${what} should be.`);
     }
     this.#at = at + bytes;
     return at;
@@ -77,7 +77,7 @@ export class MsgpackReader {
     return this.#bytes.readUIntBE(this.#take(bytes, "a length"), bytes);
   }
 
-  #readRaw(length: number, shape: Shape): FieldValue {
+  #readRaw(length: number, shape: Shape): DecodedFieldValue {
     const from = this.#take(length, "text");
     const to = from + length;
     if (shape === "any" || shape === "text") {
@@ -88,9 +88,9 @@ export class MsgpackReader {
       return Uint8Array.from(bytes);
     }
     if (shape === "time") {
-      const time = parseTime(bytes);
+      const time = parseEncodedTime(bytes);
       if (time === null) {
-        throw new Undecodable(`${length} bytes stand where a time should.`);
+        throw new UndecodableValueError(`${length} bytes stand where a time should.`);
       }
       return time ?? Uint8Array.from(bytes);
     }
@@ -100,7 +100,7 @@ export class MsgpackReader {
     throw createMismatchError("text", shape);
   }
 
-  #readMap(count: number, shape: Shape): FieldValue {
+  #readMap(count: number, shape: Shape): DecodedFieldValue {
     const inner = typeof shape === "object" && shape.kind === "packed" ? shape.content : shape;
     if (
       inner !== "any" &&
@@ -114,11 +114,11 @@ export class MsgpackReader {
     return entries;
   }
 
-  #readEntries(count: number, shape: Shape): FieldValue {
+  #readEntries(count: number, shape: Shape): DecodedFieldValue {
     const fields = typeof shape === "object" && shape.kind === "struct" ? shape.fields : null;
     const item = typeof shape === "object" && shape.kind === "map" ? shape.item : "any";
     const object = newFields();
-    let pairs: [FieldValue, FieldValue][] | null = null;
+    let pairs: [DecodedFieldValue, DecodedFieldValue][] | null = null;
     for (let remaining = count; remaining > 0; remaining--) {
       const key = this.#readKey();
       const value = this.value(typeof key === "string" ? (fields?.get(key) ?? item) : item);
@@ -130,12 +130,12 @@ export class MsgpackReader {
       }
     }
     if (fields !== null && pairs !== null) {
-      throw new Undecodable("a key of a structure is no text.");
+      throw new UndecodableValueError("a key of a structure is no text.");
     }
     return pairs ?? object;
   }
 
-  #readKey(): FieldValue {
+  #readKey(): DecodedFieldValue {
     const at = this.#at;
     const lead = at < this.#end ? (this.#bytes[at] ?? 0) : 0;
     const length = lead - 0xa0;
@@ -150,13 +150,13 @@ export class MsgpackReader {
     return this.value("any");
   }
 
-  #readArray(count: number, shape: Shape): FieldValue {
+  #readArray(count: number, shape: Shape): DecodedFieldValue {
     if (shape !== "any" && !(typeof shape === "object" && shape.kind === "list")) {
       throw createMismatchError("a list", shape);
     }
     const item = shape === "any" ? "any" : shape.item;
     this.#goDeeper();
-    const list: FieldValue[] = [];
+    const list: DecodedFieldValue[] = [];
     for (let remaining = count; remaining > 0; remaining--) {
       list.push(this.value(item));
     }
@@ -164,11 +164,11 @@ export class MsgpackReader {
     return list;
   }
 
-  #readExtension(length: number, shape: Shape): FieldValue {
+  #readExtension(length: number, shape: Shape): DecodedFieldValue {
     const type = this.#bytes.readInt8(this.#take(1, "an extension"));
     const from = this.#take(length, "an extension");
     const bytes = this.#bytes.subarray(from, from + length);
-    const time = type === -1 && length <= 12 ? parseTime(bytes) : null;
+    const time = type === -1 && length <= 12 ? parseEncodedTime(bytes) : null;
     if (typeof time === "string" && (shape === "time" || shape === "any")) {
       return time;
     }
@@ -190,7 +190,7 @@ export class MsgpackReader {
     }
     const bytes = payloadBytesByLead[byte] ?? 0;
     if (byte === msgpackNeverUsed || bytes === 0) {
-      throw new Undecodable("it is no msgpack.");
+      throw new UndecodableValueError("it is no msgpack.");
     }
     const at = this.#take(bytes, "a number");
     switch (byte) {
@@ -210,17 +210,17 @@ export class MsgpackReader {
   #goDeeper(): void {
     this.#depth += 1;
     if (this.#depth > depthMax) {
-      throw new Undecodable(`it is nested more than ${depthMax} levels deep.`);
+      throw new UndecodableValueError(`it is nested more than ${depthMax} levels deep.`);
     }
   }
 }
 
 /** Reads `bytes` as exactly one value. */
-function readSingleValue(bytes: Buffer, shape: Shape, budget: ValueBudget, depth: number): FieldValue {
+function readSingleValue(bytes: Buffer, shape: Shape, budget: ValueBudget, depth: number): DecodedFieldValue {
   const reader = new MsgpackReader(bytes, 0, bytes.length, budget, depth);
   const value = reader.value(shape);
   if (!reader.atEnd()) {
-    throw new Undecodable("bytes follow a value that is packed into text.");
+    throw new UndecodableValueError("bytes follow a value that is packed into text.");
   }
   return value;
 }
@@ -251,7 +251,7 @@ function toNumberIfSafe(value: bigint): number | bigint {
   return Number.isSafeInteger(number) ? number : value;
 }
 
-function fitScalar(value: boolean | number | bigint, shape: Shape): FieldValue {
+function fitScalar(value: boolean | number | bigint, shape: Shape): DecodedFieldValue {
   if (shape === "any" || (shape === "index" && Number.isSafeInteger(value) && Number(value) >= 0)) {
     return value;
   }
@@ -260,12 +260,12 @@ function fitScalar(value: boolean | number | bigint, shape: Shape): FieldValue {
 
 const shapeLabels = { text: "text", bytes: "bytes", time: "a time", index: "a raft index", any: "anything" };
 
-function createMismatchError(actual: string, shape: Shape): Undecodable {
+function createMismatchError(actual: string, shape: Shape): UndecodableValueError {
   const expected = typeof shape === "string" ? shapeLabels[shape] : `a ${shape.kind}`;
-  return new Undecodable(`${actual} stands where ${expected} should.`);
+  return new UndecodableValueError(`${actual} stands where ${expected} should.`);
 }
 
-export function isFields(value: unknown): value is RecordFields {
+export function isRecordFields(value: unknown): value is RecordFields {
   return (
     typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
   );

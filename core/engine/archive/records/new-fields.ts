@@ -1,10 +1,10 @@
-import type { FieldValue } from "./visitor.ts";
+import type { DecodedFieldValue } from "./visitor.ts";
 
-type MutableFields = { [name: string]: FieldValue };
+type MutableFields = { [name: string]: DecodedFieldValue };
 
 /** An object with an empty prototype. Such objects are filled faster than those of `Object.create(null)`. */
 class Fields {
-  [name: string]: FieldValue;
+  [name: string]: DecodedFieldValue;
 }
 Object.setPrototypeOf(Fields.prototype, null);
 Reflect.deleteProperty(Fields.prototype, "constructor");

@@ -1,5 +1,5 @@
 // Finds the owner of a record that doesn't belong to a user. Losses, the list of differences and plans all decide that here.
-import { isConsulsOwn } from "../names.ts";
+import { isBuiltInRecord } from "../names.ts";
 import { getTextField } from "./identity.ts";
 import type { OtherRecord } from "./visitor.ts";
 
@@ -27,7 +27,7 @@ export function findRecordOwner(
 ): RecordOwner | null {
   const { kind, identity, fields } = record;
   if (identity.startsWith("[")) return "elsewhere";
-  if (isConsulsOwn(kind, identity)) return "consul";
+  if (isBuiltInRecord(kind, identity)) return "consul";
   if (isIssuedToken(record)) return "issuer";
   return kind === "prepared-query" && getTextField(fields, "Session") !== "" ? "session" : null;
 }

@@ -1,9 +1,9 @@
-import type { FieldValue, RecordFields } from "./visitor.ts";
+import type { DecodedFieldValue, RecordFields } from "./visitor.ts";
 
 type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 
 /** Fields as plain JSON: integers beyond 2^53 as decimal text, bytes as `{ base64 }`. Redacted values are unchanged. */
-export function toPlainJson(value: FieldValue): Json {
+export function toPlainJson(value: DecodedFieldValue): Json {
   if (typeof value === "bigint") return String(value);
   if (typeof value === "number") return Number.isFinite(value) ? value : String(value);
   if (value === null || typeof value !== "object") return value;
@@ -17,6 +17,6 @@ export function toPlainFields(fields: RecordFields): { [name: string]: Json } {
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, toPlainJson(value)]));
 }
 
-function isList(value: object): value is readonly FieldValue[] {
+function isList(value: object): value is readonly DecodedFieldValue[] {
   return Array.isArray(value);
 }

@@ -1,9 +1,9 @@
 import { isUtf8 } from "node:buffer";
-import { toIso } from "./go-time.ts";
-import { isFields, type ValueBudget } from "./msgpack-reader.ts";
+import { formatUnixTimeAsIso } from "./go-time.ts";
+import { isRecordFields, type ValueBudget } from "./msgpack-reader.ts";
 import { newFields } from "./new-fields.ts";
-import { Undecodable } from "./undecodable.ts";
-import type { FieldValue, RecordFields } from "./visitor.ts";
+import { UndecodableValueError } from "./undecodable.ts";
+import type { DecodedFieldValue, RecordFields } from "./visitor.ts";
 
 export type ProtoType =
   | "text"
@@ -35,13 +35,13 @@ export function decodeProto(
   depth = 0,
 ): RecordFields {
   if (depth > depthMax) {
-    throw new Undecodable(`it is nested more than ${depthMax} levels deep.`);
+    throw new UndecodableValueError(`it is nested more than ${depthMax} levels deep.`);
   }
-  const fields: { [name: string]: FieldValue } = newFields();
+  const fields: { [name: string]: DecodedFieldValue } = newFields();
   const wire = new WireReader(bytes);
   while (!wire.atEnd()) {
     if (--budget.valuesLeft < 0) {
-      throw new Undecodable("it holds more values than are decoded.", "RECORD_LIMIT");
+      throw new UndecodableValueError("it holds more values than are decoded.", "RECORD_LIMIT");
     }
     const tag = wire.tag();
     const raw = wire.value(tag & 7);
@@ -58,12 +58,12 @@ function defineUnknownField(number: number, raw: Wire): readonly [string, ProtoT
 }
 
 function merge(
-  before: FieldValue | undefined,
+  before: DecodedFieldValue | undefined,
   raw: Wire,
   type: ProtoType,
   budget: ValueBudget,
   depth: number,
-): FieldValue {
+): DecodedFieldValue {
   if (typeof type === "object" && "list" in type) {
     const list = Array.isArray(before) ? before : [];
     list.push(toValue(raw, type.list, budget, depth));
@@ -71,7 +71,7 @@ function merge(
   }
   if (typeof type === "object" && "entries" in type) {
     const entry = decodeProto(asBytes(raw), defineMapEntry(type.entries), budget, depth + 1);
-    const object = (isFields(before) ? before : newFields()) as { [key: string]: FieldValue };
+    const object = (isRecordFields(before) ? before : newFields()) as { [key: string]: DecodedFieldValue };
     object[String(entry.key ?? "")] = entry.value ?? (type.entries === "text" ? "" : null);
     return object;
   }
@@ -85,7 +85,7 @@ function defineMapEntry(type: ProtoType): ProtoMessage {
   ]);
 }
 
-function toValue(raw: Wire, type: ProtoType, budget: ValueBudget, depth: number): FieldValue {
+function toValue(raw: Wire, type: ProtoType, budget: ValueBudget, depth: number): DecodedFieldValue {
   switch (type) {
     case "integer":
       return asNumber(raw);
@@ -99,13 +99,13 @@ function toValue(raw: Wire, type: ProtoType, budget: ValueBudget, depth: number)
     }
     case "timestamp": {
       const { seconds, nanos } = decodeProto(asBytes(raw), timestamp, budget, depth + 1);
-      return toIso(Number(seconds ?? 0), Number(nanos ?? 0)) ?? null;
+      return formatUnixTimeAsIso(Number(seconds ?? 0), Number(nanos ?? 0)) ?? null;
     }
     default:
       if ("message" in type) {
         return decodeProto(asBytes(raw), type.message, budget, depth + 1);
       }
-      throw new Undecodable("a list stands in a list.");
+      throw new UndecodableValueError("a list stands in a list.");
   }
 }
 
@@ -116,7 +116,7 @@ const timestamp: ProtoMessage = new Map([
 
 function asBytes(raw: Wire): Buffer {
   if (typeof raw === "bigint") {
-    throw new Undecodable("a number stands where bytes should.");
+    throw new UndecodableValueError("a number stands where bytes should.");
   }
   return raw;
 }
@@ -124,7 +124,7 @@ function asBytes(raw: Wire): Buffer {
 /** Read as signed, like int64. None of the unsigned numbers here is large enough to matter. */
 function asNumber(raw: Wire): number | bigint {
   if (typeof raw !== "bigint") {
-    throw new Undecodable("bytes stand where a number should.");
+    throw new UndecodableValueError("bytes stand where a number should.");
   }
   const signed = BigInt.asIntN(64, raw);
   return Number.isSafeInteger(Number(signed)) ? Number(signed) : signed;
@@ -146,7 +146,7 @@ class WireReader {
   tag(): number {
     const tag = this.varint();
     if (tag < 8n || tag > 0xffff_ffffn) {
-      throw new Undecodable("it has a field whose number cannot be.");
+      throw new UndecodableValueError("it has a field whose number cannot be.");
     }
     return Number(tag);
   }
@@ -160,7 +160,7 @@ class WireReader {
         return BigInt.asUintN(64, value);
       }
     }
-    throw new Undecodable("a number has more than ten bytes.");
+    throw new UndecodableValueError("a number has more than ten bytes.");
   }
 
   /** Fixed-width values are read as integers, too, because Consul's messages have no floats. */
@@ -175,14 +175,14 @@ class WireReader {
       case 5:
         return BigInt(this.#take(4).readUInt32LE());
       default:
-        throw new Undecodable(`it has a field of wire type ${wireType}.`);
+        throw new UndecodableValueError(`it has a field of wire type ${wireType}.`);
     }
   }
 
   #take(bytes: number): Buffer {
     const from = this.#at;
     if (bytes > this.#bytes.length - from) {
-      throw new Undecodable("its message is cut.");
+      throw new UndecodableValueError("its message is cut.");
     }
     this.#at = from + bytes;
     return this.#bytes.subarray(from, this.#at);

@@ -1,10 +1,10 @@
 import { type ArchiveLimits, defaultArchiveLimits } from "../contract.ts";
 import type { RecordCounter } from "../state/record-counter.ts";
-import type { RecordSink, WalkedRecord } from "../state/record-walker.ts";
+import type { WalkedRecordSink, WalkedRecord } from "../state/record-walker.ts";
 import { decodeOther } from "./decode-other.ts";
-import { KvReader } from "./kv-reader.ts";
+import { KvRecordParser } from "./kv-reader.ts";
 import { kvsType } from "./record-forms.ts";
-import { createUndecodableRecordError, Undecodable } from "./undecodable.ts";
+import { createUndecodableRecordError, UndecodableValueError } from "./undecodable.ts";
 import type { KvRecord, OtherRecord, RecordVisitor } from "./visitor.ts";
 import { callVisitor } from "./visitor-error.ts";
 
@@ -18,7 +18,7 @@ export type RecordDecoderOptions = {
  * Shared, because V8 drops the optimized code of a class together with its last object. Its fields are always copied
  * before any other code runs.
  */
-const reader = new KvReader();
+const reader = new KvRecordParser();
 
 const kvReason = "a field has no value of its kind.";
 
@@ -30,7 +30,7 @@ export function createRecordDecoder(
   limits: Pick<ArchiveLimits, "recordBytesMax" | "recordValuesMax">,
   counter: RecordCounter,
   { visitor, values = false }: RecordDecoderOptions,
-): RecordSink {
+): WalkedRecordSink {
   const visitKv = visitor?.kv;
   const visitOther = visitor?.other;
   const recognizes = visitor?.recognizes;
@@ -56,7 +56,7 @@ export function createRecordDecoder(
     take: (record) => {
       if (record.type === kvsType) {
         if (reader.read(record.source, record.from + 1, record.to, record.holeAt) !== record.to) {
-          throw createUndecodableRecordError(kvsType, record.offset, new Undecodable(kvReason));
+          throw createUndecodableRecordError(kvsType, record.offset, new UndecodableValueError(kvReason));
         }
         finishKv(record.source, record, record.holeAt >= 0);
         return;
@@ -74,7 +74,12 @@ export function createRecordDecoder(
 
 type RecordRange = { readonly type: number; readonly offset: number; readonly bytes: number };
 
-function toKvRecord(reader: KvReader, source: Uint8Array, range: RecordRange, withValue: boolean): KvRecord {
+function toKvRecord(
+  reader: KvRecordParser,
+  source: Uint8Array,
+  range: RecordRange,
+  withValue: boolean,
+): KvRecord {
   return {
     type: kvsType,
     offset: range.offset,
@@ -111,7 +116,7 @@ function decode(bytes: Buffer, { type, offset }: RecordRange, valuesMax: number)
   try {
     return decodeOther(bytes, offset, valuesMax);
   } catch (error) {
-    throw error instanceof Undecodable ? createUndecodableRecordError(type, offset, error) : error;
+    throw error instanceof UndecodableValueError ? createUndecodableRecordError(type, offset, error) : error;
   }
 }
 
@@ -122,10 +127,10 @@ function decode(bytes: Buffer, { type, offset }: RecordRange, valuesMax: number)
  * @param offset the record's position in state.bin, for the result and for error messages
  * @throws ArchiveFormatError RECORD_UNDECODABLE, RECORD_LIMIT
  */
-export function decodeRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRecord {
+export function decodeStateRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRecord {
   const type = bytes[0];
   if (type === undefined) {
-    throw createUndecodableRecordError(0, offset, new Undecodable("it is empty."));
+    throw createUndecodableRecordError(0, offset, new UndecodableValueError("it is empty."));
   }
   const range = { type, offset, bytes: bytes.length };
   if (type !== kvsType) {
@@ -133,7 +138,7 @@ export function decodeRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRec
     return decode(whole, range, defaultArchiveLimits.recordValuesMax);
   }
   if (reader.read(bytes, 1, bytes.length, -1) !== bytes.length) {
-    throw createUndecodableRecordError(type, offset, new Undecodable(kvReason));
+    throw createUndecodableRecordError(type, offset, new UndecodableValueError(kvReason));
   }
   return toKvRecord(reader, bytes, range, true);
 }

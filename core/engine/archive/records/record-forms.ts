@@ -1,6 +1,6 @@
 import { decodeVirtualIp } from "../service-address.ts";
 import { getListField, getMapField, getTextField, toIdentity } from "./identity.ts";
-import { isFields } from "./msgpack-reader.ts";
+import { isRecordFields } from "./msgpack-reader.ts";
 import { newFields } from "./new-fields.ts";
 import type { ProtoMessage } from "./protobuf.ts";
 import * as messages from "./protobuf-messages.ts";
@@ -98,7 +98,7 @@ function describeLegacyAcl(fields: RecordFields): ReturnType<RecordForm["describ
 
 function describeCoordinates(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const updates = getListField(fields, "Updates").map((update) => {
-    const coordinate = isFields(update) ? update : null;
+    const coordinate = isRecordFields(update) ? update : null;
     const segment = getTextField(coordinate, "Segment");
     return toIdentity(
       segment === "" ? [getTextField(coordinate, "Node")] : [getTextField(coordinate, "Node"), segment],

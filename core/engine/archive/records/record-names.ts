@@ -2,7 +2,7 @@
 // names, so they must not change.
 
 import { getListField, getMapField, getTextField } from "./identity.ts";
-import { isFields } from "./msgpack-reader.ts";
+import { isRecordFields } from "./msgpack-reader.ts";
 import type { RecordFields, RecordKind } from "./visitor.ts";
 
 const formatIntentionName = (source: string, destination: string): string => `${source} to ${destination}`;
@@ -66,11 +66,11 @@ export function toEntryItemName(fields: RecordFields, item: RecordFields): strin
 /** Different teams write the items of one config entry, so each counts as a record. */
 export function listEntryItemNames(fields: RecordFields): string[] {
   const entry = unwrapConfigEntry(fields);
-  const items = [entry, ...getListField(entry, "Listeners").filter(isFields)].flatMap((holder) => [
+  const items = [entry, ...getListField(entry, "Listeners").filter(isRecordFields)].flatMap((holder) => [
     ...getListField(holder, "Sources"),
     ...getListField(holder, "Services"),
   ]);
-  return [...new Set(items.filter(isFields).map((item) => toEntryItemName(fields, item)))];
+  return [...new Set(items.filter(isRecordFields).map((item) => toEntryItemName(fields, item)))];
 }
 
 export const toEntryItemKind = ({ Kind }: RecordFields): "intention" | "config-entry" =>

@@ -3,7 +3,7 @@ import { ArchiveFormatError } from "../format-error.ts";
 import { formatRecordType } from "./record-types.ts";
 
 /** A value doesn't have the type that its field requires. Only the record decoder uses this error. */
-export class Undecodable extends Error {
+export class UndecodableValueError extends Error {
   override readonly name = "Undecodable";
   readonly code: ArchiveFindingCode;
 
@@ -16,7 +16,7 @@ export class Undecodable extends Error {
 export function createUndecodableRecordError(
   type: number,
   offset: number,
-  fault: Undecodable,
+  fault: UndecodableValueError,
 ): ArchiveFormatError {
   const record = `The record of type ${type} (${formatRecordType(type)}) at byte ${offset} of state.bin`;
   const verdict = fault.code === "RECORD_LIMIT" ? "is too large" : "cannot be decoded";

@@ -45,16 +45,16 @@ export type RecordKind = (typeof recordKinds)[number];
  * isn't UTF-8 is a Uint8Array. A map whose keys aren't strings is an array of [key, value] pairs. Objects have no
  * prototype, so a key named `__proto__` is a normal key.
  */
-export type FieldValue =
+export type DecodedFieldValue =
   | null
   | boolean
   | number
   | bigint
   | string
   | Uint8Array
-  | readonly FieldValue[]
+  | readonly DecodedFieldValue[]
   | RecordFields;
-export type RecordFields = { readonly [name: string]: FieldValue };
+export type RecordFields = { readonly [name: string]: DecodedFieldValue };
 
 /** An unset time in Go, as in Consul's API. An optional time is null instead. */
 export const zeroTime = "0001-01-01T00:00:00Z";

@@ -1,9 +1,9 @@
 // Browser-safe: don't import node: modules here.
 import {
-  closedFileEndings,
-  closedFolders,
-  closedNames,
-  closedUrlOwners,
+  secretFileEndings,
+  secretFolders,
+  secretFileNames,
+  secretUrlOwners,
   harmlessEndings,
   harmlessKeys,
   keyFolders,
@@ -31,12 +31,12 @@ export function findCredentialRule(name: string): string | null {
 /** The same for a single name that isn't a path: a field, a label, a header. */
 export function findCredentialNameRule(name: string): string | null {
   const lower = name.toLowerCase();
-  if (closedNames.includes(lower)) return lower;
+  if (secretFileNames.includes(lower)) return lower;
   const words = splitName(name);
-  const ending = closedFileEndings.find((extension) => lower.endsWith(`.${extension}`));
+  const ending = secretFileEndings.find((extension) => lower.endsWith(`.${extension}`));
   if (ending !== undefined) return words.some(isPublic) ? null : `*.${ending}`;
   if (harmlessEndings.includes(words.at(-1) ?? "")) return null;
-  const isUrl = ["url", "uri"].includes(words.at(-1) ?? "") && closedUrlOwners.includes(words.at(-2) ?? "");
+  const isUrl = ["url", "uri"].includes(words.at(-1) ?? "") && secretUrlOwners.includes(words.at(-2) ?? "");
   if (isUrl) return `*${words.at(-2)}_${words.at(-1)}`;
   // Names with capitals are split in two ways, because "APIkey" can be two words or one.
   const together = splitName(lower);
@@ -48,7 +48,7 @@ function findFolderRule(segments: readonly string[]): string | null {
   if (segments.length < 2) return null;
   // Vault's storage backend. Its values are encrypted and useless to readers, and its own keys are among them.
   if (splitName(segments[0] ?? "").includes("vault")) return `${segments[0]}/*`;
-  const folder = segments.slice(0, -1).find((segment) => closedFolders.includes(segment));
+  const folder = segments.slice(0, -1).find((segment) => secretFolders.includes(segment));
   if (folder !== undefined) return `${folder}/*`;
   const [parent = "", name = ""] = segments.slice(-2);
   if (name === "key" && keyFolders.includes(parent)) return `${parent}/key`;

@@ -127,7 +127,7 @@ export const harmlessKeys: readonly string[] = [
 ];
 
 /** Endings of files that contain keys. A .pem file can be only a certificate, but it is redacted, too. */
-export const closedFileEndings: readonly string[] = [
+export const secretFileEndings: readonly string[] = [
   "pem",
   "key",
   "p8",
@@ -141,7 +141,7 @@ export const closedFileEndings: readonly string[] = [
 ];
 
 /** Whole names, in lower case. */
-export const closedNames: readonly string[] = [
+export const secretFileNames: readonly string[] = [
   ".htpasswd",
   "htpasswd",
   ".pgpass",
@@ -158,7 +158,7 @@ export const closedNames: readonly string[] = [
 ];
 
 /** Names such as "database_url" usually have a password in their value. */
-export const closedUrlOwners: readonly string[] = [
+export const secretUrlOwners: readonly string[] = [
   "database",
   "db",
   "postgres",
@@ -173,7 +173,7 @@ export const closedUrlOwners: readonly string[] = [
 ];
 
 /** Folders, at any depth, whose contents are redacted. */
-export const closedFolders: readonly string[] = [
+export const secretFolders: readonly string[] = [
   "secret",
   "secrets",
   "credential",

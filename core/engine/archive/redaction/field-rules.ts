@@ -1,13 +1,13 @@
 // The rules of the tables for a single field. Browser-safe.
-import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
 import { BoundedMemo } from "./bounded-memo.ts";
 import { findCredentialNameRule } from "./credential-rule.ts";
 import {
-  closedKinds,
+  fullyRedactedKinds,
   harmlessNames,
   harmlessSystemMetadata,
   listSecretFields,
-  type SecretField,
+  type SecretFieldRule,
 } from "./secret-fields.ts";
 import { holdsPrivateKeys } from "./secret-shapes.ts";
 
@@ -16,12 +16,16 @@ import { holdsPrivateKeys } from "./secret-shapes.ts";
  * separately, so that the names of headers and settings stay readable. `whole`: as a single value. A row of a table:
  * everything except what it excludes.
  */
-export type FieldTreatment = "open" | "closed" | "whole" | SecretField;
+export type FieldTreatment = "open" | "closed" | "whole" | SecretFieldRule;
 
 /** The rules for one kind. Created once per kind, because a snapshot can have a million services. */
 export type FieldRules = {
   /** @param names from the record's top to the field, lists left out */
-  readonly verdict: (names: readonly string[], owner: RecordFields, value: FieldValue) => FieldTreatment;
+  readonly classifyField: (
+    names: readonly string[],
+    owner: RecordFields,
+    value: DecodedFieldValue,
+  ) => FieldTreatment;
 };
 
 const rulesByKind = new Map<RecordKind, FieldRules>();
@@ -36,13 +40,17 @@ export function getFieldRules(kind: RecordKind): FieldRules {
 }
 
 function createRules(kind: RecordKind): FieldRules {
-  const openAtTop = closedKinds[kind];
+  const openAtTop = fullyRedactedKinds[kind];
   const rows = listSecretFields(kind).map((row) => ({ row, path: row.path.toLowerCase().split(".") }));
   const rowsByName = new BoundedMemo((name: string) => {
     const lower = name.toLowerCase();
     return rows.filter(({ path }) => path.at(-1) === lower);
   });
-  const verdict = (names: readonly string[], owner: RecordFields, value: FieldValue): FieldTreatment => {
+  const classifyField = (
+    names: readonly string[],
+    owner: RecordFields,
+    value: DecodedFieldValue,
+  ): FieldTreatment => {
     const name = names.at(-1) ?? "";
     if (openAtTop !== undefined && names.length === 1 && !isListed(openAtTop, name)) return "whole";
     for (const { row, path } of rowsByName.get(name)) {
@@ -52,14 +60,14 @@ function createRules(kind: RecordKind): FieldRules {
     if (name === "JWKS" && typeof value === "string") return holdsPrivateKeys(value) ? "closed" : "open";
     return isSecretByName(name, owner, value) ? "closed" : "open";
   };
-  return { verdict };
+  return { classifyField };
 }
 
 function classifySystemMetadata(owner: RecordFields): FieldTreatment {
   return typeof owner.Key === "string" && harmlessSystemMetadata.includes(owner.Key) ? "open" : "closed";
 }
 
-function isSecretByName(name: string, owner: RecordFields, value: FieldValue): boolean {
+function isSecretByName(name: string, owner: RecordFields, value: DecodedFieldValue): boolean {
   // A number isn't a secret, even with a name such as "MaxTokens".
   if (
     value === null ||

@@ -2,7 +2,7 @@
 import { findJsonSecrets, isJson } from "./json-secrets.ts";
 import { trimSpan } from "./label-values.ts";
 import { findLabeledSecrets } from "./labeled-secrets.ts";
-import { findShapedSecrets, type Span } from "./secret-shapes.ts";
+import { findShapedSecrets, type TextSpan } from "./secret-shapes.ts";
 
 /** JSON in a string of JSON is read as JSON down to this depth, and below that like any other text. */
 const jsonDepthMax = 4;
@@ -12,14 +12,14 @@ const jsonDepthMax = 4;
  *
  * @returns spans in the order of the text. None is empty, and none touches another.
  */
-export function findSecrets(text: string, depth = 0): Span[] {
+export function findSecrets(text: string, depth = 0): TextSpan[] {
   if (depth < jsonDepthMax && isJson(text))
     return findJsonSecrets(text, (inner) => findSecrets(inner, depth + 1));
   const shaped = findShapedSecrets(text).map((span) => trimSpan(text, span));
   return mergeSpans([...shaped, ...findLabeledSecrets(text)]);
 }
 
-function mergeSpans(spans: readonly Span[]): Span[] {
+function mergeSpans(spans: readonly TextSpan[]): TextSpan[] {
   const merged: [number, number][] = [];
   for (const [start, end] of spans.filter(([from, to]) => to > from).sort(([a], [b]) => a - b)) {
     const previous = merged.at(-1);

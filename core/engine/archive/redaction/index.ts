@@ -3,4 +3,4 @@ export { findSecrets } from "./find-secrets.ts";
 export { redactFields, redactRecord } from "./redact-record.ts";
 export { redactTextsWithSecrets } from "./redact-texts.ts";
 export { type Fingerprinter, isRedactedValue, redactValue } from "./redacted-value.ts";
-export type { Span } from "./secret-shapes.ts";
+export type { TextSpan } from "./secret-shapes.ts";

@@ -1,7 +1,7 @@
 // Finds the secrets in valid JSON. Each lies inside one string and between its escapes, so masked JSON stays JSON.
 // Browser-safe.
 import { classifyLabel, isHarmlessValue, isSecretLabel } from "./secret-labels.ts";
-import type { Span } from "./secret-shapes.ts";
+import type { TextSpan } from "./secret-shapes.ts";
 
 /** An object or a list that is open. A list has the name under which it stands. */
 type Container = {
@@ -23,8 +23,8 @@ export function isJson(text: string): boolean {
 }
 
 /** @param findInString searches a string with a harmless name, which can be an address or a whole file */
-export function findJsonSecrets(json: string, findInString: (text: string) => Span[]): Span[] {
-  const spans: Span[] = [];
+export function findJsonSecrets(json: string, findInString: (text: string) => TextSpan[]): TextSpan[] {
+  const spans: TextSpan[] = [];
   const parents: Container[] = [];
   let container: Container = { isList: true, isInGroup: false, name: "", pairName: "" };
   let expectsName = false;

@@ -1,5 +1,5 @@
 // Finds where the value of a name ends, in a text of unknown format. If in doubt, it takes more. Browser-safe.
-import type { Span } from "./secret-shapes.ts";
+import type { TextSpan } from "./secret-shapes.ts";
 
 export type Label = {
   readonly name: string;
@@ -35,7 +35,7 @@ const valueEnds: Readonly<Record<string, RegExp>> = {
 const wordEnd = /[\s"']|<\//g;
 
 /** The value without its quotes, or null if it is in the lines below. */
-export function readValue(text: string, label: Label): Span | null {
+export function findLabelValue(text: string, label: Label): TextSpan | null {
   const start = label.valueStart;
   if (label.separator === ">") return readElement(text, start);
   const quote = matchFromPosition(/"""|'''|\\?"|'/y, text, start)?.[0];
@@ -66,7 +66,7 @@ function readHead(text: string, { start }: Label): string {
   return start > indentCharsMax ? `…${text.slice(start - indentCharsMax, start)}` : text.slice(0, start);
 }
 
-function readElement(text: string, start: number): Span {
+function readElement(text: string, start: number): TextSpan {
   const data = matchFromPosition(/\s{0,200}<!\[CDATA\[/y, text, start);
   if (data !== null) return readUntil(text, start + data[0].length, "]]>");
   const end = searchFrom(/</g, text, start);
@@ -74,7 +74,7 @@ function readElement(text: string, start: number): Span {
   return text[end + 1] === "/" ? trimSpan(text, [start, end]) : [start, start];
 }
 
-function readQuoted(text: string, start: number, quote: string): Span {
+function readQuoted(text: string, start: number, quote: string): TextSpan {
   if (quote.length === 3) return readUntil(text, start, quote);
   let end = start;
   while (end < text.length && text[end] !== "\n" && text[end] !== "\r") {
@@ -86,7 +86,7 @@ function readQuoted(text: string, start: number, quote: string): Span {
   return [start, Math.min(end, text.length)];
 }
 
-function readUntil(text: string, start: number, marker: string): Span {
+function readUntil(text: string, start: number, marker: string): TextSpan {
   const end = text.indexOf(marker, start);
   return trimSpan(text, [start, end < 0 ? text.length : end]);
 }
@@ -94,7 +94,7 @@ function readUntil(text: string, start: number, marker: string): Span {
 type Block = {
   readonly end: number;
   /** The values that have no name of their own: the items of a list, or the lines of a text. */
-  readonly items: readonly Span[];
+  readonly items: readonly TextSpan[];
 };
 
 const blockLine = /\r?\n([ \t]*)(-[ \t]+)?([^\r\n]*)/y;
@@ -110,7 +110,7 @@ export function findBlock(text: string, label: Label, isGroup: boolean): Block |
   if (indent === undefined) return null;
   let end = searchFrom(lineEnd, text, label.valueStart);
   const isText = /[|>\\]/.test(text[label.valueStart] ?? "");
-  const items: Span[] = [];
+  const items: TextSpan[] = [];
   for (
     let line = matchFromPosition(blockLine, text, end);
     line !== null;
@@ -127,7 +127,7 @@ export function findBlock(text: string, label: Label, isGroup: boolean): Block |
 }
 
 /** Leaves out the white space at both ends. */
-export function trimSpan(text: string, [start, end]: Span): Span {
+export function trimSpan(text: string, [start, end]: TextSpan): TextSpan {
   const part = text.slice(start, end);
   const trimmedStart = end - part.trimStart().length;
   return [trimmedStart, trimmedStart + part.trim().length];

@@ -1,10 +1,10 @@
 // Finds the values with a secret's name in YAML, properties, shell, INI, TOML, HCL, XML and addresses. It doesn't parse
 // these formats, because a value doesn't say which one it has, and can be broken or a template. Browser-safe.
-import { findBlock, type Label, readValue } from "./label-values.ts";
-import { classifyLabel, isHarmlessValue, isSecretLabel, labelCharsMax } from "./secret-labels.ts";
-import type { Span } from "./secret-shapes.ts";
+import { findBlock, type Label, findLabelValue } from "./label-values.ts";
+import { classifyLabel, isHarmlessValue, isSecretLabel, secretLabelCharsMax } from "./secret-labels.ts";
+import type { TextSpan } from "./secret-shapes.ts";
 
-const name = String.raw`[\w.-]{1,${labelCharsMax}}`;
+const name = String.raw`[\w.-]{1,${secretLabelCharsMax}}`;
 /** `name:`, `name =`, `"name":`, `name[0]=`, `name {`, `<name>`, and Redis's `requirepass `. */
 const labelPattern = new RegExp(
   String.raw`(?<![\w.-])(${name})(?:(?:\[\d{1,9}\])?\\?["']?\]?[ \t]*(=>|:=|[:=])|[ \t]+(?=\{)|(>)|(?<=requirepass|masterauth)[ \t])[ \t]*`,
@@ -17,15 +17,15 @@ const pairPattern = new RegExp(
 );
 
 /** The spans can be empty, and can overlap. */
-export function findLabeledSecrets(text: string): Span[] {
-  const spans: Span[] = [];
+export function findLabeledSecrets(text: string): TextSpan[] {
+  const spans: TextSpan[] = [];
   let groupEnd = 0;
   for (let label = findLabel(text, 0), next = 0; label !== null; label = findLabel(text, next)) {
     next = label.valueStart;
     const kind = classifyLabel(label.name);
     const isInGroup = label.start < groupEnd;
     if (!isSecretLabel(kind, isInGroup)) continue;
-    const value = readValue(text, label);
+    const value = findLabelValue(text, label);
     if (value !== null) {
       if (!isHarmlessValue(label.name, text.slice(...value))) spans.push(value);
       next = Math.max(next, value[1]);

@@ -1,7 +1,12 @@
 import { createHmac } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type FieldValue, type RecordFields, type RecordKind, recordKinds } from "../records/visitor.ts";
+import {
+  type DecodedFieldValue,
+  type RecordFields,
+  type RecordKind,
+  recordKinds,
+} from "../records/visitor.ts";
 import { findSecretPaths, redactFields, redactRecord } from "./redact-record.ts";
 import { isRedactedValue } from "./redacted-value.ts";
 
@@ -165,13 +170,13 @@ describe("the fields that are secrets", () => {
       "Deep",
       "__proto__",
     );
-    const value = fc.letrec<{ value: FieldValue }>((tie) => ({
+    const value = fc.letrec<{ value: DecodedFieldValue }>((tie) => ({
       value: fc.oneof(
         { maxDepth: 4 },
         fc.constant(needle),
         fc.array(tie("value"), { maxLength: 3 }),
         fc.array(fc.tuple(name, tie("value")), { maxLength: 3 }).map((pairs) => {
-          const fields: Record<string, FieldValue> = Object.create(null);
+          const fields: Record<string, DecodedFieldValue> = Object.create(null);
           for (const [key, one] of pairs) fields[key] = one;
           return fields;
         }),
@@ -208,7 +213,7 @@ describe("the fields that are secrets", () => {
   });
 
   it("include values that are nested too deeply to check", () => {
-    let deep: FieldValue = "bottom";
+    let deep: DecodedFieldValue = "bottom";
     for (let i = 0; i < 5000; i += 1) deep = [deep];
     expect(JSON.stringify(redactFields("service", { Meta: { deep } }, computeFingerprint))).toContain(
       '"redacted":true',
@@ -216,8 +221,8 @@ describe("the fields that are secrets", () => {
   });
 });
 
-function valueAt(fields: RecordFields, path: string): FieldValue | undefined {
+function valueAt(fields: RecordFields, path: string): DecodedFieldValue | undefined {
   let value: unknown = fields;
   for (const name of path.split(".")) value = (value as Record<string, unknown>)[name];
-  return value as FieldValue | undefined;
+  return value as DecodedFieldValue | undefined;
 }

@@ -1,6 +1,6 @@
 // Browser-safe, but the fingerprints' key must never reach a browser.
-import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
-import { type Fingerprinter, type RedactedValue, redactValue } from "./redacted-value.ts";
+import type { DecodedFieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
+import { type Fingerprinter, type RedactedFieldValue, redactValue } from "./redacted-value.ts";
 import { replaceSecrets } from "./walk-secrets.ts";
 
 /** The path of a secret: field names, and numbers for positions in lists. */
@@ -39,7 +39,7 @@ export function redactRecord(
 ): { readonly identity: string; readonly fields: RecordFields } {
   let identity =
     record.kind === "acl-legacy" ? redactLegacyIdentity(record.fields, computeFingerprint) : record.identity;
-  const redactSecret = (value: FieldValue): RedactedValue => {
+  const redactSecret = (value: DecodedFieldValue): RedactedFieldValue => {
     const redacted = redactValue(value, computeFingerprint);
     if (isPartOf(value, identity)) identity = `sealed ${redacted.fingerprint}`;
     return redacted;
@@ -53,6 +53,6 @@ function redactLegacyIdentity(fields: RecordFields, computeFingerprint: Fingerpr
   return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${redacted}` : redacted;
 }
 
-function isPartOf(value: FieldValue, identity: string): boolean {
+function isPartOf(value: DecodedFieldValue, identity: string): boolean {
   return typeof value === "string" && value.length >= identitySecretCharsMin && identity.includes(value);
 }

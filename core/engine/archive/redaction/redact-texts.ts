@@ -1,5 +1,5 @@
 // Browser-safe, but the fingerprints' key must never reach a browser.
-import type { FieldValue, RecordFields } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 import { findSecrets } from "./find-secrets.ts";
 import { type Fingerprinter, isList, isRedactedValue, redactValue } from "./redacted-value.ts";
 
@@ -14,7 +14,7 @@ export function redactTextsWithSecrets(
   fields: RecordFields,
   computeFingerprint: Fingerprinter,
 ): RecordFields {
-  function redact(value: FieldValue, name: string): FieldValue {
+  function redact(value: DecodedFieldValue, name: string): DecodedFieldValue {
     if (typeof value === "string")
       return findSecrets(value).length > 0 ? redactValue(value, computeFingerprint) : value;
     if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;

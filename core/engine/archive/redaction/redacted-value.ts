@@ -1,5 +1,5 @@
 // The replacement for a secret. Browser-safe.
-import type { FieldValue } from "../records/visitor.ts";
+import type { DecodedFieldValue } from "../records/visitor.ts";
 
 /**
  * Calculates the keyed fingerprint of a secret: 8 to 12 hex digits of an HMAC-SHA-256 with a key that stays on the
@@ -8,30 +8,30 @@ import type { FieldValue } from "../records/visitor.ts";
 export type Fingerprinter = (bytes: Uint8Array) => string;
 
 /** A type and not an interface, so that it can be a `DecodedFieldValue`. */
-export type RedactedValue = {
+export type RedactedFieldValue = {
   readonly redacted: true;
   /** The length of the secret: bytes of its UTF-8 or of the bytes, otherwise of its JSON. */
   readonly bytes: number;
   readonly fingerprint: string;
 };
 
-export function isRedactedValue(value: unknown): value is RedactedValue {
+export function isRedactedValue(value: unknown): value is RedactedFieldValue {
   return typeof value === "object" && value !== null && "redacted" in value && value.redacted === true;
 }
 
 /** The bytes for a secret's length and fingerprint: the same for equal values, whatever their order. */
-export function toSecretBytes(value: FieldValue): Uint8Array {
+export function toSecretBytes(value: DecodedFieldValue): Uint8Array {
   if (value instanceof Uint8Array) return value;
   return new TextEncoder().encode(typeof value === "string" ? value : toSortedJson(value, 0));
 }
 
-export function redactValue(value: FieldValue, computeFingerprint: Fingerprinter): RedactedValue {
+export function redactValue(value: DecodedFieldValue, computeFingerprint: Fingerprinter): RedactedFieldValue {
   const bytes = toSecretBytes(value);
   return { redacted: true, bytes: bytes.length, fingerprint: computeFingerprint(bytes) };
 }
 
 /** Go writes maps in random order, so the names are sorted. */
-function toSortedJson(value: FieldValue, depth: number): string {
+function toSortedJson(value: DecodedFieldValue, depth: number): string {
   if (typeof value === "bigint") return String(value);
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   if (value instanceof Uint8Array) return JSON.stringify(Array.from(value));
@@ -41,6 +41,6 @@ function toSortedJson(value: FieldValue, depth: number): string {
   return `{${names.map((name) => `${JSON.stringify(name)}:${toSortedJson(value[name] ?? null, depth + 1)}`).join(",")}}`;
 }
 
-export function isList(value: object): value is readonly FieldValue[] {
+export function isList(value: object): value is readonly DecodedFieldValue[] {
   return Array.isArray(value);
 }

@@ -2,7 +2,7 @@
 // because records use either Go's or protobuf's names. Browser-safe.
 import type { RecordKind } from "../records/visitor.ts";
 
-export type SecretField = {
+export type SecretFieldRule = {
   /** The last names of the field's path, at any depth: lists don't count. */
   readonly path: string;
   /** Fields below it that are known to be harmless. */
@@ -10,14 +10,14 @@ export type SecretField = {
 };
 
 /** Applies to all kinds: requests contain the token of their client. */
-const everywhere: readonly SecretField[] = [
+const everywhere: readonly SecretFieldRule[] = [
   { path: "Token" },
   { path: "SecretID" },
   { path: "PrivateKey" },
   { path: "SigningKey" },
 ];
 
-const checkFields: readonly SecretField[] = [{ path: "Definition.Header" }, { path: "Definition.Body" }];
+const checkFields: readonly SecretFieldRule[] = [{ path: "Definition.Header" }, { path: "Definition.Body" }];
 
 /** All settings of a certificate authority count as credentials, except for these. */
 const caConfigHarmless: readonly string[] = [
@@ -78,7 +78,7 @@ const authMethodHarmless: readonly string[] = [
   "MaxRetries",
 ];
 
-const byKind: Partial<Record<RecordKind, readonly SecretField[]>> = {
+const byKind: Partial<Record<RecordKind, readonly SecretFieldRule[]>> = {
   service: checkFields,
   node: checkFields,
   check: checkFields,
@@ -89,7 +89,7 @@ const byKind: Partial<Record<RecordKind, readonly SecretField[]>> = {
 };
 
 /** Kinds with unknown or very sensitive fields. Everything is redacted except for these top-level fields. */
-export const closedKinds: Partial<Record<RecordKind, readonly string[]>> = {
+export const fullyRedactedKinds: Partial<Record<RecordKind, readonly string[]>> = {
   unknown: [],
   "peering-secret": ["PeerID"],
   "chunking-state": [],
@@ -110,6 +110,6 @@ export const harmlessNames: readonly string[] = ["TokenLocality", "TokenNameForm
 /** Kinds with an encoding that Snapkeep can't read. None of their bytes are shown. */
 export const opaqueKinds: readonly RecordKind[] = ["namespace", "partition", "resource", "unknown"];
 
-export function listSecretFields(kind: RecordKind): readonly SecretField[] {
+export function listSecretFields(kind: RecordKind): readonly SecretFieldRule[] {
   return [...everywhere, ...(byKind[kind] ?? [])];
 }

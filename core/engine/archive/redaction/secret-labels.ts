@@ -55,10 +55,10 @@ function isGroup(name: string): boolean {
 }
 
 /** Longer texts are no names, and would fill the cache. */
-export const labelCharsMax = 200;
+export const secretLabelCharsMax = 200;
 
 export function classifyLabel(label: string): LabelKind {
-  return labelKinds.get(label.slice(-labelCharsMax));
+  return labelKinds.get(label.slice(-secretLabelCharsMax));
 }
 
 /** Whether the value of a name is secret. */

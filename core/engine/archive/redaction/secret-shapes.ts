@@ -2,7 +2,7 @@
 import { isReference } from "./secret-labels.ts";
 
 /** A part of a text, from its first character to the one after its last. */
-export type Span = readonly [start: number, end: number];
+export type TextSpan = readonly [start: number, end: number];
 
 type Shape = {
   /** A text must hold the mark before the pattern is tried: finding a few letters is much faster than any pattern. */
@@ -58,12 +58,12 @@ export function hasSecretPattern(text: string): boolean {
 }
 
 /** The parts of a text that have a known format of secrets. They can overlap. */
-export function findShapedSecrets(text: string): Span[] {
-  const spans: Span[] = [];
+export function findShapedSecrets(text: string): TextSpan[] {
+  const spans: TextSpan[] = [];
   for (const { mark, pattern, except } of shapes) {
     if (!text.includes(mark)) continue;
     for (const match of text.matchAll(pattern)) {
-      const span: Span = [match.indices?.[1]?.[0] ?? match.index, match.index + match[0].length];
+      const span: TextSpan = [match.indices?.[1]?.[0] ?? match.index, match.index + match[0].length];
       const secret = text.slice(...span);
       if (!isReference(secret) && !except?.test(secret)) spans.push(span);
     }

@@ -1,13 +1,13 @@
 // Browser-safe.
 import { newFields } from "../records/new-fields.ts";
-import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
+import type { DecodedFieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
 import { type FieldRules, type FieldTreatment, getFieldRules, isListed } from "./field-rules.ts";
 import { isList } from "./redacted-value.ts";
 import { opaqueKinds } from "./secret-fields.ts";
 import { hasSecretPattern } from "./secret-shapes.ts";
 
 /** Returns the replacement for a secret. The path consists of field names, and numbers for positions in lists. */
-export type Replace = (value: FieldValue, path: readonly string[]) => FieldValue;
+export type Replace = (value: DecodedFieldValue, path: readonly string[]) => DecodedFieldValue;
 
 type Walk = {
   readonly rules: FieldRules;
@@ -27,7 +27,7 @@ export function replaceSecrets(kind: RecordKind, fields: RecordFields, replace: 
 }
 
 function walkObject(walk: Walk, fields: RecordFields, state: FieldTreatment): RecordFields {
-  let copy: Record<string, FieldValue> | null = null;
+  let copy: Record<string, DecodedFieldValue> | null = null;
   // Fields have no prototype or a plain one, so there are no inherited names. This is much faster than a list of pairs.
   for (const name in fields) {
     const value = fields[name] ?? null;
@@ -48,16 +48,16 @@ function walkObject(walk: Walk, fields: RecordFields, state: FieldTreatment): Re
 function chooseChildTreatment(
   walk: Walk,
   name: string,
-  value: FieldValue,
+  value: DecodedFieldValue,
   owner: RecordFields,
   state: FieldTreatment,
 ): FieldTreatment {
   if (state === "closed" || state === "whole") return state;
   if (typeof state === "object" && !isListed(state.except ?? [], name)) return "closed";
-  return walk.rules.verdict(walk.names, owner, value);
+  return walk.rules.classifyField(walk.names, owner, value);
 }
 
-function walkValue(walk: Walk, value: FieldValue, state: FieldTreatment): FieldValue {
+function walkValue(walk: Walk, value: DecodedFieldValue, state: FieldTreatment): DecodedFieldValue {
   if (isEmpty(value)) return value;
   if (state === "whole" || walk.path.length > depthMax) return walk.replace(value, [...walk.path]);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) {
@@ -74,13 +74,13 @@ function walkValue(walk: Walk, value: FieldValue, state: FieldTreatment): FieldV
 }
 
 /** The exceptions of a row only apply to objects. */
-function isSecret(walk: Walk, value: FieldValue, state: FieldTreatment): boolean {
+function isSecret(walk: Walk, value: DecodedFieldValue, state: FieldTreatment): boolean {
   if (state !== "open") return true;
   if (value instanceof Uint8Array) return walk.isOpaque;
   return typeof value === "string" && hasSecretPattern(value);
 }
 
-function isEmpty(value: FieldValue): boolean {
+function isEmpty(value: DecodedFieldValue): boolean {
   if (value === null || value === "") return true;
   if (typeof value !== "object") return false;
   if (value instanceof Uint8Array || isList(value)) return value.length === 0;

@@ -3,7 +3,7 @@ const firstBytes = 64 * 1024;
 const lastingBytesMax = 1024 * 1024;
 
 /** Joins the bytes of a record that spans several chunks. */
-export class KeptBytes {
+export class RecordBuffer {
   #buffer = Buffer.alloc(0);
   length = 0;
 

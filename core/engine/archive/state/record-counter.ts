@@ -1,9 +1,9 @@
-import type { RecordCounts } from "../contract.ts";
+import type { RecordTypeCounts } from "../contract.ts";
 import { formatRecordType } from "../records/record-types.ts";
 
 export type RecordCounter = {
   readonly add: (type: number, bytes: number) => void;
-  readonly counts: (headerBytes: number) => RecordCounts;
+  readonly counts: (headerBytes: number) => RecordTypeCounts;
 };
 
 /** Counts records and bytes per type byte. */

@@ -1,5 +1,5 @@
 import { ArchiveFormatError } from "../format-error.ts";
-import { KeptBytes } from "./kept-bytes.ts";
+import { RecordBuffer } from "./kept-bytes.ts";
 import {
   countContainedValues,
   countPayloadBytes,
@@ -23,7 +23,7 @@ export type WalkedRecord = {
   readonly holeAt: number;
 };
 
-export type RecordSink = {
+export type WalkedRecordSink = {
   readonly take: (record: WalkedRecord) => void;
   /**
    * Can accept the record whose type byte is at `at` if the chunk contains all of it, and returns its end. If it
@@ -62,7 +62,7 @@ const kvsType = 2;
 export function createRecordWalker(
   startOffset: number,
   endOffset: number,
-  sink: RecordSink,
+  sink: WalkedRecordSink,
   limits: WalkerLimits = { recordBytesMax: Number.POSITIVE_INFINITY, keepsValues: true },
 ): RecordWalker {
   const walk: Walk = {
@@ -75,7 +75,7 @@ export function createRecordWalker(
     type: 0,
     valuesLeft: 0,
     payloadBytesLeft: 0,
-    buffered: new KeptBytes(),
+    buffered: new RecordBuffer(),
     keepsFrom: 0,
     hole: null,
     rest: new Uint8Array(),
@@ -93,7 +93,7 @@ export function createRecordWalker(
 
 type Walk = WalkerLimits & {
   readonly endOffset: number;
-  readonly sink: RecordSink;
+  readonly sink: WalkedRecordSink;
   /** Where the next chunk starts, including `rest`. */
   offset: number;
   recordOffset: number;
@@ -104,7 +104,7 @@ type Walk = WalkerLimits & {
   valuesLeft: number;
   payloadBytesLeft: number;
   /** The bytes of this record from earlier chunks. */
-  readonly buffered: KeptBytes;
+  readonly buffered: RecordBuffer;
   /** The position in the next chunk from which its bytes belong to the record. */
   keepsFrom: number;
   /** The long value of this KV record, and where its bytes were left out of `buffered`, if they were. */

@@ -1,7 +1,7 @@
 import { ArchiveFormatError } from "../format-error.ts";
 import {
   createRecordWalker,
-  type RecordSink,
+  type WalkedRecordSink,
   type RecordWalker,
   type WalkerLimits,
 } from "./record-walker.ts";
@@ -15,7 +15,11 @@ export type StateReader = {
 };
 
 /** Reads a state.bin of `stateBytes` in pieces of any size: its header, then its records. */
-export function createStateReader(stateBytes: number, sink: RecordSink, limits?: WalkerLimits): StateReader {
+export function createStateReader(
+  stateBytes: number,
+  sink: WalkedRecordSink,
+  limits?: WalkerLimits,
+): StateReader {
   let start = Buffer.alloc(0);
   let header: StateHeader | null = null;
   let walker: RecordWalker | null = null;

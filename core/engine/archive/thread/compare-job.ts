@@ -1,6 +1,6 @@
 import { compareArchives } from "../compare/index.ts";
 import { createDifferenceLines } from "./difference-line.ts";
-import type { Job } from "./job.ts";
+import type { RunningThreadJob } from "./job.ts";
 import type { CompareJob, CompareJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
 
@@ -8,7 +8,7 @@ import type { ThreadOutput } from "./output.ts";
 export function startCompareJob(
   { limits, version, primary, withoutCatalog }: CompareJob,
   output: ThreadOutput,
-): Job {
+): RunningThreadJob {
   const sides = [createPulledBytes(), createPulledBytes()] as const;
   const lines = createDifferenceLines();
   const compared = compareArchives(sides[0].bytes, sides[1].bytes, {
@@ -18,7 +18,7 @@ export function startCompareJob(
     withoutCatalog,
     onDifference: (difference) => {
       output.put(lines.next(difference));
-      return output.drained();
+      return output.waitForDrain();
     },
     ...(limits !== undefined && { limits }),
   });

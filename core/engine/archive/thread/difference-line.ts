@@ -1,4 +1,10 @@
-import type { ByConsul, Difference, DifferenceChange, KvSide, RecordSide } from "../compare/contract.ts";
+import type {
+  AutomaticChange,
+  Difference,
+  DifferenceChange,
+  KvSide,
+  RecordSide,
+} from "../compare/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import type { DifferenceSection } from "./messages.ts";
 
@@ -26,7 +32,7 @@ export type DifferenceLine = {
   readonly parts: readonly string[];
   readonly before: LineSide | null;
   readonly after: LineSide | null;
-  readonly byConsul?: ByConsul;
+  readonly byConsul?: AutomaticChange;
 };
 
 function toDifferenceLine(difference: Difference): DifferenceLine {

@@ -1,14 +1,14 @@
-import { createRestoreFacts, type RestoreFacts } from "../identity/restore-facts.ts";
+import { createRestoreFacts, type ArchiveRestoreFacts } from "../identity/restore-facts.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
-import type { Job } from "./job.ts";
+import type { RunningThreadJob } from "./job.ts";
 import type { FactsJob } from "./messages.ts";
 
 /** Verifies an archive and collects the facts that a restore needs. */
-export function startFactsJob({ sampleKeys, endsBeforeMs }: FactsJob): Job {
+export function startFactsJob({ sampleKeys, endsBeforeMs }: FactsJob): RunningThreadJob {
   const facts = createRestoreFacts({ sampleKeys, endsBeforeMs });
   const verifier = createArchiveVerifier({ visitor: facts.visitor, values: true, freesOutput: true });
-  let finish: (result: Promise<RestoreFacts>) => void = () => undefined;
-  const result = new Promise<RestoreFacts>((resolve) => {
+  let finish: (result: Promise<ArchiveRestoreFacts>) => void = () => undefined;
+  const result = new Promise<ArchiveRestoreFacts>((resolve) => {
     finish = resolve;
   });
   return {

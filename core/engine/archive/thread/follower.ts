@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { unreadBytesMax } from "../container/gzip-reader.ts";
-import type { Job } from "./job.ts";
+import type { RunningThreadJob } from "./job.ts";
 
 const pieceBytes = 256 * 1024;
 const ringBytes = unreadBytesMax;
@@ -9,7 +9,7 @@ const ringBytes = unreadBytesMax;
  * Reads a file while it is being written, as the first source of a job. The data is still in the system's cache, so a
  * synchronous read costs less than an asynchronous one.
  */
-export function createFollower(job: Job) {
+export function createFollower(job: RunningThreadJob) {
   const ring = Buffer.allocUnsafeSlow(ringBytes);
   let file: number | null = null;
   let at = 0;
@@ -29,7 +29,7 @@ export function createFollower(job: Job) {
   }
 
   return {
-    async grown(path: string, bytes: number, isLast: boolean): Promise<void> {
+    async onFileGrew(path: string, bytes: number, isLast: boolean): Promise<void> {
       written = bytes;
       isWhole = isLast;
       if (isReading) return;

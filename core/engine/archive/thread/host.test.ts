@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { openContentsIndex } from "../contents-index/index.ts";
-import { verifyArchive } from "../verify/verify-archive.ts";
+import { verifySnapshotArchive } from "../verify/verify-archive.ts";
 import { type ArchiveThread, openArchiveThread } from "./host.ts";
 import type { VerifyJob } from "./messages.ts";
 import { idleMs, takeThread } from "./pool.ts";
@@ -33,7 +33,7 @@ async function verified(job: VerifyJob, give: (thread: ArchiveThread<unknown>) =
 
 describe("an archive thread", () => {
   it("returns the same report as verifying in this thread, for chunks of any size, and doesn't change them", async () => {
-    const wanted = await verifyArchive(pieces(archive, archive.length));
+    const wanted = await verifySnapshotArchive(pieces(archive, archive.length));
     for (const size of [1_000, 64 * 1024, archive.length]) {
       const copy = Buffer.from(archive);
       const thread = openArchiveThread({ kind: "verify" });
@@ -67,7 +67,7 @@ describe("an archive thread", () => {
         }
         follow(file, bytes, true);
       });
-      expect(read.report).toEqual(await verifyArchive(pieces(written, written.length)));
+      expect(read.report).toEqual(await verifySnapshotArchive(pieces(written, written.length)));
       expect({ isIndexed: read.isIndexed, inspection: read.inspection }).toEqual({
         isIndexed: true,
         inspection: sent.inspection,
@@ -101,7 +101,7 @@ describe("an archive thread", () => {
     const stateSha256 = report.digests.stateSha256 ?? "";
     const read = async (offset: number, length: number) => whole.subarray(offset, offset + length);
     const opened = await openContentsIndex({ bytes: whole.length, read }, { stateSha256 });
-    expect(await opened.kv.stats("app/0")).toEqual({ keys: 3_000, valueBytes: 3_000 });
+    expect(await opened.kv.readTotals("app/0")).toEqual({ keys: 3_000, valueBytes: 3_000 });
   });
 
   it("says that there is no index of an archive that does not verify", async () => {

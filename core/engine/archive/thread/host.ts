@@ -51,7 +51,7 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
     switch (message.type) {
       case "bytesConsumed":
         consumedBytes += message.bytes;
-        sources[message.source]?.taken(message.bytes);
+        sources[message.source]?.onBytesConsumed(message.bytes);
         return;
       case "output":
         output = output.then(() => write(message.bytes));

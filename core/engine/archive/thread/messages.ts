@@ -1,8 +1,8 @@
 import type { MessagePort } from "node:worker_threads";
-import type { Outline } from "../changes/outline.ts";
-import type { CompareResult, Primary } from "../compare/contract.ts";
+import type { ArchiveOutline } from "../changes/outline.ts";
+import type { CompareResult, ReplicatingDatacenter } from "../compare/contract.ts";
 import type { ArchiveLimits, VerifyReport } from "../contract.ts";
-import type { RestoreFacts } from "../identity/restore-facts.ts";
+import type { ArchiveRestoreFacts } from "../identity/restore-facts.ts";
 import type { Inspection } from "../inspect/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 
@@ -24,7 +24,7 @@ export type CompareJob = {
   readonly limits?: Partial<ArchiveLimits>;
   /** The Consul version of the second archive, if known. */
   readonly version?: string | undefined;
-  readonly primary?: Primary | null | undefined;
+  readonly primary?: ReplicatingDatacenter | null | undefined;
   readonly withoutCatalog?: boolean;
 };
 
@@ -42,7 +42,7 @@ export type VerifyJobResult = {
   readonly report: VerifyReport;
   /** null if neither an index nor an outline was requested. */
   readonly inspection: Inspection | null;
-  readonly outline?: Outline;
+  readonly outline?: ArchiveOutline;
   /** Whether the index is complete. Also false for a bad archive. */
   readonly isIndexed: boolean;
   /** Why a good archive has no index. */
@@ -57,7 +57,11 @@ export type CompareJobResult = {
 };
 
 /** The result of each job. */
-export type ThreadResults = { verify: VerifyJobResult; compare: CompareJobResult; facts: RestoreFacts };
+export type ThreadResults = {
+  verify: VerifyJobResult;
+  compare: CompareJobResult;
+  facts: ArchiveRestoreFacts;
+};
 
 /** From the process to its thread. The buffers are handed over, not shared. */
 export type ToThread =

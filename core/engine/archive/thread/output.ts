@@ -9,8 +9,8 @@ export type ThreadOutput = {
   /** Takes ownership of the bytes. */
   readonly put: (bytes: Uint8Array) => void;
   /** Returns a promise if the job must wait before further output. */
-  readonly drained: () => Promise<void> | undefined;
-  readonly written: (bytes: number) => void;
+  readonly waitForDrain: () => Promise<void> | undefined;
+  readonly onWritten: (bytes: number) => void;
   readonly flush: () => void;
 };
 
@@ -33,9 +33,9 @@ export function createThreadOutput(sendMessage: (message: FromThread) => void): 
       pending += bytes.length;
       if (pending >= pieceBytes) flush();
     },
-    drained: () =>
+    waitForDrain: () =>
       waiting > waitingBytesMax ? new Promise<void>((resolve) => wake.push(resolve)) : undefined,
-    written: (bytes) => {
+    onWritten: (bytes) => {
       waiting -= bytes;
       if (waiting > waitingBytesMax) return;
       const woken = wake;

@@ -17,7 +17,7 @@ export type ThreadSource = {
 };
 
 export type HostedSource = ThreadSource & {
-  readonly taken: (bytes: number) => void;
+  readonly onBytesConsumed: (bytes: number) => void;
   readonly fail: (reason: unknown) => void;
 };
 
@@ -65,7 +65,7 @@ export function createThreadSource(port: MessagePort, source: number): HostedSou
       const message: ToThread = { type: "end", source };
       port.postMessage(message);
     },
-    taken: (bytes) => {
+    onBytesConsumed: (bytes) => {
       unconsumedBytes -= bytes;
       if (unconsumedBytes <= unconsumedBytesMax) wakeAll();
     },

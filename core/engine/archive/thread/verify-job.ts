@@ -1,5 +1,5 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { createFactKeeper } from "../changes/kept-facts.ts";
+import { createIndexFactsCollector } from "../changes/kept-facts.ts";
 import { createOutlinePass } from "../changes/outline-archive.ts";
 import { type ContentsFacts, createContentsIndexWriter } from "../contents-index/index.ts";
 import type { VerifyReport } from "../contract.ts";
@@ -8,14 +8,17 @@ import { createInspector } from "../inspect/inspector.ts";
 import type { RecordVisitor } from "../records/visitor.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
 import { createFingerprinter } from "./fingerprint.ts";
-import type { Job } from "./job.ts";
+import type { RunningThreadJob } from "./job.ts";
 import type { VerifyJob, VerifyJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
 
 const withoutIndex = { inspection: null, isIndexed: false, indexFault: null };
 
 /** Verifies an archive, and creates its index or outline in the same pass if requested. */
-export function startVerifyJob({ limits, index, outline }: VerifyJob, output: ThreadOutput): Job {
+export function startVerifyJob(
+  { limits, index, outline }: VerifyJob,
+  output: ThreadOutput,
+): RunningThreadJob {
   const outlining = outline === undefined ? null : createOutlining(outline.fingerprintKey);
   const indexing = index === undefined ? outlining : createIndexing(index.fingerprintKey, output);
   const verifier = createArchiveVerifier({
@@ -30,7 +33,7 @@ export function startVerifyJob({ limits, index, outline }: VerifyJob, output: Th
   return {
     write: async (_source, bytes) => {
       await verifier.write(bytes);
-      await output.drained();
+      await output.waitForDrain();
     },
     end: () =>
       finish(verifier.end().then((report) => ({ report, ...(indexing?.finish(report) ?? withoutIndex) }))),
@@ -55,10 +58,10 @@ export function createIndexing(
 ): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
   const inspector = createInspector({ kvDepth: 0 });
-  const factsCollector = createFactKeeper();
+  const factsCollector = createIndexFactsCollector();
   const writer = createContentsIndexWriter({
     onBytes: output.put,
-    fingerprintOf: createFingerprinter(fingerprintKey),
+    computeFingerprint: createFingerprinter(fingerprintKey),
   });
   let fault: string | null = null;
   const runUnlessFailed = (step: () => void): void => {

@@ -4,13 +4,13 @@ import { parentPort } from "node:worker_threads";
 import { startCompareJob } from "./compare-job.ts";
 import { startFactsJob } from "./facts-job.ts";
 import { createFollower } from "./follower.ts";
-import type { Job } from "./job.ts";
+import type { RunningThreadJob } from "./job.ts";
 import type { FromThread, JobOrder, ThreadJob, ThreadOrder, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
 import { createUsedBlocks } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
 
-function startJob(job: ThreadJob, output: ThreadOutput): Job {
+function startJob(job: ThreadJob, output: ThreadOutput): RunningThreadJob {
   switch (job.kind) {
     case "verify":
       return startVerifyJob(job, output);
@@ -45,10 +45,10 @@ function runJob({ job: requestedJob, port }: JobOrder): void {
         return;
       case "fileGrew":
         follower ??= createFollower(job);
-        await follower.grown(message.file, message.bytes, message.isWhole);
+        await follower.onFileGrew(message.file, message.bytes, message.isWhole);
         return;
       case "outputWritten":
-        output.written(message.bytes);
+        output.onWritten(message.bytes);
         return;
       default:
         message satisfies never;

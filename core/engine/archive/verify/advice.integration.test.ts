@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { archiveCases } from "#testing/data/broken-archives.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { describeFindingAdvice } from "./advice.ts";
-import { verifyArchive } from "./verify-archive.ts";
+import { verifySnapshotArchive } from "./verify-archive.ts";
 
 it.each([
   ["line ends changed to CR LF", /perl .* > repaired\.snap/, ""],
@@ -17,7 +17,7 @@ it.each([
   async (name, command, preparation) => {
     const folder = folderWith({});
     const findingsOf = async (file: string) =>
-      (await verifyArchive(createReadStream(path.join(folder, file)))).findings;
+      (await verifySnapshotArchive(createReadStream(path.join(folder, file)))).findings;
     writeFileSync(
       path.join(folder, "FILE"),
       archiveCases.find((broken) => broken.name === name)?.archive ?? "",

@@ -1,7 +1,7 @@
 import { constants, gunzipSync } from "node:zlib";
 import { decodeTarHeader, tarBlockBytes } from "../container/tar-header.ts";
 import { archiveMemberNames } from "../contract.ts";
-import { isClosed, isTar, recognizeStart } from "./recognize.ts";
+import { isUnsupportedContainer, isTar, recognizeStart } from "./recognize.ts";
 
 /** How much of a file `detectFileKind` reads. */
 export const startBytes = 8 * 1024;
@@ -60,7 +60,10 @@ function detectNestedKind(bytes: Buffer, wrappers: number): FileKind {
   }
   const recognizedFault = recognizeStart(start);
   if (recognizedFault?.code === "REWRITTEN") return { kind: "damaged" };
-  return createOtherKind(recognizedFault?.message ?? unknown, isClosed(start) ? "closed" : "nothing");
+  return createOtherKind(
+    recognizedFault?.message ?? unknown,
+    isUnsupportedContainer(start) ? "closed" : "nothing",
+  );
 }
 
 function tryGunzip(start: Buffer): Buffer | null {

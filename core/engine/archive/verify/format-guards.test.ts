@@ -4,8 +4,8 @@ import { Readable } from "node:stream";
 import { crc32 } from "node:zlib";
 import { expect, it } from "vitest";
 import { Encoded, type MsgpackValue, writeArchive, writeState } from "#testing/data/archive-writer.ts";
-import { decodeRecord } from "../records/record-decoder.ts";
-import { verifyArchive } from "./verify-archive.ts";
+import { decodeStateRecord } from "../records/record-decoder.ts";
+import { verifySnapshotArchive } from "./verify-archive.ts";
 
 const bytesOf = (text: string) => Buffer.from(text, "latin1");
 const encoded = (text: string) => new Encoded(bytesOf(text));
@@ -13,7 +13,7 @@ const stateBytes = writeState().length;
 
 /** "good", or the code of the first finding. */
 async function resultOf(archive: Buffer): Promise<string | undefined> {
-  const { ok, findings } = await verifyArchive(Readable.from([archive]), {
+  const { ok, findings } = await verifySnapshotArchive(Readable.from([archive]), {
     limits: { recordValuesMax: 100 },
   });
   return ok ? "good" : findings[0]?.code;
@@ -102,7 +102,7 @@ it.each<[keyof typeof recordTypes, string, string, MsgpackValue]>([
 });
 
 it("a single key isn't decoded if it is truncated", () => {
-  expect(() => decodeRecord(bytesOf("\x02\x81\xa3Key\xa2a"))).toThrow("no value of its kind");
+  expect(() => decodeStateRecord(bytesOf("\x02\x81\xa3Key\xa2a"))).toThrow("no value of its kind");
 });
 
 it("a verification that is aborted after the last byte has no report", async () => {
@@ -111,5 +111,5 @@ it("a verification that is aborted after the last byte has no report", async () 
     yield writeArchive();
     stopping.abort(new Error("stopped"));
   }
-  await expect(verifyArchive(source(), { signal: stopping.signal })).rejects.toThrow("stopped");
+  await expect(verifySnapshotArchive(source(), { signal: stopping.signal })).rejects.toThrow("stopped");
 });

@@ -34,7 +34,7 @@ const unsupportedContainers: Beginnings = [
 ];
 
 /** Whether a file has a format that can hold a snapshot, but that Snapkeep doesn't open. */
-export const isClosed = (start: Buffer): boolean =>
+export const isUnsupportedContainer = (start: Buffer): boolean =>
   unsupportedContainers.some(([pattern]) => pattern.test(start.toString("hex", 0, 16)));
 
 const beginnings: Beginnings = [

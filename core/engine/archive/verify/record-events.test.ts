@@ -9,7 +9,7 @@ import {
   createArchiveVerifier,
   type RecordVisitor,
   type VerifyReport,
-  verifyArchive,
+  verifySnapshotArchive,
 } from "../index.ts";
 
 const archive = writeArchive({ records: recordSamples });
@@ -86,14 +86,14 @@ describe("a visitor", () => {
           yield piece;
         }
       }
-      await expect(verifyArchive(source(), { visitor })).rejects.toBe(thrown);
+      await expect(verifySnapshotArchive(source(), { visitor })).rejects.toBe(thrown);
       expect(piecesRead).toBeLessThan(long.length / (64 * 1024) / 2);
     }
   });
 
   it("changes nothing in the report", async () => {
     const { report } = await readPieces([archive]);
-    expect(await verifyArchive(slicesAsync(archive))).toEqual(report);
+    expect(await verifySnapshotArchive(slicesAsync(archive))).toEqual(report);
     expect((await readPieces([archive], false)).report).toEqual(report);
   });
 });

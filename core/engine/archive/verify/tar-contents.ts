@@ -4,7 +4,7 @@ import {
   type ArchiveLimits,
   type ArchiveMemberName,
   archiveMemberNames,
-  type RecordCounts,
+  type RecordTypeCounts,
   type VerifyReport,
 } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
@@ -35,7 +35,7 @@ export type TarContents = {
   readonly position: () => string;
 };
 
-const noRecords: RecordCounts = { total: 0, byType: [], headerBytes: 0 };
+const noRecords: RecordTypeCounts = { total: 0, byType: [], headerBytes: 0 };
 
 /** Verifies the decompressed part of an archive: the tar, its three members, and the records of state.bin. */
 export function createTarContents(

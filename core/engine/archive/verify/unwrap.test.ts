@@ -5,8 +5,8 @@ import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { writeArchive, writeTar } from "#testing/data/archive-writer.ts";
 import { detectFileKind } from "./file-kind.ts";
-import { unwrap } from "./unwrap.ts";
-import { verifyArchive } from "./verify-archive.ts";
+import { unwrapArchives } from "./unwrap.ts";
+import { verifySnapshotArchive } from "./verify-archive.ts";
 
 const archive = writeArchive();
 const text = Buffer.from("GET /healthz 200\n");
@@ -43,8 +43,8 @@ async function snapshotsIn(file: Buffer): Promise<string[]> {
     file.subarray(at * 700, at * 700 + 700),
   );
   const names: string[] = [];
-  for await (const { name, found, content } of unwrap(Readable.from(pieces)))
-    if (found.kind === "archive" && (await verifyArchive(Readable.from([await buffer(content)]))).ok)
+  for await (const { name, found, content } of unwrapArchives(Readable.from(pieces)))
+    if (found.kind === "archive" && (await verifySnapshotArchive(Readable.from([await buffer(content)]))).ok)
       names.push(name);
   return names;
 }
@@ -80,6 +80,6 @@ it.each<[string, Buffer, string[]]>([
   ["a folder", writeTar({ members: () => [{ name: "day/", content: Buffer.alloc(0), typeflag: "5" }] }), []],
 ])("unwrapping tells what is inside of %s", async (_, file, kinds) => {
   const seen: string[] = [];
-  for await (const { found } of unwrap(Readable.from([file]))) seen.push(found.kind);
+  for await (const { found } of unwrapArchives(Readable.from([file]))) seen.push(found.kind);
   expect(seen).toEqual(kinds);
 });

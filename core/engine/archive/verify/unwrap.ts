@@ -21,7 +21,7 @@ export type Unwrapped = { name: string; found: FileKind; content: AsyncIterable<
  * gets it back. Read a file's content before asking for the next one, or not at all.
  * @throws ArchiveFormatError, or an error of zlib, if a wrapper is damaged.
  */
-export async function* unwrap(
+export async function* unwrapArchives(
   source: AsyncIterable<Buffer>,
   name = "",
   wrappers = wrappersMax,
@@ -32,17 +32,17 @@ export async function* unwrap(
   const content = reader.take(Number.POSITIVE_INFINITY);
   if (isTar(start) && isSnapshotTar(start))
     yield { name, found: { kind: "archive" }, content: pipeThrough(createGzip, content) };
-  else if (wrappers === 0 || !mayWrap(fileKind)) yield { name, found: fileKind, content };
+  else if (wrappers === 0 || !mayContainArchive(fileKind)) yield { name, found: fileKind, content };
   else if (!isGzip(start)) yield* unwrapTarMembers(reader, name, wrappers - 1);
   else {
     const inner = createReader(pipeThrough(createGunzip, content));
-    yield* unwrap(inner.take(Number.POSITIVE_INFINITY), name, wrappers - 1);
+    yield* unwrapArchives(inner.take(Number.POSITIVE_INFINITY), name, wrappers - 1);
     await inner.skip(Number.POSITIVE_INFINITY);
   }
 }
 
 /** Whether `unwrapArchives` looks inside. The snapshot in a tar file can come long after its first bytes. */
-export const mayWrap = (fileKind: FileKind): boolean =>
+export const mayContainArchive = (fileKind: FileKind): boolean =>
   fileKind.kind === "wrapped" || (fileKind.kind === "other" && fileKind.inside === "tar");
 
 async function* unwrapTarMembers(reader: Reader, outer: string, wrappers: number): AsyncGenerator<Unwrapped> {
@@ -55,7 +55,7 @@ async function* unwrapTarMembers(reader: Reader, outer: string, wrappers: number
     const { name, bytes, kind } = decodeTarHeader(block, offset);
     await reader.skip(tarBlockBytes);
     if (kind === "file")
-      yield* unwrap(reader.take(bytes), outer === "" ? name : `${outer}/${name}`, wrappers);
+      yield* unwrapArchives(reader.take(bytes), outer === "" ? name : `${outer}/${name}`, wrappers);
     await reader.skip(offset + tarBlockBytes * (1 + Math.ceil(bytes / tarBlockBytes)) - reader.offset());
   }
 }

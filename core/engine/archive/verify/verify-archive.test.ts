@@ -4,7 +4,7 @@ import { PassThrough, Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { waitingBytesMax } from "../container/gzip-reader.ts";
-import { createArchiveVerifier, verifyArchive } from "../index.ts";
+import { createArchiveVerifier, verifySnapshotArchive } from "../index.ts";
 
 /** Bytes that deflate cannot make smaller. */
 const bigArchive = writeArchive({
@@ -76,25 +76,25 @@ describe("createArchiveVerifier", () => {
 describe("verifyArchive", () => {
   it("reads a stream and any other source of chunks", async () => {
     const pieces = inPieces(writeArchive(), 100);
-    expect((await verifyArchive(Readable.from(pieces, { objectMode: false }))).ok).toBe(true);
+    expect((await verifySnapshotArchive(Readable.from(pieces, { objectMode: false }))).ok).toBe(true);
     async function* chunks() {
       yield* pieces;
     }
-    expect((await verifyArchive(chunks())).ok).toBe(true);
+    expect((await verifySnapshotArchive(chunks())).ok).toBe(true);
   });
 
   it("rejects with the source's own error", async () => {
     const source = new PassThrough();
     source.write(writeArchive().subarray(0, 100));
     setImmediate(() => source.destroy(new Error("EIO: the disk is gone")));
-    await expect(verifyArchive(source)).rejects.toThrow("EIO: the disk is gone");
+    await expect(verifySnapshotArchive(source)).rejects.toThrow("EIO: the disk is gone");
   });
 
   it("ends a stream that hangs when the signal aborts, with the signal's reason", async () => {
     const source = new PassThrough();
     source.write(writeArchive().subarray(0, 100));
     const controller = new AbortController();
-    const verified = verifyArchive(source, { signal: controller.signal });
+    const verified = verifySnapshotArchive(source, { signal: controller.signal });
     setImmediate(() => controller.abort(new Error("The user has left.")));
     await expect(verified).rejects.toThrow("The user has left.");
     if (!source.closed) {
@@ -105,6 +105,8 @@ describe("verifyArchive", () => {
 
   it("does not begin when the signal has aborted before", async () => {
     const signal = AbortSignal.abort(new Error("Too late."));
-    await expect(verifyArchive(Readable.from([writeArchive()]), { signal })).rejects.toThrow("Too late.");
+    await expect(verifySnapshotArchive(Readable.from([writeArchive()]), { signal })).rejects.toThrow(
+      "Too late.",
+    );
   });
 });

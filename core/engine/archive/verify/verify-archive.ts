@@ -9,7 +9,7 @@ type VerifyArchiveOptions = ArchiveVerifierOptions & { readonly signal?: AbortSi
  * the source's error), if the visitor throws (with its error) or if `signal` aborts (with its reason). A stream is
  * always destroyed. For other iterables, the signal is checked between chunks.
  */
-export async function verifyArchive(
+export async function verifySnapshotArchive(
   source: Readable | AsyncIterable<Uint8Array>,
   { signal, ...options }: VerifyArchiveOptions = {},
 ): Promise<VerifyReport> {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatDatabaseAddress, parseAddress, withRenewedLogin } from "./address.ts";
+import { formatDatabaseAddress, parsePostgresqlUrl, withRenewedLogin } from "./address.ts";
 import { describeIgnoredParameters } from "./parameters.ts";
 
 it.each([
@@ -18,7 +18,7 @@ it.each([
   ["100%", "100%"],
   ["a b+c%C3%A4", "a b+cä"],
 ])("the password %s is %s", (written, password) =>
-  expect(parseAddress(`postgresql://me:${written}@db/sk`)).toMatchObject({ user: "me", password }),
+  expect(parsePostgresqlUrl(`postgresql://me:${written}@db/sk`)).toMatchObject({ user: "me", password }),
 );
 
 it.each([
@@ -30,16 +30,18 @@ it.each([
   ["u:secret/sk", "a port must be a number from 1 to 65535"],
   ["a,b,c/sk?port=1,2", "it has 2 ports, but 3 hosts"],
 ])("%s is refused without showing the password", (rest, why) =>
-  expect(() => parseAddress(`postgresql://${rest}`)).toThrow(`The URL of the database is invalid: ${why}.`),
+  expect(() => parsePostgresqlUrl(`postgresql://${rest}`)).toThrow(
+    `The URL of the database is invalid: ${why}.`,
+  ),
 );
 
 it("takes what the URL doesn't have from libpq's variables", () => {
   const env = { PGHOST: "db", PGPORT: "6432", PGSSLMODE: "verify-full" };
-  expect(parseAddress("postgresql:///sk", env)).toMatchObject({
+  expect(parsePostgresqlUrl("postgresql:///sk", env)).toMatchObject({
     servers: [{ host: "db", port: 6432 }],
     parameters: { sslmode: "verify-full" },
   });
-  expect(parseAddress("postgresql://other:1/sk?sslmode=disable", env)).toMatchObject({
+  expect(parsePostgresqlUrl("postgresql://other:1/sk?sslmode=disable", env)).toMatchObject({
     servers: [{ host: "other", port: 1 }],
     parameters: { sslmode: "disable" },
   });
@@ -50,7 +52,9 @@ it.each([
   ["no-verify", undefined],
   ["verify-full", "verify-full"],
 ])("PGSSLMODE=%s doesn't weaken a URL that names a CA", (PGSSLMODE, sslmode) =>
-  expect(parseAddress("postgresql://db/sk?sslrootcert=ca", { PGSSLMODE }).parameters.sslmode).toBe(sslmode),
+  expect(parsePostgresqlUrl("postgresql://db/sk?sslrootcert=ca", { PGSSLMODE }).parameters.sslmode).toBe(
+    sslmode,
+  ),
 );
 
 it.each([
@@ -70,5 +74,5 @@ it.each([
   ["postgresql://b:new@db/other", "old"],
   ["postgresql://b:ne", "old"],
 ])("after the renewal to %s, the password is the %s one", (url, password) =>
-  expect(withRenewedLogin(parseAddress("postgresql://a:old@db/sk"), url).password).toBe(password),
+  expect(withRenewedLogin(parsePostgresqlUrl("postgresql://a:old@db/sk"), url).password).toBe(password),
 );

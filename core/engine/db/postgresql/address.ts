@@ -3,10 +3,10 @@ import { isDeepStrictEqual } from "node:util";
 import { AppError } from "#core/kernel/errors.ts";
 
 /** A host that starts with a slash is the folder of a socket. */
-export type Server = { host: string; port: number };
+export type PostgresqlServer = { host: string; port: number };
 
-export type Address = {
-  servers: Server[];
+export type PostgresqlAddress = {
+  servers: PostgresqlServer[];
   /** Undefined: the driver uses `PGUSER`, `PGPASSWORD` and `PGDATABASE`, or its defaults. */
   user: string | undefined;
   password: string | undefined;
@@ -36,7 +36,10 @@ const decodePercentEscapes = (text: string): string =>
  * @param env the variables that libpq uses for parts that the URL doesn't have
  * @throws AppError `invalid_input`, which never contains the password
  */
-export function parseAddress(url: string, env: Record<string, string | undefined> = process.env): Address {
+export function parsePostgresqlUrl(
+  url: string,
+  env: Record<string, string | undefined> = process.env,
+): PostgresqlAddress {
   const [, authority, rest = ""] = /^postgres(?:ql)?:\/\/([^/?#]*)(.*)$/is.exec(url) ?? [];
   if (authority === undefined) throw createInvalidUrlError("it must start with postgresql://");
   assertEscaped(authority, rest);
@@ -60,7 +63,7 @@ export function parseAddress(url: string, env: Record<string, string | undefined
 
 /** In earlier versions, a URL with the file of a certificate was verified, whatever `PGSSLMODE` said. */
 function chooseDefaultSslMode(
-  { ssl, sslrootcert, sslcert }: Address["parameters"],
+  { ssl, sslrootcert, sslcert }: PostgresqlAddress["parameters"],
   mode: string | undefined,
 ) {
   const namesFile = sslrootcert !== undefined || sslcert !== undefined;
@@ -71,7 +74,7 @@ function chooseDefaultSslMode(
  * `PGSSLROOTCERT` may be set for other programs, so it never turns TLS on, and a missing file is no error.
  * @param mode the value of `sslmode` or `ssl`
  */
-function chooseDefaultCa(mode = "", sslrootcert = ""): Address["parameters"] {
+function chooseDefaultCa(mode = "", sslrootcert = ""): PostgresqlAddress["parameters"] {
   const requiresTls = /^(?:require|verify.*|true|1)$/.test(mode);
   return requiresTls && (sslrootcert === "system" || existsSync(sslrootcert)) ? { sslrootcert } : {};
 }
@@ -87,7 +90,11 @@ function assertEscaped(authority: string, rest: string): void {
   );
 }
 
-function parseServers(text: string, parameters: Address["parameters"], env: Address["parameters"]): Server[] {
+function parseServers(
+  text: string,
+  parameters: PostgresqlAddress["parameters"],
+  env: PostgresqlAddress["parameters"],
+): PostgresqlServer[] {
   const serversInUrl = text.split(",").map((serverText) => {
     const [, bracketed, plain = "", port = ""] = /^(?:\[(.*)\]|([^:]*))(?::(.*))?$/s.exec(serverText) ?? [];
     return { host: decodePercentEscapes(bracketed ?? plain), port };
@@ -106,9 +113,9 @@ function parseServers(text: string, parameters: Address["parameters"], env: Addr
 }
 
 /** Takes the user and the password from a renewed URL of the same database. A running Snapkeep never changes that. */
-export function withRenewedLogin(address: Address, url: string): Address {
+export function withRenewedLogin(address: PostgresqlAddress, url: string): PostgresqlAddress {
   try {
-    const { servers, database, user, password } = parseAddress(url);
+    const { servers, database, user, password } = parsePostgresqlUrl(url);
     // Without a name, PostgreSQL uses the database that is named like the user.
     const isSame =
       isDeepStrictEqual(servers, address.servers) &&
@@ -119,13 +126,13 @@ export function withRenewedLogin(address: Address, url: string): Address {
   }
 }
 
-export const isSocket = ({ host }: Server): boolean => host.startsWith("/");
+export const isSocket = ({ host }: PostgresqlServer): boolean => host.startsWith("/");
 
-export const formatHostAndPort = ({ host, port }: Server): string =>
+export const formatHostAndPort = ({ host, port }: PostgresqlServer): string =>
   `${host.includes(":") ? `[${host}]` : host}:${port}`;
 
 /** The address of a database without the password, for messages. */
 export function formatDatabaseAddress(url: string): string {
-  const { servers, database = "" } = parseAddress(url);
+  const { servers, database = "" } = parsePostgresqlUrl(url);
   return `${servers.map(formatHostAndPort).join(",")}/${database}`;
 }

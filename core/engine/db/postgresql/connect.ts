@@ -1,18 +1,24 @@
-import { readTlsFault } from "#core/kernel/tls-faults.ts";
-import { formatHostAndPort, isSocket, parseAddress, type Server, withRenewedLogin } from "./address.ts";
-import { type Connection, openConnection } from "./connection.ts";
+import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
+import {
+  formatHostAndPort,
+  isSocket,
+  parsePostgresqlUrl,
+  type PostgresqlServer,
+  withRenewedLogin,
+} from "./address.ts";
+import { type PostgresqlConnection, openConnection } from "./connection.ts";
 import {
   createPostgresqlError,
   getPostgresqlErrorCode,
-  noTls,
-  readFault,
+  noTlsMessage,
+  diagnosePostgresqlFault,
   readOnlyCode,
   toDatabaseConnectionError,
 } from "./faults.ts";
 import { planTlsAttempts } from "./tls-attempts.ts";
 
 /** A database, and the servers whose certificates have passed the full check before, as `host:port`. */
-export type Source = {
+export type PostgresqlSource = {
   url: string;
   /** The URL as its file has it now. New connections use its user and password. */
   renewedUrl?: (() => string | undefined) | undefined;
@@ -30,7 +36,9 @@ export const longStatementMs = 3_600_000;
 const isAboutTls = (error: unknown): boolean =>
   getPostgresqlErrorCode(error) === "28000" ||
   (error instanceof Error &&
-    (error.message === noTls || /SSL required/.test(error.message) || readTlsFault(error) !== null));
+    (error.message === noTlsMessage ||
+      /SSL required/.test(error.message) ||
+      diagnoseTlsFault(error) !== null));
 
 /**
  * @returns a function that connects to the first server of the URL that accepts writes. It starts with the one that did
@@ -38,17 +46,17 @@ const isAboutTls = (error: unknown): boolean =>
  * @throws AppError `invalid_input` for an invalid URL
  */
 export function createConnect(
-  { url, renewedUrl, verified, keepsTables = false }: Source,
+  { url, renewedUrl, verified, keepsTables = false }: PostgresqlSource,
   limitMs = statementMs,
-): () => Promise<Connection> {
-  let address = parseAddress(url);
+): () => Promise<PostgresqlConnection> {
+  let address = parsePostgresqlUrl(url);
   const { parameters } = address;
   let { servers } = address;
   // Commands that only read can use a single read-only server.
   const mustWrite =
     servers.length > 1 || /^(?:read-write|primary)$/.test(parameters.target_session_attrs ?? "");
 
-  async function connectTo(server: Server): Promise<Connection> {
+  async function connectTo(server: PostgresqlServer): Promise<PostgresqlConnection> {
     const name = formatHostAndPort(server);
     const attempts = isSocket(server)
       ? [false as const]
@@ -64,7 +72,7 @@ export function createConnect(
         if (!isAboutTls(error)) throw error;
       }
     }
-    throw errors.find((error) => !(error instanceof Error && error.message === noTls)) ?? errors[0];
+    throw errors.find((error) => !(error instanceof Error && error.message === noTlsMessage)) ?? errors[0];
   }
 
   return async () => {
@@ -85,17 +93,17 @@ export function createConnect(
     }
     // A replica is no fault while the primary is unreachable, but a wrong password is.
     const others = errors.filter((error) => getPostgresqlErrorCode(error) !== readOnlyCode);
-    throw others.find((error) => readFault(error).isLasting) ?? others[0] ?? errors[0];
+    throw others.find((error) => diagnosePostgresqlFault(error).isLasting) ?? others[0] ?? errors[0];
   };
 }
 
 /** Runs `work` on a connection of its own. What it doesn't commit is rolled back. @throws AppError with advice */
 export async function withConnection<T>(
-  source: Source,
-  work: (connection: Connection) => Promise<T>,
+  source: PostgresqlSource,
+  work: (connection: PostgresqlConnection) => Promise<T>,
   limitMs = statementMs,
 ): Promise<T> {
-  let connection: Connection | null = null;
+  let connection: PostgresqlConnection | null = null;
   try {
     connection = await createConnect(source, limitMs)();
     return await work(connection);

@@ -1,12 +1,12 @@
 import { checkServerIdentity, TLSSocket } from "node:tls";
 import type { ClientConfig, QueryConfig, QueryResult, QueryResultRow } from "pg";
-import type { Address, Server } from "./address.ts";
+import type { PostgresqlAddress, PostgresqlServer } from "./address.ts";
 import { createPostgresqlError, noSchemaCode, pooledSchemaCode, quoteIdentifier } from "./faults.ts";
 import { loadDriver } from "./load-driver.ts";
 import { driverParameters } from "./parameters.ts";
 import type { TlsAttempt } from "./tls-attempts.ts";
 
-export type Connection = {
+export type PostgresqlConnection = {
   /** @throws after the limit, and closes the connection. The database may have executed the statement. */
   query<Row extends QueryResultRow = QueryResultRow>(
     statement: string | QueryConfig,
@@ -28,9 +28,13 @@ const closeMs = 1_000;
 
 /** @param options.limitMs for each statement. The server's own limit can't end one on a connection that went silent. */
 export async function openConnection(
-  { user, password, database, parameters }: Address,
-  { server, ssl, ...options }: { server: Server; ssl: TlsAttempt; limitMs: number; keepsTables: boolean },
-): Promise<Connection> {
+  { user, password, database, parameters }: PostgresqlAddress,
+  {
+    server,
+    ssl,
+    ...options
+  }: { server: PostgresqlServer; ssl: TlsAttempt; limitMs: number; keepsTables: boolean },
+): Promise<PostgresqlConnection> {
   const { Client } = await loadDriver();
   const connectMs =
     1_000 * (Number(parameters.connect_timeout) > 0 ? Number(parameters.connect_timeout) : defaultConnectS);
@@ -57,7 +61,7 @@ export async function openConnection(
   client.on("error", close);
 
   const createTimedQuery =
-    (ms: number): Connection["query"] =>
+    (ms: number): PostgresqlConnection["query"] =>
     async (statement, values) => {
       let isOver = false;
       // A response that arrived while this process was busy is read first.
@@ -92,7 +96,7 @@ export async function openConnection(
   }
 }
 
-function classifyProtection(stream: unknown, { host }: Server): Connection["protection"] {
+function classifyProtection(stream: unknown, { host }: PostgresqlServer): PostgresqlConnection["protection"] {
   if (!(stream instanceof TLSSocket)) return host.startsWith("/") ? "socket" : "none";
   const isValid = stream.authorized && checkServerIdentity(host, stream.getPeerCertificate()) === undefined;
   return isValid ? "verified" : "encrypted";

@@ -1,6 +1,6 @@
 import type { QueryResultRow } from "pg";
 
-export type Contents = {
+export type PostgresqlContents = {
   /** `partial`: a dump is being restored, or its restore was interrupted. */
   state: "empty" | "partial" | "whole";
   /** Whether `pg_restore` is connected to the database, possibly for another program. */
@@ -16,9 +16,9 @@ SELECT CASE WHEN to_regclass('"AuditHead"') IS NULL AND to_regclass('"AuditEntry
     AS "isRestoring"`;
 
 /** Whether a database has Snapkeep's tables. It writes and locks nothing. */
-export async function readContents(
+export async function readPostgresqlContents(
   query: <Row extends QueryResultRow>(text: string) => Promise<Row[]>,
-): Promise<Contents> {
-  const [contents = { state: "partial", isRestoring: false }] = await query<Contents>(readState);
+): Promise<PostgresqlContents> {
+  const [contents = { state: "partial", isRestoring: false }] = await query<PostgresqlContents>(readState);
   return contents;
 }

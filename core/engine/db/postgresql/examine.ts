@@ -1,13 +1,13 @@
-import { formatDatabaseAddress, parseAddress } from "./address.ts";
-import { type Source, withConnection } from "./connect.ts";
-import type { Connection } from "./connection.ts";
-import { type Contents, readContents } from "./contents.ts";
+import { formatDatabaseAddress, parsePostgresqlUrl } from "./address.ts";
+import { type PostgresqlSource, withConnection } from "./connect.ts";
+import type { PostgresqlConnection } from "./connection.ts";
+import { type PostgresqlContents, readPostgresqlContents } from "./contents.ts";
 import { createPostgresqlError, deniedCode, readOnlyCode } from "./faults.ts";
 import { assertServer } from "./migrations.ts";
 
-export type Examined = Pick<Connection, "schema" | "protection"> & {
+export type PostgresqlExamination = Pick<PostgresqlConnection, "schema" | "protection"> & {
   address: string;
-  state: Contents["state"];
+  state: PostgresqlContents["state"];
   /** Whether the tables are in another schema than the one of the URL. */
   ignoresSchema: boolean;
 };
@@ -16,17 +16,17 @@ export type Examined = Pick<Connection, "schema" | "protection"> & {
  * Checks whether a server could use a database. It changes nothing there.
  * @throws AppError with the cause and what to do
  */
-export const examinePostgresql = (source: Source): Promise<Examined> =>
+export const examinePostgresql = (source: PostgresqlSource): Promise<PostgresqlExamination> =>
   withConnection(source, async ({ query, schema, protection, isReadOnly }) => {
     const address = formatDatabaseAddress(source.url);
     await assertServer({ query }, address);
     if (isReadOnly) throw createPostgresqlError(readOnlyCode);
-    const { state } = await readContents(async (text) => (await query(text)).rows as never);
+    const { state } = await readPostgresqlContents(async (text) => (await query(text)).rows as never);
     if (state === "whole") await query(`EXPLAIN UPDATE "Lease" SET "holder" = "holder"`);
     if (state === "empty") {
       const { rows } = await query(`SELECT has_schema_privilege($1, 'CREATE') AS "may"`, [schema]);
       if (rows[0]?.may !== true) throw createPostgresqlError(deniedCode);
     }
-    const ignoresSchema = (parseAddress(source.url).parameters.schema ?? schema) !== schema;
+    const ignoresSchema = (parsePostgresqlUrl(source.url).parameters.schema ?? schema) !== schema;
     return { address, schema, protection, state, ignoresSchema };
   });

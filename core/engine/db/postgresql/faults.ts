@@ -1,12 +1,12 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, findInnermostFault } from "#core/kernel/network-faults.ts";
-import { readTlsFault } from "#core/kernel/tls-faults.ts";
-import { formatDatabaseAddress, parseAddress } from "./address.ts";
+import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
+import { formatDatabaseAddress, parsePostgresqlUrl } from "./address.ts";
 
 /** Quoted for SQL. */
 type Names = { user: string; database: string; schema: string };
 
-export type Fault = {
+export type PostgresqlFault = {
   /** A clause without names, for clients that aren't signed in. */
   cause: string;
   /** Whether it stays until an administrator acts. */
@@ -15,12 +15,12 @@ export type Fault = {
 };
 
 const setting = "SNAPKEEP_DATABASE_URL";
-const createLastingFault = (cause: string, advice: (names: Names) => string): Fault => ({
+const createLastingFault = (cause: string, advice: (names: Names) => string): PostgresqlFault => ({
   cause,
   isLasting: true,
   advice,
 });
-const createTemporaryFault = (cause: string, advice: string): Fault => ({
+const createTemporaryFault = (cause: string, advice: string): PostgresqlFault => ({
   cause,
   isLasting: false,
   advice: () => advice,
@@ -31,7 +31,7 @@ export const noTableCode = "42P01";
 export const deniedCode = "42501";
 export const noSchemaCode = "3F000";
 export const pooledSchemaCode = "pooled schema";
-export const noTls = "The server does not support SSL connections";
+export const noTlsMessage = "The server does not support SSL connections";
 
 const describeSchemaGrant = ({ user, database, schema }: Names) =>
   `As its owner, run in ${database}: CREATE SCHEMA IF NOT EXISTS ${schema}; GRANT ALL ON SCHEMA ${schema} TO ${user};`;
@@ -39,7 +39,7 @@ const checkPassword = () => `Check the user and the password in ${setting}.`;
 const checkRunning = `Check that PostgreSQL is running, and its address in ${setting}.`;
 
 /** By the code of PostgreSQL or Node. */
-const byCode: Record<string, Fault> = {
+const byCode: Record<string, PostgresqlFault> = {
   "28P01": createLastingFault("the user or the password is wrong", checkPassword),
   "28000": createLastingFault(
     "the server refuses the user",
@@ -74,7 +74,7 @@ const byCode: Record<string, Fault> = {
 };
 
 /** Errors without a code, or whose code has several causes. The first match counts. */
-const byText: [RegExp, Fault][] = [
+const byText: [RegExp, PostgresqlFault][] = [
   [
     /^permission denied for database/,
     createLastingFault(
@@ -105,7 +105,7 @@ const byText: [RegExp, Fault][] = [
     createLastingFault("the user or the password is wrong", checkPassword),
   ],
   [
-    new RegExp(noTls),
+    new RegExp(noTlsMessage),
     createLastingFault(
       "the server offers no TLS",
       () => `Turn on ssl there, or set sslmode=disable in ${setting}.`,
@@ -120,8 +120,8 @@ const byText: [RegExp, Fault][] = [
 
 const caAdvice = `Add the file of its CA to ${setting}: sslrootcert=/path/to/ca.pem, or sslrootcert=system for the CAs of the Snapkeep host.`;
 
-function toTlsFault(error: unknown): Fault | null {
-  const tls = readTlsFault(findInnermostFault(error));
+function toTlsFault(error: unknown): PostgresqlFault | null {
+  const tls = diagnoseTlsFault(findInnermostFault(error));
   if (tls === null) return null;
   if (tls.problem === "other_name")
     return createLastingFault(
@@ -140,7 +140,7 @@ export const getPostgresqlErrorCode = (error: unknown): string =>
 export const createPostgresqlError = (code: string): Error =>
   Object.assign(new Error(byCode[code]?.cause), { code });
 
-export function readFault(error: unknown): Fault {
+export function diagnosePostgresqlFault(error: unknown): PostgresqlFault {
   if (isAppError(error)) return { cause: "a file that its URL names can't be used", isLasting: true };
   const message = error instanceof Error ? error.message : "";
   const explanation =
@@ -154,11 +154,11 @@ export function readFault(error: unknown): Fault {
 
 /** Whether waiting is useless. During a failover, a server can be read-only for a while. */
 export const needsAdministrator = (error: unknown): boolean =>
-  readFault(error).isLasting && getPostgresqlErrorCode(error) !== readOnlyCode;
+  diagnosePostgresqlFault(error).isLasting && getPostgresqlErrorCode(error) !== readOnlyCode;
 
 /** For pages and `/readyz`. */
 export const describeDatabaseFaultPublicly = (error: unknown): string =>
-  `Can't use the database: ${readFault(error).cause}.`;
+  `Can't use the database: ${diagnosePostgresqlFault(error).cause}.`;
 
 export const quoteIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
@@ -169,10 +169,10 @@ export function toDatabaseConnectionError(url: string, cause: unknown): AppError
     user = process.env.PGUSER ?? process.env.USER ?? "snapkeep",
     database,
     parameters,
-  } = parseAddress(url);
+  } = parsePostgresqlUrl(url);
   const schema =
     /^permission denied for schema (.+)/.exec(describeNetworkFault(cause))?.[1] ?? parameters.schema;
-  const advice = readFault(cause).advice?.({
+  const advice = diagnosePostgresqlFault(cause).advice?.({
     user: quoteIdentifier(user),
     database: quoteIdentifier(database ?? process.env.PGDATABASE ?? user),
     schema: quoteIdentifier(schema ?? "public"),
@@ -180,7 +180,7 @@ export function toDatabaseConnectionError(url: string, cause: unknown): AppError
   const isFromServer = cause instanceof Error && "severity" in cause;
   const reason = isFromServer
     ? cause.message
-    : (readTlsFault(findInnermostFault(cause))?.what ?? readFault(cause).cause);
+    : (diagnoseTlsFault(findInnermostFault(cause))?.what ?? diagnosePostgresqlFault(cause).cause);
   return new AppError({
     code: "storage_failed",
     userMessage: `Can't use the database ${formatDatabaseAddress(url)}: ${reason}.${advice === undefined ? "" : ` ${advice}`}`,

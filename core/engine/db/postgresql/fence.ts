@@ -4,13 +4,17 @@ import { sanitizeNullsInQueries } from "./without-null.ts";
 
 type Factory = InstanceType<typeof PrismaPg>;
 type Transaction = Awaited<ReturnType<Awaited<ReturnType<Factory["connect"]>>["startTransaction"]>>;
-export type Holding = Pick<Lease, "holder" | "era" | "persist" | "begin" | "giveUp">;
+export type WriterLease = Pick<
+  Lease,
+  "holder" | "getConnectionEra" | "runAcrossOutages" | "beginTransaction" | "giveUp"
+>;
 
 /** If a host disappears during a transaction, the next instance must not wait for it. */
 const limitIdle = `set_config('idle_in_transaction_session_timeout', '40000', true)`;
 
-export const replacedWords = "Another Snapkeep instance has taken over.";
-export const divergedWords = "The database has lost changes, or has saved one that it reported as failed.";
+export const takenOverText = "Another Snapkeep instance has taken over.";
+export const databaseDivergedText =
+  "The database has lost changes, or has saved one that it reported as failed.";
 
 const lockForCommand = `SELECT '', ${limitIdle} FROM (SELECT 1 FROM "Lease" WHERE "name" = 'active' FOR UPDATE) AS "active"`;
 /** The fence never expires, so its time counts the transactions of instances, a millisecond for each. */
@@ -23,7 +27,7 @@ RETURNING (extract(epoch FROM "expiresAt") * 1000)::bigint::text, ${limitIdle}`;
  * change between reading and writing in a transaction.
  * @param lease of the instance that must be active; null: a command, which may always write
  */
-export function addWriterLock(factory: Factory, lease: Holding | null): Factory {
+export function addWriterLock(factory: Factory, lease: WriterLease | null): Factory {
   const connect = factory.connect.bind(factory);
   const lock =
     lease === null
@@ -46,9 +50,9 @@ export function addWriterLock(factory: Factory, lease: Holding | null): Factory 
         throw error;
       }
     }
-    adapter.startTransaction = () => lease?.begin(start) ?? start();
+    adapter.startTransaction = () => lease?.beginTransaction(start) ?? start();
     // Outside a transaction, there are only reads.
-    adapter.queryRaw = (query) => lease?.persist(() => queryRaw(query)) ?? queryRaw(query);
+    adapter.queryRaw = (query) => lease?.runAcrossOutages(() => queryRaw(query)) ?? queryRaw(query);
     return adapter;
   };
   return factory;
@@ -60,7 +64,7 @@ async function lockFenceRow(transaction: Transaction, holder: string | null): Pr
       ? { sql: lockForCommand, args: [], argTypes: [] }
       : { sql: lockAndCount, args: [holder], argTypes: [{ scalarType: "string", arity: "scalar" }] },
   );
-  if (rows.length === 0) throw new Error(replacedWords);
+  if (rows.length === 0) throw new Error(takenOverText);
   return Number(rows[0]?.[0]);
 }
 
@@ -69,14 +73,14 @@ async function lockFenceRow(transaction: Transaction, holder: string | null): Pr
  * or a restored dump can lose some, and a commit can succeed without a response. Rows would then stay in progress for
  * ever. A start ends them.
  */
-function createCountingLock(lease: Holding) {
+function createCountingLock(lease: WriterLease) {
   let confirmed: Promise<number | null> = Promise.resolve(null);
 
   return async (transaction: Transaction): Promise<void> => {
     const count = await lockFenceRow(transaction, lease.holder);
     if (((await confirmed) ?? count - 1) !== count - 1) {
-      lease.giveUp(divergedWords);
-      throw new Error(divergedWords);
+      lease.giveUp(databaseDivergedText);
+      throw new Error(databaseDivergedText);
     }
     // After a failed statement, COMMIT rolls back without an error.
     let hasFailed = false;

@@ -1,8 +1,8 @@
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Connection } from "./connection.ts";
+import type { PostgresqlConnection } from "./connection.ts";
 import { hashedNull } from "./hashed-null.ts";
-import { withoutNull } from "./without-null.ts";
+import { replaceNullCharacters } from "./without-null.ts";
 
 const batchRows = 1_000;
 /** PostgreSQL has its own rows in these. The audit log fills its search table. */
@@ -14,7 +14,7 @@ type Table = { name: string; columns: Map<string, string> };
 type Row = Record<string, unknown>;
 
 /** Whether the database contains data of Snapkeep. */
-export async function hasRecords(client: Connection): Promise<boolean> {
+export async function hasSnapkeepData(client: PostgresqlConnection): Promise<boolean> {
   const { rows } = await client.query(
     `SELECT EXISTS (SELECT 1 FROM "AuditEntry") OR EXISTS (SELECT 1 FROM "Setting") OR EXISTS (SELECT 1 FROM "Snapshot") AS "found"`,
   );
@@ -26,7 +26,10 @@ export async function hasRecords(client: Connection): Promise<boolean> {
  * @returns the number of rows by table, counted on both sides.
  * @throws AppError `conflict` if a row can't be stored, or if the numbers differ.
  */
-export async function fillFrom(file: string, client: Connection): Promise<Record<string, number>> {
+export async function copyRowsFromSqlite(
+  file: string,
+  client: PostgresqlConnection,
+): Promise<Record<string, number>> {
   const source = new Sqlite(file, { readonly: true, fileMustExist: true });
   source.defaultSafeIntegers(true);
   const counts: Record<string, number> = {};
@@ -51,7 +54,7 @@ export async function fillFrom(file: string, client: Connection): Promise<Record
 }
 
 /** Tables with the types of their columns. Tables with references to others come last. */
-async function listTables(client: Connection): Promise<Table[]> {
+async function listTables(client: PostgresqlConnection): Promise<Table[]> {
   const { rows } = await client.query<{ table: string; column: string; type: string; refers: boolean }>(
     `SELECT "c".table_name AS "table", column_name AS "column", data_type AS "type",
         EXISTS (SELECT 1 FROM pg_constraint WHERE contype = 'f' AND conrelid = format('%I', "c".table_name)::regclass) AS "refers"
@@ -71,7 +74,7 @@ async function listTables(client: Connection): Promise<Table[]> {
 
 async function copyTable(
   source: Sqlite.Database,
-  client: Connection,
+  client: PostgresqlConnection,
   { name, columns }: Table,
 ): Promise<void> {
   const list = [...columns.keys()].map((column) => `"${column}"`).join(", ");
@@ -96,14 +99,14 @@ async function copyTable(
 
 /** SQLite has numbers for flags, and for times that old versions wrote. */
 function toPostgresql(value: unknown, type: string): unknown {
-  if (typeof value === "string") return withoutNull(value);
+  if (typeof value === "string") return replaceNullCharacters(value);
   if (typeof value !== "bigint") return value;
   if (type === "boolean") return value !== 0n;
   return type.startsWith("timestamp") ? new Date(Number(value)).toISOString() : value.toString();
 }
 
 /** Sets the sequences of numbered columns to the highest number. */
-async function resetSequences(client: Connection): Promise<void> {
+async function resetSequences(client: PostgresqlConnection): Promise<void> {
   const { rows } = await client.query<{ table: string; column: string }>(
     `SELECT table_name AS "table", column_name AS "column" FROM information_schema.columns
       WHERE table_schema = current_schema() AND column_default LIKE 'nextval(%'`,

@@ -55,7 +55,7 @@ describe("the connection of the lease", () => {
     timer.wake();
     await expect(late).rejects.toThrow("the database doesn't respond");
     expect(await connection.ask("SHOW application_name")).toEqual([{ application_name: "snapkeep" }]);
-    expect(connection.opened()).toBe(1);
+    expect(connection.countOpened()).toBe(1);
   });
 
   it("reads a response that arrived while the process was busy before it reports a timeout", async () => {

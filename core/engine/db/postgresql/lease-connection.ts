@@ -1,29 +1,29 @@
 import type { QueryResultRow } from "pg";
 import type { Timer } from "#core/kernel/timer.ts";
-import { createConnect, type Source } from "./connect.ts";
-import type { Connection } from "./connection.ts";
+import { createConnect, type PostgresqlSource } from "./connect.ts";
+import type { PostgresqlConnection } from "./connection.ts";
 
 /** Timeout of a statement, including a new connection. */
-export const answerMs = 1_500;
+export const leaseStatementTimeoutMs = 1_500;
 /** If the timeout fires this much too late, this process was suspended or busy. */
 const lateMs = 500;
 
 /** The timeout passed while this process was suspended or busy, so the database may well respond. */
-export class StoodStill extends Error {}
+export class ProcessSuspendedError extends Error {}
 
 /**
  * A connection with a short timeout, so that an unreachable database is noticed. It reconnects after each fault. Every
  * statement is its own transaction and leaves nothing in the session, because PgBouncer may run the next one in another
  * session.
  */
-export function createLeaseConnection(source: Source, timer: Timer) {
+export function createLeaseConnection(source: PostgresqlSource, timer: Timer) {
   const connect = createConnect(source);
-  let open: Connection | null = null;
+  let open: PostgresqlConnection | null = null;
   /** Outlives a timeout: with several servers, or a distant one, connecting can take longer than a statement may. */
-  let opening: Promise<Connection> | null = null;
+  let opening: Promise<PostgresqlConnection> | null = null;
   let opened = 0;
 
-  async function ensureConnection(): Promise<Connection> {
+  async function ensureConnection(): Promise<PostgresqlConnection> {
     if (open?.isFree() === true) return open;
     opening ??= connect()
       .then((connection) => {
@@ -44,25 +44,25 @@ export function createLeaseConnection(source: Source, timer: Timer) {
 
   return {
     /** How many connections it has opened. A new one means that the previous one was interrupted. */
-    opened: () => opened,
+    countOpened: () => opened,
     close(): void {
       drop();
       opening?.then(drop, () => undefined);
     },
-    /** @throws after {@link answerMs}. The database may still execute the statement. */
+    /** @throws after {@link leaseStatementTimeoutMs}. The database may still execute the statement. */
     async ask<Row extends QueryResultRow>(text: string, values: unknown[] = []): Promise<Row[]> {
       const askedMs = timer.monotonicMs();
       const ended = new AbortController();
       const tooLate = new Promise<never>((_, reject) => {
         const giveUp = () => {
-          const isLate = timer.monotonicMs() - askedMs > answerMs + lateMs;
+          const isLate = timer.monotonicMs() - askedMs > leaseStatementTimeoutMs + lateMs;
           const error = isLate
-            ? new StoodStill("this process stood still")
+            ? new ProcessSuspendedError("this process stood still")
             : new Error("the database doesn't respond");
           // A response that arrived while this process was busy is read first.
           setImmediate(reject, error);
         };
-        timer.sleep(answerMs, ended.signal).then(giveUp, () => undefined);
+        timer.sleep(leaseStatementTimeoutMs, ended.signal).then(giveUp, () => undefined);
       });
       const answer = ensureConnection().then((connection) => {
         ended.signal.throwIfAborted();

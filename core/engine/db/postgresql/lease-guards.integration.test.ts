@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type Instance, type LeaseFixture, openLeaseFixture } from "#testing/fixtures/lease-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { answerMs } from "./lease-connection.ts";
+import { leaseStatementTimeoutMs } from "./lease-connection.ts";
 
 let fixture: LeaseFixture;
 beforeAll(async () => {
@@ -220,7 +220,7 @@ describe("the fence", () => {
 
   it("is written durably, unlike renewals, and waits for a lock for less than a statement can take", async () => {
     const isDurable = `current_setting('synchronous_commit') = 'on'`;
-    const waitsBriefly = `current_setting('lock_timeout')::interval BETWEEN '1 ms' AND '${answerMs - 1} ms'`;
+    const waitsBriefly = `current_setting('lock_timeout')::interval BETWEEN '1 ms' AND '${leaseStatementTimeoutMs - 1} ms'`;
     const rule = `CASE "name" WHEN 'active' THEN ${isDurable} AND ${waitsBriefly} ELSE NOT ${isDurable} END`;
     await fixture.sql(`ALTER TABLE "Lease" ADD CHECK (${rule}) NOT VALID`);
     expect((await fixture.start("a")).seen).toEqual([{ active: null, fault: null }]);
@@ -293,16 +293,16 @@ describe("the active instance", () => {
     const a = await fixture.start("a");
     await fault(a);
     while (a.warnings.length === 0) await a.step();
-    expect([await works(a), a.lease().fault()]).toEqual([false, null]);
+    expect([await works(a), a.lease().getFault()]).toEqual([false, null]);
     const paused = a.lease().whenPaused();
     await a.step(120_000);
-    if (a.timer.sleepsMs().includes(answerMs)) await a.step();
+    if (a.timer.sleepsMs().includes(leaseStatementTimeoutMs)) await a.step();
     await paused;
-    expect([a.state(), a.lease().fault(), a.warnings.length]).toEqual(["active", expect.any(String), 1]);
+    expect([a.state(), a.lease().getFault(), a.warnings.length]).toEqual(["active", expect.any(String), 1]);
     await fixture.pass(120_000);
     await mend(a);
     await a.step();
-    expect([a.state(), await works(a), a.lease().fault()]).toEqual(["active", true, null]);
+    expect([a.state(), await works(a), a.lease().getFault()]).toEqual(["active", true, null]);
   });
 
   it.each([
@@ -322,7 +322,7 @@ describe("the active instance", () => {
     await fixture.disconnect();
     await a.step();
     await a.step(60_000).finally(() => fixture.sql(`${database} RESET default_transaction_read_only`));
-    expect([a.state(), a.lease().fault()]).toEqual(["active", expect.stringContaining("read-only")]);
+    expect([a.state(), a.lease().getFault()]).toEqual(["active", expect.stringContaining("read-only")]);
   });
 
   it("never continues after a pause in which another one took over", async () => {
@@ -341,7 +341,7 @@ describe("the active instance", () => {
   ])("%s", async (_, passedMs, isWorking) => {
     const a = await fixture.start("a");
     a.timer.pass(passedMs);
-    expect([await works(a), a.lease().fault()]).toEqual([isWorking, null]);
+    expect([await works(a), a.lease().getFault()]).toEqual([isWorking, null]);
   });
 
   it.each([
@@ -363,7 +363,7 @@ describe("the active instance", () => {
     const a = await fixture.start("a");
     let calls = 0;
     const done = refusal(
-      a.lease().persist(async () => (calls++ === 0 ? Promise.reject(new Error("failed")) : null)),
+      a.lease().runAcrossOutages(async () => (calls++ === 0 ? Promise.reject(new Error("failed")) : null)),
     );
     if (isInterrupted) await fixture.disconnect();
     await nextTurn();
@@ -394,7 +394,7 @@ describe("the active instance", () => {
         continue;
       }
       const done = refusal(
-        a.lease().begin(async () => (event === "fail" ? Promise.reject(new Error("no")) : null)),
+        a.lease().beginTransaction(async () => (event === "fail" ? Promise.reject(new Error("no")) : null)),
       );
       await nextTurn();
       await a.step(everyMs - 1_000);
@@ -436,7 +436,7 @@ describe("releasing the lease", () => {
     await a.step();
     const released = a.release();
     await a.settle();
-    expect(a.timer.sleepsMs()).toEqual([answerMs]);
+    expect(a.timer.sleepsMs()).toEqual([leaseStatementTimeoutMs]);
     void a.mend();
     await released;
     expect(await holders()).toEqual(["", ""]);

@@ -15,15 +15,15 @@ export type Lease = {
   /** Resolves while no other instance can be active. Await it before each change outside the database. */
   whenHeld(): Promise<void>;
   /** Why this instance has paused its work, without names. Null: it works. */
-  fault(): string | null;
+  getFault(): string | null;
   /** Resolves when there is a {@link fault}. */
   whenPaused(): Promise<void>;
   /** Changes whenever the connection to the database was interrupted. */
-  era(): number;
+  getConnectionEra(): number;
   /** Runs `work` while the lease is held, and again if an interruption made it fail. It must change nothing. */
-  persist<T>(work: () => Promise<T>): Promise<T>;
+  runAcrossOutages<T>(work: () => Promise<T>): Promise<T>;
   /** The same for the start of a transaction. Gives up if that keeps failing although the database responds. */
-  begin<T>(work: () => Promise<T>): Promise<T>;
+  beginTransaction<T>(work: () => Promise<T>): Promise<T>;
   /** Ends the process, so that the next active instance starts from what is stored. */
   giveUp(reason: string): void;
   /** Lets another instance take over at once. Call it after the last write. */
@@ -31,7 +31,7 @@ export type Lease = {
 };
 
 /** The lease expires this long after its last renewal. */
-export const lifeMs = 6_000;
+export const leaseLifetimeMs = 6_000;
 /** Time for a change that has just started to leave this host. */
 const marginMs = 500;
 const renewEveryMs = 1_000;
@@ -66,8 +66,8 @@ export function keepLease(options: Options): Lease {
   let failing: { sinceMs: number; era: number; times: number } | null = null;
   let waiting: (() => void)[] = [];
 
-  const hasExpired = () => timer.monotonicMs() >= renewedMs + lifeMs - marginMs;
-  const fault = () =>
+  const hasExpired = () => timer.monotonicMs() >= renewedMs + leaseLifetimeMs - marginMs;
+  const getFault = () =>
     failure !== null && hasExpired() ? describeDatabaseFaultPublicly(failure.error) : null;
 
   function wake(): void {
@@ -119,27 +119,27 @@ export function keepLease(options: Options): Lease {
   }
   const renewalLoop = runRenewalLoop();
 
-  async function persist<T>(work: () => Promise<T>): Promise<T> {
+  async function runAcrossOutages<T>(work: () => Promise<T>): Promise<T> {
     for (;;) {
       await whenHeld();
-      const era = connection.opened();
+      const era = connection.countOpened();
       try {
         return await work();
       } catch (error) {
         const failedMs = timer.monotonicMs();
         await waitUntil(() => renewedMs > failedMs);
-        if (connection.opened() === era) throw error;
+        if (connection.countOpened() === era) throw error;
       }
     }
   }
 
-  async function begin<T>(work: () => Promise<T>): Promise<T> {
+  async function beginTransaction<T>(work: () => Promise<T>): Promise<T> {
     try {
-      const result = await persist(work);
+      const result = await runAcrossOutages(work);
       failing = null;
       return result;
     } catch (error) {
-      const era = connection.opened();
+      const era = connection.countOpened();
       if (failing?.era !== era) failing = { sinceMs: timer.monotonicMs(), era, times: 0 };
       failing.times += 1;
       if (failing.times >= uselessFailures && timer.monotonicMs() - failing.sinceMs >= uselessMs)
@@ -151,13 +151,13 @@ export function keepLease(options: Options): Lease {
   return {
     holder,
     whenHeld,
-    fault,
+    getFault,
     async whenPaused() {
-      while (fault() === null) await waitForNextAttempt();
+      while (getFault() === null) await waitForNextAttempt();
     },
-    era: connection.opened,
-    persist,
-    begin,
+    getConnectionEra: connection.countOpened,
+    runAcrossOutages,
+    beginTransaction,
     giveUp,
     async release() {
       ended.abort();

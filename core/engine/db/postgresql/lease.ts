@@ -1,34 +1,34 @@
 import { randomUUID } from "node:crypto";
 import type { Logger } from "#core/kernel/logger.ts";
 import { systemTimer, type Timer } from "#core/kernel/timer.ts";
-import type { Source } from "./connect.ts";
+import type { PostgresqlSource } from "./connect.ts";
 import {
   describeDatabaseFaultPublicly,
   getPostgresqlErrorCode,
   needsAdministrator,
   noTableCode,
-  readFault,
+  diagnosePostgresqlFault,
   toDatabaseConnectionError,
 } from "./faults.ts";
-import { createLeaseConnection, type LeaseConnection, StoodStill } from "./lease-connection.ts";
-import { keepLease, type Lease, lifeMs } from "./lease-keeping.ts";
+import { createLeaseConnection, type LeaseConnection, ProcessSuspendedError } from "./lease-connection.ts";
+import { keepLease, type Lease, leaseLifetimeMs } from "./lease-keeping.ts";
 import { loadDriver } from "./load-driver.ts";
 
 /** What a waiting instance knows about the active one. */
-export type Seen = {
+export type ActiveInstanceStatus = {
   /** Its address. Null: no instance is active. */
   active: string | null;
   /** Why the database can't be used, without names. Null: it can. */
   fault: string | null;
 };
 
-export type LeaseOptions = Source & {
+export type LeaseOptions = PostgresqlSource & {
   /** Where other instances reach this one. */
   address: string;
   /** Asked before each attempt. @returns why nothing may be written yet, or null. */
   obstacle?: ((ask: LeaseConnection["ask"]) => Promise<string | null>) | undefined;
   /** Called twice per second until this instance is active. */
-  onWaiting?: ((status: Seen) => void) | undefined;
+  onWaiting?: ((status: ActiveInstanceStatus) => void) | undefined;
   /** Called when this instance can no longer be the active one. The process must end at once. */
   onLost: (reason: string) => void;
   /** Ends the waiting with a rejection. */
@@ -55,7 +55,7 @@ INSERT INTO "Lease" VALUES ('beat', '', 'epoch'), ('active', '', 'epoch') ON CON
 
 /** The database's time, so that the clocks of the hosts don't matter. */
 const now = `(now() AT TIME ZONE 'UTC')`;
-const life = `interval '${lifeMs} ms'`;
+const life = `interval '${leaseLifetimeMs} ms'`;
 
 /**
  * Renews the lease, or takes a free one, or with $2 an expired one. An expiry too far in the future was written before the database's clock was
@@ -121,7 +121,7 @@ async function waitForLease(
   connection: LeaseConnection,
   holder: string,
 ): Promise<number> {
-  let status: Seen = { active: null, fault: null };
+  let status: ActiveInstanceStatus = { active: null, fault: null };
   let failedMs = Number.NEGATIVE_INFINITY;
   let notRefusedMs = 0;
   for (let isFirst = true; ; isFirst = false) {
@@ -131,7 +131,7 @@ async function waitForLease(
       // After an outage, the active instance gets the time to renew its lease, and so to continue its work.
       const other =
         fault === null
-          ? await tryTakeLease(connection, holder, askedMs - failedMs > lifeMs)
+          ? await tryTakeLease(connection, holder, askedMs - failedMs > leaseLifetimeMs)
           : { address: null };
       if (other === null) {
         onWaiting?.({ active: null, fault: null });
@@ -145,9 +145,10 @@ async function waitForLease(
     } catch (error) {
       if (!needsAdministrator(error)) notRefusedMs = askedMs;
       const explained = toDatabaseConnectionError(url, error);
-      if (isFirst ? readFault(error).isLasting : askedMs - notRefusedMs >= refusedMs) throw explained;
+      if (isFirst ? diagnosePostgresqlFault(error).isLasting : askedMs - notRefusedMs >= refusedMs)
+        throw explained;
       const fault = describeDatabaseFaultPublicly(error);
-      if (!(error instanceof StoodStill)) {
+      if (!(error instanceof ProcessSuspendedError)) {
         if (fault !== status.fault) log.warn(explained.userMessage);
         failedMs = timer.monotonicMs();
       }

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { AppError } from "#core/kernel/errors.ts";
-import { type AppliedRow, assertKnown, readMigrations } from "../migrations.ts";
+import { type AppliedRow, assertKnownMigrations, readMigrations } from "../migrations.ts";
 import { formatDatabaseAddress } from "./address.ts";
-import type { Connection } from "./connection.ts";
+import type { PostgresqlConnection } from "./connection.ts";
 import { deniedCode, getPostgresqlErrorCode, quoteIdentifier, readOnlyCode } from "./faults.ts";
 
 const oldestVersion = 150_000;
@@ -27,7 +27,7 @@ const migrationsTable = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
  * is false.
  */
 export async function migratePostgresql(
-  client: Connection,
+  client: PostgresqlConnection,
   options: {
     url: string;
     folder: string;
@@ -44,7 +44,7 @@ export async function migratePostgresql(
       `SET LOCAL search_path = ${quoteIdentifier(client.schema)}; SET LOCAL statement_timeout = 0`,
     );
     const applied = await listAppliedMigrations(client);
-    assertKnown(applied, knownMigrations, address);
+    assertKnownMigrations(applied, knownMigrations, address);
     const appliedNames = new Set(applied.map((row) => row.migration_name));
     const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
     if (pending.length > 0 && !options.mayMigrate)
@@ -85,16 +85,19 @@ export async function migratePostgresql(
 
 /** @throws AppError `conflict` if this program couldn't use the database: it is newer, or has another key. */
 export async function assertUsable(
-  client: Connection,
+  client: PostgresqlConnection,
   options: { url: string; folder: string; assertKey: (storedKeyMark: string | null) => void },
 ): Promise<void> {
   await assertServer(client, formatDatabaseAddress(options.url));
   const applied = await listAppliedMigrations(client);
-  assertKnown(applied, readMigrations(options.folder), formatDatabaseAddress(options.url));
+  assertKnownMigrations(applied, readMigrations(options.folder), formatDatabaseAddress(options.url));
   if (applied.length > 0) options.assertKey(await readKeyMark(client));
 }
 
-export async function assertServer(client: Pick<Connection, "query">, address: string): Promise<void> {
+export async function assertServer(
+  client: Pick<PostgresqlConnection, "query">,
+  address: string,
+): Promise<void> {
   const { rows } = await client.query<{ version: string; number: string; encoding: string }>(
     `SELECT current_setting('server_version') AS "version", current_setting('server_version_num') AS "number",
       current_setting('server_encoding') AS "encoding"`,
@@ -112,7 +115,7 @@ export async function assertServer(client: Pick<Connection, "query">, address: s
     });
 }
 
-async function listAppliedMigrations(client: Connection): Promise<AppliedRow[]> {
+async function listAppliedMigrations(client: PostgresqlConnection): Promise<AppliedRow[]> {
   // Another program can have this table in another schema.
   const table = `${quoteIdentifier(client.schema)}."_prisma_migrations"`;
   const { rows } = await client.query(`SELECT to_regclass($1) IS NOT NULL AS "exists"`, [table]);
@@ -123,7 +126,7 @@ async function listAppliedMigrations(client: Connection): Promise<AppliedRow[]> 
   return appliedResult.rows;
 }
 
-async function readKeyMark(client: Connection): Promise<string | null> {
+async function readKeyMark(client: PostgresqlConnection): Promise<string | null> {
   const { rows } = await client.query<{ value: string }>(
     `SELECT "value" FROM "Setting" WHERE "key" = 'key.mark'`,
   );

@@ -1,8 +1,8 @@
 import { AppError } from "#core/kernel/errors.ts";
 import { formatDatabaseAddress } from "./address.ts";
-import { longStatementMs, type Source, withConnection } from "./connect.ts";
-import type { Connection } from "./connection.ts";
-import { fillFrom, hasRecords } from "./fill.ts";
+import { longStatementMs, type PostgresqlSource, withConnection } from "./connect.ts";
+import type { PostgresqlConnection } from "./connection.ts";
+import { copyRowsFromSqlite, hasSnapkeepData } from "./fill.ts";
 
 const movingKey = "records.moving";
 /** A server can be started on the copy of an interrupted move, and then adds data. Its lease leaves the row `beat`. */
@@ -16,11 +16,11 @@ SELECT 1 FROM "Setting" WHERE "key" = $1 AND NOT EXISTS (SELECT 1 FROM "Lease" W
  */
 export async function copyToPostgresql(
   file: string,
-  source: Source,
+  source: PostgresqlSource,
 ): Promise<{ counts: Record<string, number>; confirm(): Promise<void> }> {
-  const runWithConnection = <T>(work: (client: Connection) => Promise<T>) =>
+  const runWithConnection = <T>(work: (client: PostgresqlConnection) => Promise<T>) =>
     withConnection(source, work, longStatementMs);
-  const runInTransaction = <T>(work: (client: Connection) => Promise<T>): Promise<T> =>
+  const runInTransaction = <T>(work: (client: PostgresqlConnection) => Promise<T>): Promise<T> =>
     runWithConnection(async (client) => {
       await client.query("BEGIN");
       const result = await work(client);
@@ -30,12 +30,12 @@ export async function copyToPostgresql(
   const counts = await runInTransaction(async (client) => {
     const { rowCount } = await client.query(findUnusedCopy, [movingKey]);
     if (rowCount === 1) await truncateTables(client);
-    else if (await hasRecords(client))
+    else if (await hasSnapkeepData(client))
       throw new AppError({
         code: "conflict",
         userMessage: `${formatDatabaseAddress(source.url)} already contains Snapkeep data. Create an empty database for the move.`,
       });
-    const filled = await fillFrom(file, client);
+    const filled = await copyRowsFromSqlite(file, client);
     await client.query(`INSERT INTO "Setting" ("key", "value") VALUES ($1, $2)`, [movingKey, file]);
     return filled;
   });
@@ -51,7 +51,7 @@ export async function copyToPostgresql(
 }
 
 /** Removes the rows of an interrupted copy. */
-async function truncateTables(client: Connection): Promise<void> {
+async function truncateTables(client: PostgresqlConnection): Promise<void> {
   const { rows } = await client.query<{ name: string }>(
     `SELECT format('%I', tablename) AS "name" FROM pg_tables
       WHERE schemaname = current_schema() AND tablename NOT IN ('_prisma_migrations', 'Lease')`,

@@ -5,7 +5,7 @@ import { refusal } from "#testing/refusal.ts";
 import { askPostgres } from "#testing/servers/postgres.ts";
 import { createTestDatabase, databaseUrlOf, postgresqlMigrations } from "#testing/test-records.ts";
 import type { Database } from "../database.ts";
-import { divergedWords, type Holding, replacedWords } from "./fence.ts";
+import { databaseDivergedText, type WriterLease, takenOverText } from "./fence.ts";
 import { openPostgresql } from "./open.ts";
 
 let url: string;
@@ -15,11 +15,11 @@ let command: Database;
 let era = 0;
 const gaveUp: string[] = [];
 /** The lease's own conditions are in lease-guards.integration.test.ts. */
-const lease: Holding = {
+const lease: WriterLease = {
   holder: "a",
-  era: () => era,
-  persist: (work) => work(),
-  begin: (work) => work(),
+  getConnectionEra: () => era,
+  runAcrossOutages: (work) => work(),
+  beginTransaction: (work) => work(),
   giveUp: (reason) => void gaveUp.push(reason),
 };
 const open = (options: Partial<Parameters<typeof openPostgresql>[0]>) =>
@@ -61,7 +61,7 @@ describe.each<[string, (db: Database) => Promise<unknown>]>([
     ["of a command is stored, whichever instance is active", () => command, "b", true],
   ])("%s", async (_, db, fence, isStored) => {
     await moveFence(fence);
-    expect(await refusal(write(db()))).toContain(isStored ? "ok" : replacedWords);
+    expect(await refusal(write(db()))).toContain(isStored ? "ok" : takenOverText);
     expect(await stored()).toEqual(isStored ? ["a␀"] : []);
   });
 });
@@ -114,7 +114,7 @@ describe("the lock on the fence", () => {
     await moveFence("b");
     // More often than the pool has connections.
     for (let round = 0; round < 11; round += 1)
-      await expect(instance.transaction(async () => undefined)).rejects.toThrow(replacedWords);
+      await expect(instance.transaction(async () => undefined)).rejects.toThrow(takenOverText);
     const open = `SELECT 1 FROM pg_stat_activity WHERE "datname" = current_database() AND "state" LIKE 'idle in%'`;
     expect(await askPostgres(url, open)).toEqual([]);
   });
@@ -147,7 +147,7 @@ describe("an instance", () => {
     await write(instance);
     await shift(ms);
     const result = await write(instance).finally(() => shift(-ms));
-    expect([result, gaveUp]).toEqual([expect.stringContaining(divergedWords), [divergedWords]]);
+    expect([result, gaveUp]).toEqual([expect.stringContaining(databaseDivergedText), [databaseDivergedText]]);
   });
 
   it.each<[string, () => Promise<unknown>]>([

@@ -1,6 +1,6 @@
 import { noteProgress } from "#core/kernel/round-state.ts";
 import type { Prisma, PrismaClient } from "../generated/client.ts";
-import type { Gate } from "../one-at-a-time.ts";
+import type { TransactionGate } from "../one-at-a-time.ts";
 import { findWrittenTable } from "../written-table.ts";
 import { numberPlaceholders } from "./numbered.ts";
 
@@ -11,7 +11,7 @@ type TransactionOptions = Parameters<PrismaClient["$transaction"]>[1];
  * Gives the client the same guarantees as with SQLite: one writer, and a call from inside a transaction's work is part
  * of that transaction.
  */
-export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
+export function withOneWriter(prisma: PrismaClient, gate: TransactionGate): PrismaClient {
   const guarded = prisma.$extends({
     query: {
       $allOperations: async ({ model, operation, args, query }) => {
@@ -19,17 +19,17 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
         const table = findWrittenTable(model, operation, args);
         const queryArgs = /Unsafe$/.test(operation) ? numberSqlPlaceholders(args) : args;
         if (table === null) return query(queryArgs);
-        if (gate.current() !== null) {
+        if (gate.getCurrentTurnKind() !== null) {
           const result = await query(queryArgs);
-          gate.note(table);
+          gate.recordWrittenTable(table);
           return result;
         }
         // Runs a single write in its own transaction, so that it locks the row, too.
-        return gate.statement(async () => {
+        return gate.runStatement(async () => {
           const write = query(queryArgs) as Prisma.PrismaPromise<unknown>;
           // Prisma starts no transaction for a list with only one statement.
           const [result] = await prisma.$transaction([write, prisma.$executeRaw`SELECT 1`]);
-          gate.note(table);
+          gate.recordWrittenTable(table);
           return result;
         });
       },
@@ -38,17 +38,17 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
   const oneWriter = guarded.$extends({
     client: {
       async $transaction<T>(work: Work<T>, options?: TransactionOptions): Promise<T> {
-        if (gate.current() !== null)
+        if (gate.getCurrentTurnKind() !== null)
           throw new Error("A transaction can't begin inside another; use the open one.");
         // Other calls of this process wait here, without a connection.
         const release = await gate.acquire();
         const written = new Set<string>();
         try {
           const result = await guarded.$transaction(
-            (tx) => gate.within("transaction", () => work(tx as Prisma.TransactionClient), written, tx),
+            (tx) => gate.runInTurn("transaction", () => work(tx as Prisma.TransactionClient), written, tx),
             options,
           );
-          gate.tell(written);
+          gate.reportWrittenTables(written);
           return result;
         } finally {
           release();
@@ -59,7 +59,7 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
   return new Proxy(oneWriter, {
     get(target, name) {
       const client =
-        name === "$transaction" || name === "$disconnect" ? target : (gate.openTransaction() ?? target);
+        name === "$transaction" || name === "$disconnect" ? target : (gate.getOpenTransaction() ?? target);
       const value: unknown = Reflect.get(client, name);
       return typeof value === "function" ? value.bind(client) : value;
     },

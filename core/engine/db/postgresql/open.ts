@@ -1,9 +1,9 @@
 import type { Database } from "../database.ts";
 import type { PrismaClient } from "../generated/client.ts";
-import { createGate } from "../one-at-a-time.ts";
-import { createConnect, longStatementMs, type Source, withConnection } from "./connect.ts";
+import { createTransactionGate } from "../one-at-a-time.ts";
+import { createConnect, longStatementMs, type PostgresqlSource, withConnection } from "./connect.ts";
 import { postgresqlDialect } from "./dialect.ts";
-import { addWriterLock, type Holding } from "./fence.ts";
+import { addWriterLock, type WriterLease } from "./fence.ts";
 import { loadDriver } from "./load-driver.ts";
 import { assertUsable, migratePostgresql } from "./migrations.ts";
 import { withOneWriter } from "./one-writer.ts";
@@ -16,8 +16,8 @@ const foreverMs = 2 ** 31 - 1;
  * Checks whether this program could take over a database that another instance uses.
  * @throws AppError `conflict` if it can't: the database is of a newer version, or encrypted with another key.
  */
-export const checkPostgresql = (
-  options: Source & { migrationsFolder: string; assertKey: (storedKeyMark: string | null) => void },
+export const assertCanTakeOverPostgresql = (
+  options: PostgresqlSource & { migrationsFolder: string; assertKey: (storedKeyMark: string | null) => void },
 ): Promise<void> =>
   withConnection(options, (client) => assertUsable(client, { ...options, folder: options.migrationsFolder }));
 
@@ -26,10 +26,10 @@ export const checkPostgresql = (
  * @throws AppError with the reason and a solution.
  */
 export async function openPostgresql(
-  options: Source & {
+  options: PostgresqlSource & {
     migrationsFolder: string;
     /** null: a command beside the server. */
-    lease: Holding | null;
+    lease: WriterLease | null;
     /** false: the database must already have this version, because another process uses it. */
     mayMigrate?: boolean;
     assertKey?: (storedKeyMark: string | null) => void;
@@ -48,8 +48,11 @@ export async function openPostgresql(
     }),
     mayMigrate ? longStatementMs : undefined,
   );
-  const gate = createGate(options.onWritten);
-  const pool = await createPool(createConnect(options, options.statementMs), lease?.era ?? (() => 0));
+  const gate = createTransactionGate(options.onWritten);
+  const pool = await createPool(
+    createConnect(options, options.statementMs),
+    lease?.getConnectionEra ?? (() => 0),
+  );
   const PrismaClientClass = getPrismaClientClass();
   const plain = new PrismaClientClass({
     adapter: addWriterLock(new PrismaPg(pool, { schema, disposeExternalPool: true }), lease),
@@ -61,7 +64,7 @@ export async function openPostgresql(
     prisma,
     dialect: postgresqlDialect,
     transaction: (work) => prisma.$transaction(work),
-    isInTransaction: () => gate.current() === "transaction",
+    isInTransaction: () => gate.getCurrentTurnKind() === "transaction",
     migration: { applied, copy: null },
     close: () => plain.$disconnect(),
   };

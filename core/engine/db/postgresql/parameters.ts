@@ -1,5 +1,5 @@
 import { closest, distance } from "fastest-levenshtein";
-import { parseAddress } from "./address.ts";
+import { parsePostgresqlUrl } from "./address.ts";
 
 /** Parameters of the URL that the driver knows under the same name. */
 export const driverParameters = [
@@ -33,7 +33,9 @@ const usedParameters = [
 
 /** A warning for each parameter without effect. It has no values, which can be passwords. */
 export function describeIgnoredParameters(url: string): string[] {
-  const ignored = Object.keys(parseAddress(url).parameters).filter((name) => !usedParameters.includes(name));
+  const ignored = Object.keys(parsePostgresqlUrl(url).parameters).filter(
+    (name) => !usedParameters.includes(name),
+  );
   return ignored.map((name) => {
     const similar = closest(name.toLowerCase(), usedParameters);
     const hint = distance(name.toLowerCase(), similar) <= 2 ? ` Did you mean ${similar}?` : "";

@@ -1,19 +1,22 @@
 import { EventEmitter } from "node:events";
 import type { Pool, QueryConfig } from "pg";
-import type { Connection } from "./connection.ts";
+import type { PostgresqlConnection } from "./connection.ts";
 import { loadDriver } from "./load-driver.ts";
 
 const connectionsMax = 10;
 /** Shorter than the limit of a statement, so that connections that went silent together cost that time only once. */
 const idleMs = 10_000;
 
-type Pooled = { connection: Connection; era: number; timer?: NodeJS.Timeout };
+type Pooled = { connection: PostgresqlConnection; era: number; timer?: NodeJS.Timeout };
 
 /**
  * The connections of Prisma's adapter. The driver's own pool can't try several servers.
  * @param getEra connections of an earlier era aren't used again
  */
-export async function createPool(connect: () => Promise<Connection>, getEra: () => number): Promise<Pool> {
+export async function createPool(
+  connect: () => Promise<PostgresqlConnection>,
+  getEra: () => number,
+): Promise<Pool> {
   const idle: Pooled[] = [];
   const waiting: (() => void)[] = [];
   let inUse = 0;

@@ -3,13 +3,19 @@ import type { ConnectionOptions } from "node:tls";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { findSystemCaFile } from "#core/kernel/host-cas.ts";
-import type { Address } from "./address.ts";
+import type { PostgresqlAddress } from "./address.ts";
 
 /** false: without TLS. */
 export type TlsAttempt = ConnectionOptions | false;
 
 /** The `sslmode` that a URL asks for, also with node-postgres's own parameters. Undefined: none. */
-function resolveSslMode({ sslmode, ssl, sslrootcert, sslcert, sslnegotiation }: Address["parameters"]) {
+function resolveSslMode({
+  sslmode,
+  ssl,
+  sslrootcert,
+  sslcert,
+  sslnegotiation,
+}: PostgresqlAddress["parameters"]) {
   if (sslmode === "disable") return sslmode;
   if (sslrootcert === "system") return "verify-full";
   if (sslmode !== undefined) return sslmode;
@@ -34,7 +40,7 @@ function readTlsFiles({
   sslcert,
   sslkey,
   sslpassword,
-}: Address["parameters"]): ConnectionOptions {
+}: PostgresqlAddress["parameters"]): ConnectionOptions {
   const caFile = sslrootcert === "system" ? findSystemCaFile() : sslrootcert;
   const ca = readCaFile(caFile);
   return {
@@ -51,7 +57,10 @@ function readTlsFiles({
  * @param wasVerified whether its certificate has passed the full check before. It then has to pass again, because
  * earlier versions of Snapkeep treated `allow`, `prefer`, `require` and `verify-ca` as `verify-full`.
  */
-export function planTlsAttempts(parameters: Address["parameters"], wasVerified: boolean): TlsAttempt[] {
+export function planTlsAttempts(
+  parameters: PostgresqlAddress["parameters"],
+  wasVerified: boolean,
+): TlsAttempt[] {
   const mode = resolveSslMode(parameters);
   if (mode === "disable") return [false];
   const full = readTlsFiles(parameters);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readAccess } from "./access.ts";
+import { parseAzureAccess } from "./access.ts";
 
 const accountKey = `${"Ab+/".repeat(21)}Ab==`;
 const sas = "sp=rwdl&se=2030-01-01&spr=https&sv=2024-11-04&sr=c&sig=Ab%2B%3D";
@@ -40,12 +40,12 @@ describe("the access to an account of Azure", () => {
       bySas,
     ],
   ])("%s", (_words, given, expected) => {
-    expect(readAccess(typed(given))).toEqual(expected);
+    expect(parseAzureAccess(typed(given))).toEqual(expected);
   });
 
   it("with the account in the path, as an emulator has it", () => {
     const given = { account: "http://127.0.0.1:10000/dev", container: "consul", key: accountKey };
-    expect(readAccess(typed(given))).toEqual({ ...byKey, endpoint: given.account, account: "dev" });
+    expect(parseAzureAccess(typed(given))).toEqual({ ...byKey, endpoint: given.account, account: "dev" });
   });
 
   it.each([
@@ -64,6 +64,6 @@ describe("the access to an account of Azure", () => {
       /connection string/,
     ],
   ])("names the field and the problem if the input is invalid: %o", (given, field, problem) => {
-    expect(readAccess(typed(given))).toEqual({ field, problem: expect.stringMatching(problem) });
+    expect(parseAzureAccess(typed(given))).toEqual({ field, problem: expect.stringMatching(problem) });
   });
 });

@@ -1,5 +1,5 @@
 /** The texts that a user typed or pasted, in any of the fields. */
-export type TypedAccess = { account: string; container: string; key: string };
+export type AzureAccessInput = { account: string; container: string; key: string };
 export type AzureAccess = {
   /** The URL of the account's blobs, without a trailing slash. */
   endpoint: string;
@@ -9,7 +9,7 @@ export type AzureAccess = {
   accountKey: string;
   sas: string;
 };
-export type AccessProblem = { field: keyof TypedAccess; problem: string };
+export type AccessProblem = { field: keyof AzureAccessInput; problem: string };
 
 const emptyAccess: AzureAccess = { endpoint: "", account: "", container: "", accountKey: "", sas: "" };
 const isConnectionString = /(?:^|;)(?:AccountName|BlobEndpoint|SharedAccessSignature)=/i;
@@ -23,8 +23,8 @@ const isContainer = /^(?:[a-z0-9](?:-?[a-z0-9]){2,62}|\$root)$/;
  * Reads an account from its name, its address, a SAS with its address, or a connection string, in any of the fields,
  * because the Azure portal shows all of them side by side.
  */
-export function readAccess(
-  typed: TypedAccess & { signIn?: "key" | "identity" | undefined },
+export function parseAzureAccess(
+  typed: AzureAccessInput & { signIn?: "key" | "identity" | undefined },
 ): AzureAccess | AccessProblem {
   const fields = ["key", "account", "container"] as const;
   let merged = emptyAccess;
@@ -75,7 +75,7 @@ function completeAccess(merged: AzureAccess, usesIdentity: boolean): AzureAccess
   return access;
 }
 
-function readField(field: keyof TypedAccess, text: string): AzureAccess | AccessProblem {
+function readField(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
   if (isConnectionString.test(text)) return readConnectionString(field, text);
   if (text.includes("://")) return readAddress(field, text);
   if (isSas.test(text)) return { ...emptyAccess, sas: text.replace(/^\?/, "") };
@@ -97,7 +97,7 @@ function readField(field: keyof TypedAccess, text: string): AzureAccess | Access
 }
 
 /** `https://ACCOUNT.blob.core.windows.net/CONTAINER?SAS`, or a custom address. */
-function readAddress(field: keyof TypedAccess, text: string): AzureAccess | AccessProblem {
+function readAddress(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
   if (!URL.canParse(text)) return { field, problem: "This isn't a valid URL" };
   const url = new URL(text);
   const path = url.pathname.split("/").filter((part) => part !== "");
@@ -115,7 +115,7 @@ function readAddress(field: keyof TypedAccess, text: string): AzureAccess | Acce
   return { ...emptyAccess, endpoint, account: account || inPath, container: container.toLowerCase(), sas };
 }
 
-function readConnectionString(field: keyof TypedAccess, text: string): AzureAccess | AccessProblem {
+function readConnectionString(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
   const parts = new Map(
     text.split(";").map((part) => {
       const at = part.indexOf("=");

@@ -16,12 +16,12 @@ type ConnectOptions = { targets: TargetPolicy; signal: AbortSignal; caFile: stri
 const patienceMs = 60_000;
 
 /** @param signal aborts every request, including those that the library makes itself. */
-export function connect(
+export function createAzureContainerClient(
   { endpoint, container, account, accountKey, sas }: AzureAccess,
   { targets, signal, caFile, usesIdentity }: ConnectOptions,
 ): { client: ContainerClient; close: () => void } {
   const literal = parseIpLiteral(new URL(endpoint).hostname);
-  const refusal = literal === null ? null : targets.refusal(literal);
+  const refusal = literal === null ? null : targets.findRefusalReason(literal);
   if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
   const credential =
     accountKey === "" ? new AnonymousCredential() : new StorageSharedKeyCredential(account, accountKey);

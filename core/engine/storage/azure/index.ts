@@ -4,9 +4,9 @@ import type { ContainerClient } from "@azure/storage-blob";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig, RemovableDriver } from "../contract.ts";
-import { azureRights } from "../names.ts";
-import { readAccess } from "./access.ts";
-import { connect } from "./connect.ts";
+import { azureSasPermissions } from "../names.ts";
+import { parseAzureAccess } from "./access.ts";
+import { createAzureContainerClient } from "./connect.ts";
 import { getAzureErrorCode, toAzureError } from "./explained.ts";
 
 type Config = Extract<DriverConfig, { kind: "azure" }>;
@@ -20,13 +20,13 @@ export function createAzureDriver(
   config: Config,
   { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
 ): RemovableDriver {
-  const access = readAccess(config);
+  const access = parseAzureAccess(config);
   if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
   const { container, sas } = access;
   const { prefix, caFile } = config;
   const listedPrefix = toListedPrefix(prefix);
   const explain = (error: unknown, verb: string) => toAzureError(error, verb, access, targets.proxies);
-  const { client, close } = connect(access, {
+  const { client, close } = createAzureContainerClient(access, {
     targets,
     signal,
     caFile,
@@ -98,7 +98,7 @@ export function createAzureDriver(
     lock: async () => null,
     async check() {
       const sasPermissions = new URLSearchParams(sas).get("sp");
-      const missing = azureRights.filter(
+      const missing = azureSasPermissions.filter(
         ({ letter }) => sasPermissions !== null && !sasPermissions.includes(letter),
       );
       if (missing.length === 0) return;

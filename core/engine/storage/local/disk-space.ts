@@ -14,7 +14,7 @@ export async function readFreeArchiveBytes(folder: string): Promise<number> {
 }
 
 /** @throws AppError `storage_full` once only the reserve is left. */
-export async function assertDiskSpace(folder: string): Promise<void> {
+export async function assertArchiveDiskSpace(folder: string): Promise<void> {
   if ((await readFreeArchiveBytes(folder)) <= 0) throw createStorageFullError();
 }
 

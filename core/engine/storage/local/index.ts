@@ -4,10 +4,10 @@ import path from "node:path";
 import { readDiskSize } from "#core/kernel/disk-size.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
-import { inheritFolderOwner, isOwnedAs, makeFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, canMoveWithoutOwnerChange, makePrivateFolder } from "#core/kernel/owner.ts";
 import type { ArchivePart, ArchiveWriter, RemovableStore } from "../contract.ts";
 import { createBatchWriter } from "./batch-writer.ts";
-import { assertDiskSpace, createStorageFullError, readFreeArchiveBytes } from "./disk-space.ts";
+import { assertArchiveDiskSpace, createStorageFullError, readFreeArchiveBytes } from "./disk-space.ts";
 
 const suffixes: Record<ArchivePart, { readonly whole: string; readonly partial: string }> = {
   archive: { whole: ".snap", partial: ".partial" },
@@ -110,13 +110,13 @@ export function createLocalStore(folder: string): RemovableStore {
       return orphanedFiles.length;
     },
 
-    async freeBytes() {
+    async readFreeBytes() {
       return Math.max(0, await readFreeArchiveBytes(await findNearestExistingFolder(root)));
     },
 
-    diskBytes: async () => (await readDiskSize(await findNearestExistingFolder(root))).diskBytes,
+    readDiskBytes: async () => (await readDiskSize(await findNearestExistingFolder(root))).diskBytes,
 
-    async mark() {
+    async readMark() {
       try {
         return (await readFile(path.join(root, markFile), "utf8")).trim();
       } catch (error) {
@@ -124,9 +124,9 @@ export function createLocalStore(folder: string): RemovableStore {
         throw toStorageError(error, "read");
       }
     },
-    async setMark(mark) {
+    async writeMark(mark) {
       try {
-        await makeFolder(root);
+        await makePrivateFolder(root);
         await writeFile(path.join(root, markFile), `${mark}\n`, { mode: 0o600 });
         inheritFolderOwner(path.join(root, markFile));
         await syncFolder(root);
@@ -146,8 +146,8 @@ function isOrphanedFile(name: string, present: ReadonlySet<string>, elsewhere: R
 }
 
 async function createWriter(root: string, partial: string, final: string): Promise<ArchiveWriter> {
-  const file = await makeFolder(root)
-    .then(() => assertDiskSpace(root))
+  const file = await makePrivateFolder(root)
+    .then(() => assertArchiveDiskSpace(root))
     // `wx`: an ID is written once. A second writer would be a bug and must not silently overwrite the file.
     .then(() => open(partial, "wx", 0o600))
     .then((opened) => {
@@ -161,7 +161,7 @@ async function createWriter(root: string, partial: string, final: string): Promi
   let onGrown: (bytes: number) => void = () => undefined;
   const writer = createBatchWriter(
     file,
-    () => assertDiskSpace(root),
+    () => assertArchiveDiskSpace(root),
     (more) => {
       bytes += more;
       onGrown(bytes);
@@ -217,9 +217,9 @@ async function createHardLinkWriter(
   const facts = await stat(file);
   const isOwn = (facts.mode & 0o077) === 0 && facts.uid === process.getuid?.();
   if (!isOwn || !facts.isFile()) return null;
-  await makeFolder(root);
+  await makePrivateFolder(root);
   // A file has one owner under all its names.
-  if (!isOwnedAs(root, facts.uid)) return null;
+  if (!canMoveWithoutOwnerChange(root, facts.uid)) return null;
   try {
     await link(file, partial);
   } catch {

@@ -3,7 +3,7 @@ import {
   driverConfig,
   formatDestinationLocation,
   keepSavedAddressingStyle,
-  storedConfig,
+  parseStoredDriverConfig,
 } from "../contract.ts";
 import { resolveBucketAddress } from "./address.ts";
 
@@ -70,7 +70,7 @@ describe("a bucket that a former version has filled", () => {
   const typed = { kind: "s3", bucket: "acme", endpoint: "https://acme.s3.example.com" };
   const storedBefore = (config: object) => {
     const { addressingStyle: _, ...rest } = driverConfig.parse(config) as Record<string, unknown>;
-    return storedConfig(JSON.stringify(rest));
+    return parseStoredDriverConfig(JSON.stringify(rest));
   };
 
   it("keeps its copies in place if a user enters the same settings again", () => {

@@ -11,7 +11,7 @@ import { hasOwnS3, hasTemporaryKeys, startS3Server } from "#testing/s3-server.ts
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { temporaryKeys } from "#testing/temporary-keys.ts";
 import { driverConfig } from "../contract.ts";
-import { openDriver, withOwnRegion } from "../open-driver.ts";
+import { openDriver, resolveBucketRegion } from "../open-driver.ts";
 
 const bucket = "acme-consul";
 const domain = "s3.localhost";
@@ -50,7 +50,7 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
   it("in its own region, if the address of a restore names none", async () => {
     const { endpoint, accessKeyId, secretAccessKey } = await started({ region: "eu-central-1" });
     const typed = driverConfig.parse({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey });
-    const config = await withOwnRegion(typed, targets);
+    const config = await resolveBucketRegion(typed, targets);
     expect(config).toMatchObject({ region: "eu-central-1" });
     expect(await writeAndRead(config)).toBe("content");
   });

@@ -15,7 +15,10 @@ process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= "true";
 const patienceMs = 60_000;
 
 /** @throws AppError `invalid_input` when the address isn't allowed, or the CA file can't be used. */
-export function connect(config: Extract<DriverConfig, { kind: "s3" }>, targets: TargetPolicy): S3Client {
+export function createS3Client(
+  config: Extract<DriverConfig, { kind: "s3" }>,
+  targets: TargetPolicy,
+): S3Client {
   ensureHome();
   const { region, accessKeyId, secretAccessKey, sessionToken } = config;
   const { endpoint, isVirtual } = resolveBucketAddress(config);
@@ -55,7 +58,7 @@ function createHostCredentialsProvider(region: string, targets: TargetPolicy, ca
 /** Names are checked when they are resolved. IP addresses aren't resolved and are checked here. */
 function assertTarget(endpoint: string, targets: TargetPolicy): void {
   const literal = endpoint === "" ? null : parseIpLiteral(new URL(endpoint).hostname);
-  const refusal = literal === null ? null : targets.refusal(literal);
+  const refusal = literal === null ? null : targets.findRefusalReason(literal);
   if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
 }
 

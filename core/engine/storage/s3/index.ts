@@ -12,11 +12,11 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig, DriverLock, RemovableDriver } from "../contract.ts";
-import { connect } from "./connect.ts";
+import { createS3Client } from "./connect.ts";
 import { hasMd5 } from "./content-md5.ts";
 import { toS3Error } from "./explained.ts";
-import { abortOldUploads, removeOldTrials } from "./leftovers.ts";
-import { listHidden } from "./list-hidden.ts";
+import { abortOldUploads, removeOldTestObjects } from "./leftovers.ts";
+import { listHiddenObjects } from "./list-hidden.ts";
 import { listObjects } from "./list-objects.ts";
 import { findListedPrefix } from "./listed-prefix.ts";
 import { putInParts } from "./put-in-parts.ts";
@@ -34,7 +34,7 @@ export function createS3Driver(
   const { bucket: Bucket, endpoint, prefix, kmsKeyId, lockBy, lockDays, lockMode } = config;
   const hasLocks = lockBy === "rules" || lockDays > 0;
   const explain = (error: unknown, verb: string) => toS3Error(error, verb, config, targets.proxies);
-  const client = connect(config, targets);
+  const client = createS3Client(config, targets);
   const untilStopped = { abortSignal: signal };
   const toObjectKey = (name: string): string => `${prefix}${name}`;
   const toObjectParams = (name: string, version: string | null) => ({
@@ -178,7 +178,7 @@ export function createS3Driver(
       try {
         const where = await resolveListParams();
         const count = await abortOldUploads(client, where, leftovers);
-        await removeOldTrials(client, where, leftovers);
+        await removeOldTestObjects(client, where, leftovers);
         return count;
       } catch (error) {
         throw explain(error, `list unfinished uploads in ${Bucket}`);
@@ -203,7 +203,7 @@ export function createS3Driver(
       },
       async *listHidden(start) {
         try {
-          yield* listHidden(client, await resolveListParams(), start);
+          yield* listHiddenObjects(client, await resolveListParams(), start);
         } catch (error) {
           throw explain(error, `list the versions in ${Bucket}`);
         }

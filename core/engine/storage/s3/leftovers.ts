@@ -7,7 +7,7 @@ import {
   ListObjectVersionsCommand,
   type S3Client,
 } from "@aws-sdk/client-s3";
-import type { Leftovers } from "../contract.ts";
+import type { LeftoverCriteria } from "../contract.ts";
 
 type Marker = Pick<ListMultipartUploadsCommandInput, "KeyMarker" | "UploadIdMarker">;
 type Where = { Bucket: string; prefix: string; signal: AbortSignal };
@@ -16,7 +16,7 @@ type Where = { Bucket: string; prefix: string; signal: AbortSignal };
 export async function abortOldUploads(
   client: S3Client,
   { Bucket, prefix, signal }: Where,
-  { isOwn, before }: Leftovers,
+  { isOwn, before }: LeftoverCriteria,
 ): Promise<number> {
   const options = { abortSignal: signal };
   let count = 0;
@@ -37,10 +37,10 @@ export async function abortOldUploads(
 }
 
 /** Removes the objects of connection tests that were locked at the time. Objects that are still locked stay. */
-export async function removeOldTrials(
+export async function removeOldTestObjects(
   client: S3Client,
   { Bucket, prefix, signal }: Where,
-  { trialPrefix, before }: Leftovers,
+  { trialPrefix, before }: LeftoverCriteria,
 ): Promise<void> {
   const options = { abortSignal: signal };
   const list = new ListObjectVersionsCommand({ Bucket, Prefix: `${prefix}${trialPrefix}` });

@@ -10,7 +10,7 @@ import { toListablePrefix } from "./address.ts";
  * Lists the last version of each deleted name. S3 lists the versions of a name together and newest first, also across
  * pages. If the first one isn't the latest, a delete marker is.
  */
-export async function* listHidden(
+export async function* listHiddenObjects(
   client: S3Client,
   { Bucket, prefix, signal }: { Bucket: string; prefix: string; signal: AbortSignal },
   start: string,

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
 import { toListablePrefix } from "./address.ts";
-import { connect } from "./connect.ts";
+import { createS3Client } from "./connect.ts";
 import { toS3Error } from "./explained.ts";
 
 /** It becomes a part of the host name. */
@@ -17,11 +17,11 @@ const namedRegion = z.union([
 ]);
 
 /** Asks a bucket for its region. @throws AppError if it can't be listed for another reason. */
-export async function findRegion(
+export async function fetchBucketRegion(
   config: Extract<DriverConfig, { kind: "s3" }>,
   targets: TargetPolicy,
 ): Promise<string> {
-  const client = connect(config, targets);
+  const client = createS3Client(config, targets);
   try {
     await client.send(
       new ListObjectsV2Command({

@@ -1,8 +1,8 @@
-import { findLastHolders, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
+import { findLastSnapshotsWithKeys, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import {
   type ContentsIndex,
   decodeKeyId,
-  type KvEntry,
+  type IndexedKvEntry,
   type KvSearchPage,
   parseKeyId,
   toKeyName,
@@ -77,7 +77,8 @@ export function createDatacenterSearch(
     if (sources.length === 0) return { ...row, isMissingWhole: isWhole };
     const earlier = sources.map((source) => ({ source, keyPaths: [match], open: () => openIndex(source) }));
     const index = await openIndex(latest);
-    const losses = index && (await findLastHolders(index, earlier, comparedKeysMax).catch(() => null));
+    const losses =
+      index && (await findLastSnapshotsWithKeys(index, earlier, comparedKeysMax).catch(() => null));
     const isMissingWhole = isWhole && losses?.isWhole === true;
     if (losses?.keyPaths[0] === undefined) return { ...row, isMissingWhole };
     const { keys, of, source, lastIndex } = losses.keyPaths[0];
@@ -154,7 +155,7 @@ async function* searchKeyPaths(
 }
 
 /** The folder whose name contains the search text, otherwise the key. */
-function toMatch({ keyId, isUtf8 }: KvEntry, q: string): KeyPath {
+function toMatch({ keyId, isUtf8 }: IndexedKvEntry, q: string): KeyPath {
   const key = Buffer.from(parseKeyId(keyId).key);
   const at = key.indexOf(q);
   const end = at < 0 ? -1 : key.indexOf("/", at + Buffer.byteLength(q) - 1);
@@ -164,5 +165,5 @@ function toMatch({ keyId, isUtf8 }: KvEntry, q: string): KeyPath {
 
 async function hasMatch({ kv }: ContentsIndex, { keyId, isFolder }: KeyPath): Promise<boolean> {
   const name = decodeKeyId(keyId);
-  return isFolder ? (await kv.stats(name)).keys > 0 : (await kv.find(name)) !== null;
+  return isFolder ? (await kv.readTotals(name)).keys > 0 : (await kv.find(name)) !== null;
 }

@@ -1,7 +1,7 @@
 import { createNameSet, type NameSet, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { isFields } from "#core/engine/archive/index.ts";
-import { type ListedResource, readJsonTexts, splitJsonItems } from "#core/engine/consul/index.ts";
+import { isRecordFields } from "#core/engine/archive/index.ts";
+import { type ListedResource, readJsonStrings, splitJsonItems } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { type RecordKind, readNamedRecords, toPresentNames } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
@@ -77,7 +77,7 @@ export async function findWanted(
 export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<NameSet> {
   const names = createNameSet();
   if (body === null) return names;
-  await readJsonTexts(body, (bytes, start, end) => {
+  await readJsonStrings(body, (bytes, start, end) => {
     names.add(bytes, start, end);
     if (names.size() > keysMax)
       throw new AppError({
@@ -98,7 +98,7 @@ export async function readRecordNames(
   // The services are one object with a field for each name.
   for await (const item of splitJsonItems(kind === "service" ? wrapInJsonArray(body) : body, itemBytesMax)) {
     const fields: unknown = JSON.parse(item);
-    if (!isFields(fields)) continue;
+    if (!isRecordFields(fields)) continue;
     const itemNames =
       kind === "service"
         ? Object.keys(fields).map((name) => name.toLowerCase())

@@ -5,7 +5,7 @@ import {
   hasConsulErrorText,
   type ListRequest,
   openStaleList,
-  readFullyReadable,
+  readFullyReadableResources,
 } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
@@ -45,7 +45,7 @@ export async function readNames(
 ): Promise<{ listings: Listings; isTooOld: boolean; refusal: AppError | null }> {
   const { client, datacenter, wanted, before } = reading;
   const fetchPermissionCheck = async () => {
-    const resources = await reading.turn.waitFor(readFullyReadable(client, datacenter));
+    const resources = await reading.turn.waitFor(readFullyReadableResources(client, datacenter));
     if (isAppError(resources)) return resources;
     return (kind: ListedKind) => lists[kind].needs.every((resource) => resources.has(resource));
   };

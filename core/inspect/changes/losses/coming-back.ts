@@ -2,7 +2,7 @@ import {
   countNewerKeys,
   createNameSet,
   findMissingKeys,
-  isAmong,
+  isKeyInNameSet,
   readIndexKeyNames,
   readManagementLinks,
 } from "#core/engine/archive/changes/index.ts";
@@ -47,7 +47,10 @@ export async function findComingBack(
   const presentNames = live.get("kv") ?? (await readIndexKeyNames(latest));
   // Each key and each record type counts once, in the first part that has it.
   const countedKeys = createNameSet();
-  const missing = findMissingKeys(picked, (key) => !isAmong(presentNames, key) && !isAmong(countedKeys, key));
+  const missing = findMissingKeys(
+    picked,
+    (key) => !isKeyInNameSet(presentNames, key) && !isKeyInNameSet(countedKeys, key),
+  );
   const uncountedKinds = new Set(lossKinds.filter((kind) => kind !== "kv"));
   const assignToLoss = (lossId: string | null, parts: readonly MissingPart[]) =>
     parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
@@ -70,7 +73,7 @@ export async function findComingBack(
   }
   // Other deletions in those folders are recurring or intended, so they get no part.
   for (const keyPath of ownPaths) await missing.count(keyPath, countedKeys);
-  const otherParts = await toKeyParts(missing, joinPaths(await missing.paths()), countedKeys);
+  const otherParts = await toKeyParts(missing, joinPaths(await missing.readMissingPaths()), countedKeys);
   for (const kind of uncountedKinds) otherParts.push(...(await findMissingRecordParts(kind, sides)));
   parts.push(...assignToLoss(null, otherParts));
   for (const [at, part] of parts.entries()) parts[at] = await withDescriptions(part, picked);

@@ -4,13 +4,13 @@ import { createHash } from "node:crypto";
 import {
   countKeyGrowth,
   type NameSet,
-  type RecordCounts,
+  type LastingRecordCounts,
   readIndexKeyNames,
   readIndexRecords,
 } from "#core/engine/archive/changes/index.ts";
-import type { Primary } from "#core/engine/archive/compare/index.ts";
+import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
-import { findRecordOwner, getListField, getTextField, isFields } from "#core/engine/archive/index.ts";
+import { findRecordOwner, getListField, getTextField, isRecordFields } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { memoize } from "#core/kernel/once-per-key.ts";
@@ -51,7 +51,10 @@ export function openIndex(
 export const createUnreadableIndexError = (): AppError =>
   new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
 
-export function createSnapshotInventory(index: ContentsIndex, primary: Primary | null = null): Inventory {
+export function createSnapshotInventory(
+  index: ContentsIndex,
+  primary: ReplicatingDatacenter | null = null,
+): Inventory {
   const linkedIds = memoize(readLinkedAclIds);
   const permissions = memoize(readTokenPermissions);
   async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
@@ -101,8 +104,8 @@ export function createLiveInventory(lists: Lists, base: ContentsIndex): Inventor
 export async function estimateLiveCounts(
   lists: Lists,
   base: ContentsIndex,
-  before: RecordCounts,
-): Promise<RecordCounts> {
+  before: LastingRecordCounts,
+): Promise<LastingRecordCounts> {
   const counts: Record<string, number> = {};
   const keys = lists.get("kv")?.names;
   if (keys != null) {
@@ -134,7 +137,7 @@ async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissi
   for await (const token of readNamedRecords(index, "acl-token")) {
     if (findRecordOwner(token) !== null) continue;
     const getListItems = (...lists: string[]) =>
-      lists.flatMap((list) => getListField(token.fields, list)).filter(isFields);
+      lists.flatMap((list) => getListField(token.fields, list)).filter(isRecordFields);
     const permissions = [
       ...getListItems("Policies", "Roles").map((link) => linkNames.get(getTextField(link, "ID")) ?? ""),
       ...getListItems("ServiceIdentities", "NodeIdentities", "TemplatedPolicies").map((item) =>

@@ -62,7 +62,7 @@ it("finds exactly the stored keys that aren't back", () => {
     fc.property(names, names, (lost, present) => {
       const { keys } = storedMissing.read(toMissingJson({ ...mergeMissing([]), keys: setOf(lost).hashes() }));
       const expected = setOf(lost.filter((name) => !present.includes(name)));
-      expect(toNameSet(setOf(present).lacking(keys)).digest()).toBe(expected.digest());
+      expect(toNameSet(setOf(present).findMissingHashes(keys)).digest()).toBe(expected.digest());
     }),
     { seed: 41 },
   );

@@ -1,5 +1,5 @@
 // The rules for one loss. They are pure functions.
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -17,7 +17,7 @@ export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
   originalParts: MissingPart[] | null;
   /** The counts that make it large. */
   lostCounts: Lost[];
-  counts: RecordCounts;
+  counts: LastingRecordCounts;
 };
 
 /** A loss with its exact records. They are unknown until the index of its snapshot was read. */

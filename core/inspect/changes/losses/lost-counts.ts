@@ -1,5 +1,5 @@
 // Connects the counts that make a loss large with the records that it lacks.
-import type { KeyPath, RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { KeyPath, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { LossKind } from "../names.ts";
 import { isLargeOwnFall, type Lost } from "../rule/counts.ts";
 import { isPathOverlap, toFolder } from "./missing-parts.ts";
@@ -38,7 +38,7 @@ export const isCountedIn = (lostCounts: readonly Lost[], { kind }: { kind: LossK
   lostCounts.some(({ name }) => name === toCountName(kind));
 
 /** The counts that have fallen far, and those of the snapshot before. */
-export type Falls = { lostCounts: readonly Lost[]; percent: number; before: RecordCounts };
+export type Falls = { lostCounts: readonly Lost[]; percent: number; before: LastingRecordCounts };
 
 /** The falls that these records explain alone. */
 export const selectExplainedFalls = (

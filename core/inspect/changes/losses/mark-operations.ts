@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { type ActContext, defineOperation, type Tx } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation, type Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
@@ -34,7 +34,7 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     return loss;
   }
 
-  async function run(context: ActContext, input: Input) {
+  async function run(context: OperationRunContext, input: Input) {
     const loss = await requireLoss(input.id, context.tx);
     const { clusterId, datacenter, markedBy, parts } = loss;
     if (markedBy !== null) throw createConflictError(`${markedBy} has already confirmed this.`);
@@ -60,7 +60,10 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     audit: "change",
     seenWith: "snapshot.read",
     reason: ({ reason }: Input) => reason,
-    target: async (_: ActContext, { id }: Input) => ({ kind, ...toAuditTarget(await requireLoss(id)) }),
+    target: async (_: OperationRunContext, { id }: Input) => ({
+      kind,
+      ...toAuditTarget(await requireLoss(id)),
+    }),
     run,
   } as const;
 }

@@ -118,10 +118,10 @@ export function without(missing: Missing, part: Missing): Missing {
   const keys = toNameSet(part.keys);
   const records = new Set(part.records.map(toMissingRecordKey));
   return {
-    keys: keys.lacking(missing.keys),
-    watchedKeys: keys.lacking(missing.watchedKeys),
-    excusedKeys: keys.lacking(missing.excusedKeys),
-    bigKeys: keys.lacking(missing.bigKeys),
+    keys: keys.findMissingHashes(missing.keys),
+    watchedKeys: keys.findMissingHashes(missing.watchedKeys),
+    excusedKeys: keys.findMissingHashes(missing.excusedKeys),
+    bigKeys: keys.findMissingHashes(missing.bigKeys),
     records: missing.records.filter((record) => !records.has(toMissingRecordKey(record))),
     shortfalls: [],
   };
@@ -154,7 +154,7 @@ export async function findStillMissing(
   const seen = mergeMissing([]);
   const presentNames = missing.keys.length === 0 ? null : await inventory.names("kv");
   for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
-    left[list] = presentNames?.lacking(missing[list]) ?? missing[list];
+    left[list] = presentNames?.findMissingHashes(missing[list]) ?? missing[list];
     if (presentNames !== null) seen[list] = left[list];
   }
   for (const stored of missing.records) {

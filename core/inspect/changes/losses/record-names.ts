@@ -1,6 +1,6 @@
 import {
   createNameSet,
-  isLasting,
+  isLastingRecord,
   type NameSet,
   readIndexRecords,
 } from "#core/engine/archive/changes/index.ts";
@@ -10,7 +10,7 @@ import {
   getListField,
   getMapField,
   getTextField,
-  isFields,
+  isRecordFields,
   listEntryItemNames,
   type RecordFields,
   toEntryItemKind,
@@ -35,12 +35,12 @@ const toUnknownItemsName = (entry: RecordFields): string =>
 function extractRoutes(fields: RecordFields): { name: string; isTcp: boolean; items: string[] }[] {
   const entry = getMapField(fields, "Entry") ?? fields;
   const isRoute = fields.Kind === "tcp-route";
-  return (isRoute ? [entry] : getListField(entry, "Listeners").filter(isFields))
+  return (isRoute ? [entry] : getListField(entry, "Listeners").filter(isRecordFields))
     .map((route) => ({
       name: `${toRecordName("config-entry", fields)} with a service${isRoute ? "" : ` on port ${route.Port}`}`,
       isTcp: isRoute || route.Protocol === "tcp",
       items: getListField(route, "Services")
-        .filter(isFields)
+        .filter(isRecordFields)
         .map((service) => toEntryItemName(fields, service)),
     }))
     .filter(({ items }) => items.length > 0);
@@ -79,7 +79,7 @@ export async function readLinkedAclIds(index: ContentsIndex): Promise<ReadonlySe
   for (const kind of ["acl-token", "acl-role"] as const)
     for await (const { fields } of readIndexRecords(index, kind))
       for (const link of [...getListField(fields, "Policies"), ...getListField(fields, "Roles")].filter(
-        isFields,
+        isRecordFields,
       ))
         ids.add(getTextField(link, "ID"));
   for await (const { fields } of readIndexRecords(index, "acl-binding-rule"))
@@ -90,7 +90,7 @@ export async function readLinkedAclIds(index: ContentsIndex): Promise<ReadonlySe
 /** The records whose loss matters, without those of peers and of Enterprise's other namespaces and partitions. */
 export async function* readNamedRecords(index: ContentsIndex, kind: RecordKind): AsyncGenerator<NamedRecord> {
   for await (const record of readIndexRecords(index, kind))
-    if (findRecordOwner(record) !== "elsewhere" && isLasting(record))
+    if (findRecordOwner(record) !== "elsewhere" && isLastingRecord(record))
       yield { ...record, names: toRecordIdAndName(kind, record.fields) };
 }
 

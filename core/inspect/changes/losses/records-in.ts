@@ -9,7 +9,8 @@ export async function countLostRecordsPresent(
   snapshot: Inventory,
   { keys, records, shortfalls }: Missing,
 ): Promise<EarlierSnapshot["parts"]> {
-  const absentKeys = keys.length === 0 ? keys : ((await snapshot.names("kv"))?.lacking(keys) ?? keys);
+  const absentKeys =
+    keys.length === 0 ? keys : ((await snapshot.names("kv"))?.findMissingHashes(keys) ?? keys);
   const counts = new Map<LossKind, number>([["kv", (keys.length - absentKeys.length) / hashBytes]]);
   async function countIfPresent(kind: LossKind, name = "", listedAs = kind): Promise<void> {
     if ((await snapshot.names(listedAs))?.has(Buffer.from(name)))

@@ -1,4 +1,9 @@
-import { createNameSet, findMissingKeys, hashBytes, isAmong } from "#core/engine/archive/changes/index.ts";
+import {
+  createNameSet,
+  findMissingKeys,
+  hashBytes,
+  isKeyInNameSet,
+} from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
@@ -74,8 +79,8 @@ async function buildKeyParts(
     ];
   }
   const missing = toNameSet(hashes);
-  const keys = findMissingKeys(index, (key) => isAmong(missing, key));
-  return toKeyParts(keys, joinPaths(await keys.paths()), createNameSet());
+  const keys = findMissingKeys(index, (key) => isKeyInNameSet(missing, key));
+  return toKeyParts(keys, joinPaths(await keys.readMissingPaths()), createNameSet());
 }
 
 function buildRecordPart(

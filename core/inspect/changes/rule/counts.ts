@@ -1,4 +1,4 @@
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 
 /** Missing records: the usual number, and how many are left. Both include the records `ofPeers`, like all counts. */
@@ -10,7 +10,7 @@ export const fewerLeast = 10;
 const fullShare = 0.9;
 
 /** The lowest count of each type. If it was that low in normal operation, it raises no alert. */
-function findLowestCounts(history: readonly Counted[]): RecordCounts {
+function findLowestCounts(history: readonly Counted[]): LastingRecordCounts {
   const lowest: Record<string, number> = {};
   for (const { counts } of history)
     for (const name in counts)
@@ -21,11 +21,11 @@ function findLowestCounts(history: readonly Counted[]): RecordCounts {
 /** The counts that a new snapshot is compared with. A type that one of them lacks isn't judged by it. */
 export type References = {
   /** The lowest counts of the month. */
-  usual: RecordCounts;
+  usual: LastingRecordCounts;
   /** The lowest counts of the last hours. */
-  recent?: RecordCounts;
+  recent?: LastingRecordCounts;
   /** The counts of the previous snapshot. */
-  last?: RecordCounts;
+  last?: LastingRecordCounts;
 };
 
 /** The percentage of the recent count up to which a type counts as wiped out. */
@@ -39,7 +39,11 @@ export const scaling: readonly string[] = ["nodes", "services"];
  * for a month.
  * @param percent the share that must be left; 0 disables the check
  */
-export function findLost(now: RecordCounts, { usual, recent, last }: References, percent: number): Lost[] {
+export function findLost(
+  now: LastingRecordCounts,
+  { usual, recent, last }: References,
+  percent: number,
+): Lost[] {
   if (percent === 0) return [];
   return Object.entries(now).flatMap(([name, left]) => {
     const isWiped = (formerCount: number) =>
@@ -65,7 +69,11 @@ export const isFull = (left: number, usual: number): boolean => left >= usual * 
  * Whether a snapshot has nine tenths of the usual number of each type.
  * @param mayLackFew because one of three nodes is often down
  */
-export const hasUsual = (counts: RecordCounts, usual: RecordCounts, mayLackFew = false): boolean =>
+export const hasUsual = (
+  counts: LastingRecordCounts,
+  usual: LastingRecordCounts,
+  mayLackFew = false,
+): boolean =>
   Object.entries(usual).every(([name, normal]) => {
     const count = counts[name] ?? normal;
     return isFull(count, normal) || (mayLackFew && normal - count < fewerLeast);
@@ -86,11 +94,11 @@ export const getUsualPeriod = (now: Date): { since: Date; until: Date } => ({
 });
 
 /** Whether one snapshot of that period proves that counts are full, because the usual ones are at most its own. */
-export const isCertainlyFull = (counts: RecordCounts, sample: RecordCounts): boolean =>
+export const isCertainlyFull = (counts: LastingRecordCounts, sample: LastingRecordCounts): boolean =>
   Object.entries(counts).every(([name, count]) => isFull(count, sample[name] ?? Number.POSITIVE_INFINITY));
 
 /** A snapshot by Snapkeep, with its counts. */
-export type Counted = { atMs: number; counts: RecordCounts };
+export type Counted = { atMs: number; counts: LastingRecordCounts };
 
 /**
  * Why a datacenter is meant to have fewer records than its snapshots of a period: a known loss has removed them, or
@@ -100,11 +108,11 @@ export type Explanation = {
   fromMs?: number;
   untilMs: number;
   /** How many were meant to be left. */
-  left?: RecordCounts;
+  left?: LastingRecordCounts;
   /** How many were removed. */
-  removed?: RecordCounts;
+  removed?: LastingRecordCounts;
   /** How many that has left at least. */
-  least?: RecordCounts;
+  least?: LastingRecordCounts;
 };
 
 /** The counts of a snapshot without the records that were removed for a known reason since then. */

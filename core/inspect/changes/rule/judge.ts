@@ -90,7 +90,7 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
   const { unexcusedRecords, lostRecords } = judgeRecords(records, lossTests);
   const withExcuses = (missing: Omit<Missing, "excusedKeys">): Missing => ({
     ...missing,
-    excusedKeys: unexcusedKeys.lacking(missing.keys),
+    excusedKeys: unexcusedKeys.findMissingHashes(missing.keys),
     records: missing.records.map((record) => ({
       ...record,
       isExcused: !unexcusedRecords.has(toMissingRecordKey(record)),

@@ -28,7 +28,7 @@ export function judgeLossLevels(
   const { keys, watchedKeys, excusedKeys, bigKeys, records } = missing;
   const essentialRecords = records.filter(({ isNeeded }) => isNeeded);
   const unexcusedKeys = (keys.length - excusedKeys.length) / hashBytes;
-  const unexcusedBigKeys = toNameSet(excusedKeys).lacking(bigKeys).length / hashBytes;
+  const unexcusedBigKeys = toNameSet(excusedKeys).findMissingHashes(bigKeys).length / hashBytes;
   const currentLevel = pickHighestLevel(
     hasFallen || watchedKeys.length > 0 ? "critical" : "small",
     unexcusedKeys >= fewerLeast || essentialRecords.some(({ isExcused }) => !isExcused) ? "warning" : "small",

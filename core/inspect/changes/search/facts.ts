@@ -2,9 +2,9 @@
 import {
   createNameSet,
   findMissingKeys,
-  isAmong,
+  isKeyInNameSet,
   type ListedKey,
-  listKeys,
+  listIndexedKeys,
   readIndexKeyNames,
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
@@ -44,7 +44,7 @@ export async function readDeletion(
   const keyPaths =
     claimed.keys.length === 0 || absent.keyPaths.length === 0
       ? absent.keyPaths
-      : await absent.keys.where((key) => !isAmong(claimedKeys, key)).paths();
+      : await absent.keys.where((key) => !isKeyInNameSet(claimedKeys, key)).readMissingPaths();
   const shortfalls = absent.shortfalls.flatMap(({ count, of, ...shortfall }) => {
     const claimedCount = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
     return count > claimedCount ? { ...shortfall, count: count - claimedCount, of: of - claimedCount } : [];
@@ -65,7 +65,7 @@ export async function readDeletion(
     age: toIndexAge(key.createIndex),
     isYoung: weekAgo.lacksKey(key),
     wasRestored: restored.hasKey(key),
-    isClaimed: isAmong(claimedKeys, key),
+    isClaimed: isKeyInNameSet(claimedKeys, key),
   });
   const findItemCreateIndex = createItemIndexes(observation, store);
   const records: DeletedRecord[] = [];
@@ -109,7 +109,9 @@ async function* streamAddedRecords(
   });
   yield records.filter(hasAge).map(({ kind, identity }) => ({ kind, name: identity }));
   const before = await readIndexKeyNames(base);
-  for await (const keys of findMissingKeys(snapshot.index, (key) => !isAmong(before, key)).list([rootFolder]))
+  for await (const keys of findMissingKeys(snapshot.index, (key) => !isKeyInNameSet(before, key)).list([
+    rootFolder,
+  ]))
     yield keys.map((key) => ({ kind: "kv", name: toRawKeyName(key) }));
 }
 
@@ -125,7 +127,7 @@ async function readSurvivingFolders(
     isUtf8 ? text.slice(0, text.indexOf("/") + 1) : "",
   );
   for (const firstLevel of new Set(firstLevels))
-    for await (const keys of listKeys(snapshot?.index ?? base, toFolder(firstLevel)))
-      for (const key of keys) if (!key.isLock && isAmong(presentKeys, key)) addFolders(folders, key);
+    for await (const keys of listIndexedKeys(snapshot?.index ?? base, toFolder(firstLevel)))
+      for (const key of keys) if (!key.isLock && isKeyInNameSet(presentKeys, key)) addFolders(folders, key);
   return (folder: string): boolean => folders.has(Buffer.from(folder, "latin1"));
 }

@@ -1,6 +1,6 @@
 import {
   findMissingKeys,
-  isAmong,
+  isKeyInNameSet,
   type ListedKey,
   type MissingKeyFinder,
   type NameSet,
@@ -45,13 +45,13 @@ export async function findAbsent(
 ): Promise<Absent> {
   const { inventory, deleted } = later;
   const presentKeys = await inventory.names("kv");
-  const keys = findMissingKeys(index, (key) => presentKeys !== null && !isAmong(presentKeys, key))
-    .where((key) => deleted === null || !isAmong(deleted.keys, key))
+  const keys = findMissingKeys(index, (key) => presentKeys !== null && !isKeyInNameSet(presentKeys, key))
+    .where((key) => deleted === null || !isKeyInNameSet(deleted.keys, key))
     .where((key) => !vaultLeader.test(toRawKeyName(key)));
   const records = await findAbsentRecords(index, later);
   return {
     keys,
-    keyPaths: await keys.paths(),
+    keyPaths: await keys.readMissingPaths(),
     records: records.filter(({ identity }) => !deleted?.configEntries.has(identity)),
     shortfalls: await findShortfalls(index, later),
   };
@@ -69,14 +69,16 @@ export async function findAbsentWithinLoss(
       : toLostFolders(lostCounts);
   const isWithin = (record: { kind: LossKind }) =>
     isCountedIn(lostCounts, record) || parts.some(({ kind }) => kind === record.kind);
-  const keys = await absent.keys.hashes(keyPaths);
+  const keys = await absent.keys.readNameHashes(keyPaths);
   const watchable = absent.keys.where((key) => isWatchable(toRawKeyName(key)));
-  const unwatched = toNameSet(await watchable.hashes(watchedFolders.map(toFolder))).lacking(keys);
+  const unwatched = toNameSet(await watchable.readNameHashes(watchedFolders.map(toFolder))).findMissingHashes(
+    keys,
+  );
   return {
     ...mergeMissing([]),
     keys,
-    watchedKeys: toNameSet(unwatched).lacking(keys),
-    bigKeys: await absent.keys.where(isBig).hashes(keyPaths),
+    watchedKeys: toNameSet(unwatched).findMissingHashes(keys),
+    bigKeys: await absent.keys.where(isBig).readNameHashes(keyPaths),
     records: absent.records.filter(isWithin),
     shortfalls: absent.shortfalls.filter(isWithin),
   };

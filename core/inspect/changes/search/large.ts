@@ -1,5 +1,10 @@
 // Finds the counts of which a datacenter has lost a large part.
-import { isAmong, listKeys, type NameSet, type RecordCounts } from "#core/engine/archive/changes/index.ts";
+import {
+  isKeyInNameSet,
+  listIndexedKeys,
+  type NameSet,
+  type LastingRecordCounts,
+} from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { parseCountedFolder } from "../losses/lost-counts.ts";
 import { toFolder } from "../losses/missing-parts.ts";
@@ -43,7 +48,7 @@ export async function findLostCounts(observation: Observation, usualCounts: Usua
 /** In the counts, many nodes and services of peers would hide the fall of the datacenter's own since the snapshot before. */
 export async function findFallsHiddenByPeers(
   { base, snapshot, counts, percent }: Pick<Observation, "base" | "snapshot" | "counts" | "percent">,
-  usual: RecordCounts,
+  usual: LastingRecordCounts,
 ): Promise<Lost[]> {
   if (base === null || snapshot === null) return [];
   const lostCounts: Lost[] = [];
@@ -101,12 +106,12 @@ async function isWatchedFall(
 
 async function countWatchedKeys(index: ContentsIndex, folder: string, presentKeys: NameSet) {
   const counts = { unwatched: 0, had: 0, left: 0 };
-  for await (const batch of listKeys(index, toFolder(folder))) {
+  for await (const batch of listIndexedKeys(index, toFolder(folder))) {
     const keys = batch.filter(({ isLock }) => !isLock);
     const watchedKeys = keys.filter((key) => isWatchable(toRawKeyName(key)));
     counts.unwatched += keys.length - watchedKeys.length;
     counts.had += watchedKeys.length;
-    counts.left += watchedKeys.filter((key) => isAmong(presentKeys, key)).length;
+    counts.left += watchedKeys.filter((key) => isKeyInNameSet(presentKeys, key)).length;
   }
   return counts;
 }

@@ -1,5 +1,5 @@
-import type { NameSet, RecordCounts } from "#core/engine/archive/changes/index.ts";
-import type { Primary } from "#core/engine/archive/compare/index.ts";
+import type { NameSet, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Inventory } from "../losses/inventory.ts";
@@ -18,19 +18,19 @@ export type Observation = Datacenter & {
   percent: number;
   watchedFolders: readonly string[];
   /** The datacenter that replicates records to this one, if Snapkeep checks it. */
-  primary: Primary | null;
+  primary: ReplicatingDatacenter | null;
   /** Its moment, by the wall clock and by the time that Snapkeep has been running. */
   at: Date;
   seenAt: Date;
   /** null: it is from the deletion check. */
   snapshot: OpenSnapshot | null;
   inventory: Inventory;
-  counts: RecordCounts;
+  counts: LastingRecordCounts;
   /**
    * What the datacenter should have: the snapshot before, or the one that was restored since. null: there is none, or
    * its index can't be read. Then only the counts show a loss.
    */
-  base: (OpenSnapshot & { counts: RecordCounts }) | null;
+  base: (OpenSnapshot & { counts: LastingRecordCounts }) | null;
   /** The ID of the snapshot before. */
   previousId: string | null;
   /** What Snapkeep has done since the snapshot before. */

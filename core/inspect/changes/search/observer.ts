@@ -1,5 +1,5 @@
 import { countRecords } from "#core/engine/archive/changes/index.ts";
-import type { Primary } from "#core/engine/archive/compare/index.ts";
+import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
@@ -103,9 +103,9 @@ type PrimaryDeps = {
 
 /** Finds the primary of a datacenter, if Snapkeep would report a loss there. In doubt, there is none. */
 function createPrimaryFinder({ store, clusters, datacenters, clock }: PrimaryDeps) {
-  const answers = new Map<string, { primary: Primary | null; untilMs: number }>();
+  const answers = new Map<string, { primary: ReplicatingDatacenter | null; untilMs: number }>();
 
-  async function fetchPrimary(dc: Datacenter): Promise<Primary | null> {
+  async function fetchPrimary(dc: Datacenter): Promise<ReplicatingDatacenter | null> {
     const cachedAnswer = answers.get(toScopeKey(dc));
     if (cachedAnswer !== undefined && clock.monotonicMs() < cachedAnswer.untilMs) return cachedAnswer.primary;
     try {
@@ -117,7 +117,7 @@ function createPrimaryFinder({ store, clusters, datacenters, clock }: PrimaryDep
     }
   }
 
-  return async (dc: Datacenter): Promise<Primary | null> => {
+  return async (dc: Datacenter): Promise<ReplicatingDatacenter | null> => {
     const reachableDatacenters = datacenters()
       .filter((candidate) => candidate.clusterId === dc.clusterId && findRestoreObstacle(candidate) === null)
       .map(({ datacenter }) => datacenter);

@@ -1,5 +1,5 @@
 // Looks up in earlier snapshots since when a name has existed.
-import { isAmong, type KeyTest, readIndexKeyNames } from "#core/engine/archive/changes/index.ts";
+import { isKeyInNameSet, type KeyTest, readIndexKeyNames } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { memoize } from "#core/kernel/once-per-key.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
@@ -57,7 +57,7 @@ async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIn
       existed.add(toMissingRecordKey(record));
   }
   return {
-    lacksKey: (key) => !isAmong(keys, key),
+    lacksKey: (key) => !isKeyInNameSet(keys, key),
     lacksRecord: (record) => !existed.has(toMissingRecordKey(record)),
   };
 }

@@ -3,7 +3,7 @@ import {
   addKey,
   createNameSet,
   findMissingKeys,
-  isAmong,
+  isKeyInNameSet,
   type ListedKey,
   type NameSet,
   readIndexKeyNames,
@@ -32,7 +32,7 @@ export async function readRestored(dc: Datacenter, since: Date, store: LossStore
   const wasRestored = (createIndex: number, hasName: (names: NameSet) => boolean) =>
     restores.some(({ names, lastIndex }) => createIndex <= lastIndex && hasName(names));
   return {
-    hasKey: (key: ListedKey) => wasRestored(key.createIndex, (names) => isAmong(names, key)),
+    hasKey: (key: ListedKey) => wasRestored(key.createIndex, (names) => isKeyInNameSet(names, key)),
     hasRecord: (record: AbsentRecord) =>
       wasRestored(record.createIndex, (names) => names.has(toStoredName(record))),
   };
@@ -76,9 +76,9 @@ async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Sur
   const earlierNames = await readIndexKeyNames(before);
   yield* findMissingKeys(
     after,
-    (key) => key.createIndex > before.facts.lastIndex || !isAmong(earlierNames, key),
+    (key) => key.createIndex > before.facts.lastIndex || !isKeyInNameSet(earlierNames, key),
   )
-    .where((key) => isAmong(sourceNames, key))
+    .where((key) => isKeyInNameSet(sourceNames, key))
     .list([rootFolder]);
 }
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { hasCome, type SeenClock } from "#core/kernel/clock.ts";
+import { isPlannedTimeDue, type SeenClock } from "#core/kernel/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -85,7 +85,7 @@ export function createSecondLooks(deps: {
 
   async function takeSecondLook(loss: StoredLoss): Promise<void> {
     const due = new Date(loss.startedAt.getTime() + secondLookMs);
-    if (!hasCome(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
+    if (!isPlannedTimeDue(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
     const sinceMs = secondLookSinceMs.get(loss.id) ?? clock.monotonicMs();
     secondLookSinceMs.set(loss.id, sinceMs);
     const sendAnyway = () => store.confirm(loss.id, new Date(clock.nowMs()));

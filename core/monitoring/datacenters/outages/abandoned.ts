@@ -1,4 +1,4 @@
-import type { History } from "#core/engine/archive/changes/index.ts";
+import type { SnapshotHistory } from "#core/engine/archive/changes/index.ts";
 import { type IndexDeps, openIndex } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { OutageStore } from "./store.ts";
@@ -8,7 +8,7 @@ export async function findAbandoned(
   deps: IndexDeps & { store: OutageStore },
   dc: Datacenter,
   snapshotId: string,
-): Promise<History | null> {
+): Promise<SnapshotHistory | null> {
   const snapshot = await deps.store.taken(dc, snapshotId);
   if (snapshot === undefined) return null;
   const fall = (await deps.store.withFindings(dc))

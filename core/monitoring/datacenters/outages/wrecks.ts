@@ -1,5 +1,5 @@
 // Here, a snapshot that has lost all keys also counts as depleted. Snapkeep takes one after each large loss.
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { isLargeFall } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
@@ -10,14 +10,14 @@ export type WreckDeps = {
   store: OutageStore;
   findToRestore: FindToRestore;
   /** null: the snapshot can't be read. */
-  readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>;
+  readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>;
 };
 
 /** A datacenter that only serves the catalog can have a year of snapshots without keys. */
 const keylessMax = 500;
 
 /** Whether the later counts have far more records, as after a restore over depleted data. */
-export const isRefilled = (earlier: RecordCounts, later: RecordCounts): boolean =>
+export const isRefilled = (earlier: LastingRecordCounts, later: LastingRecordCounts): boolean =>
   (earlier.keys === 0 && (later.keys ?? 0) > 0) ||
   ["keys", "acl", "config"].some((name) => isLargeFall(later[name] ?? 0, earlier[name] ?? 0));
 

@@ -4,7 +4,7 @@ import {
   mayDifferByAddress,
   readDatacenters,
 } from "#core/engine/consul/index.ts";
-import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatShortList } from "#core/kernel/words.ts";
@@ -59,7 +59,7 @@ export function checkOtherAddresses(
 ): Promise<ConnectionCheck>[] {
   const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
   if (otherProbes.length === 0) return [];
-  async function fetchServersFromAddress(address: string): Promise<Servers> {
+  async function fetchServersFromAddress(address: string): Promise<RaftServers> {
     const servers = await awaitInTime(readServersWithLeader(client, datacenter, address));
     return isAppError(servers) ? [] : servers;
   }
@@ -89,7 +89,7 @@ export function checkOtherAddresses(
         `${unknownAddress} named no servers with a leader for ${datacenter}.`,
       );
     }
-    return areApart(expectedServers, servers)
+    return areKnownToShareNoServer(expectedServers, servers)
       ? createConnectionWarning(
           "address",
           `${address} leads to other servers than ${reachedAddress}`,

@@ -1,5 +1,5 @@
-import { type ConsulClient, readAutopilot, readClock, readLeader } from "#core/engine/consul/index.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import { type ConsulClient, readAutopilot, readAgentClock, readLeader } from "#core/engine/consul/index.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toServersFromAutopilot } from "../servers/answering.ts";
@@ -8,7 +8,7 @@ import { createConnectionBlocker, createConnectionWarning, pass } from "./check.
 const clockSlackMs = 30_000;
 
 /** Finds the cluster that has one of these servers, and returns its name. */
-export type ClusterOf = (servers: Servers) => string | null;
+export type ClusterOf = (servers: RaftServers) => string | null;
 
 export function checkVersion(agent: { version: string } | AppError, tlsText: string): ConnectionCheck {
   if (!isAppError(agent)) return pass("reached", "Connected", `${tlsText}, Consul ${agent.version}`);
@@ -19,7 +19,7 @@ export function checkVersion(agent: { version: string } | AppError, tlsText: str
 
 /** Snapshots get the time of the Snapkeep host. A wrong clock breaks their order and therefore retention. */
 export async function checkClock(client: ConsulClient, nowMs: () => number): Promise<ConnectionCheck[]> {
-  const consulMs = await readClock(client).catch(toAppError);
+  const consulMs = await readAgentClock(client).catch(toAppError);
   if (isAppError(consulMs))
     return [createConnectionWarning("clock", "Could not check the clocks", consulMs.userMessage)];
   if (consulMs === null) return [];

@@ -2,7 +2,7 @@ import {
   assertMayTakeSnapshots,
   type ConsulClient,
   hasConsulErrorText,
-  readAuthorized,
+  readHasPermission,
   readPrimary,
   readTokenSelf,
   tokenHelp,
@@ -27,7 +27,7 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
         "ACLs are off",
         "Anyone who can connect to this address can take and restore snapshots.",
       );
-    const canWriteAcls = await readAuthorized(client, { resource: "acl", access: "write" });
+    const canWriteAcls = await readHasPermission(client, { resource: "acl", access: "write" });
     if (canWriteAcls === null)
       return createConnectionWarning(
         "token",

@@ -5,7 +5,7 @@ import {
   readGossipMembers,
   statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
-import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 /** Without a token or an address, the client uses its own. */
@@ -18,7 +18,7 @@ export type ServerQuestion = {
 
 export const toServersFromAutopilot = (health: {
   Servers: readonly { ID: string; Address: string }[];
-}): Servers =>
+}): RaftServers =>
   extractServers({ servers: health.Servers.map(({ ID, Address }) => ({ id: ID, address: Address })) });
 
 /**
@@ -26,7 +26,7 @@ export const toServersFromAutopilot = (health: {
  * then name them, and without node:read, only their raft addresses are known.
  * @returns an empty list if Consul can't tell.
  */
-export async function readAnsweringServers(question: ServerQuestion): Promise<Servers> {
+export async function readAnsweringServers(question: ServerQuestion): Promise<RaftServers> {
   const { client, datacenter, token, address } = question;
   const options = { address, timeoutMs: statusTimeoutMs };
   const health = await readAutopilot(client, datacenter, token, options).catch(nullIfExpected);
@@ -51,7 +51,7 @@ const readStatus = (
     .catch(nullIfExpected);
 
 /** The servers without their IDs. This needs neither a token nor a leader. */
-export async function readPeers(question: ServerQuestion): Promise<Servers> {
+export async function readPeers(question: ServerQuestion): Promise<RaftServers> {
   const addresses = z
     .array(z.string())
     .catch([])
@@ -64,7 +64,7 @@ export async function readServersWithLeader(
   client: ConsulClient,
   datacenter: string,
   address: string,
-): Promise<Servers> {
+): Promise<RaftServers> {
   const question = { client, datacenter, address };
   return (await readStatus("leader", question)) ? readAnsweringServers(question) : [];
 }

@@ -1,8 +1,8 @@
-import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
 
 /** `servers` is empty if the address is silent or has no leader. */
-type AddressAnswer = { address: string; servers: Servers };
+type AddressAnswer = { address: string; servers: RaftServers };
 
 /**
  * Which addresses Snapkeep must not use. It trusts the first address with the known servers, or else the first one in use,
@@ -11,18 +11,18 @@ type AddressAnswer = { address: string; servers: Servers };
  */
 export function chooseAside(
   answers: readonly AddressAnswer[],
-  knownServers: Servers,
+  knownServers: RaftServers,
   distrustedBefore: readonly string[],
 ): string[] {
   const withLeader = answers.filter(({ servers }) => servers.length > 0);
   const inUse = withLeader.filter(({ address }) => !distrustedBefore.includes(address));
   const hasKnownServers = ({ servers }: AddressAnswer) =>
-    knownServers.length > 0 && !areApart(knownServers, servers);
+    knownServers.length > 0 && !areKnownToShareNoServer(knownServers, servers);
   const trusted = withLeader.find(hasKnownServers) ?? inUse[0];
   const isDistrusted = ({ address, servers }: AddressAnswer): boolean =>
     trusted === undefined || servers.length === 0
       ? distrustedBefore.includes(address)
-      : areApart(trusted.servers, servers);
+      : areKnownToShareNoServer(trusted.servers, servers);
   return answers.filter(isDistrusted).map(({ address }) => address);
 }
 

@@ -2,10 +2,10 @@
 // or staging gets production's catalog, and its own DNS then resolves consul.service.consul to production.
 
 import {
-  areApart,
-  areOtherServers,
+  areKnownToShareNoServer,
+  areDisjointServerIds,
   haveSameServer,
-  type Servers,
+  type RaftServers,
   toServerIds,
 } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -31,11 +31,11 @@ export class OtherServersError extends AppError {
  */
 export async function areOtherThanChecked(
   health: { knownServers: () => Promise<readonly KnownServers[]> },
-  checked: Datacenter & { servers: Servers },
-  answering: Servers,
+  checked: Datacenter & { servers: RaftServers },
+  answering: RaftServers,
 ): Promise<boolean> {
-  if (areOtherServers(toServerIds(checked.servers), toServerIds(answering))) return true;
-  if (!areApart(checked.servers, answering)) return false;
+  if (areDisjointServerIds(toServerIds(checked.servers), toServerIds(answering))) return true;
+  if (!areKnownToShareNoServer(checked.servers, answering)) return false;
   const connected = await health.knownServers();
   return connected.some(
     (dc) => toScopeKey(dc) !== toScopeKey(checked) && haveSameServer(dc.servers, answering),

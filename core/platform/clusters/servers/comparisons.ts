@@ -1,6 +1,6 @@
 import { type ConsulClient, readDatacenters, statusTimeoutMs } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -27,10 +27,10 @@ export function createAddressComparisons(
   const latestComparisons = new Map<string, { updatedAt: string; startedMs: number; hasEnded: boolean }>();
 
   /** The comparisons that health rounds have started for unexpected servers, by `toScopeKey`. */
-  const unexpectedComparisons = new Map<string, { servers: Servers; hasEnded: boolean }>();
+  const unexpectedComparisons = new Map<string, { servers: RaftServers; hasEnded: boolean }>();
 
   /** The servers that last answered at each address, by the cluster's ID. */
-  const lastServers = new Map<string, Map<string, Servers>>();
+  const lastServers = new Map<string, Map<string, RaftServers>>();
 
   const warn = (cluster: ClusterView, error: unknown): void =>
     log.warn({ err: error, clusterId: cluster.id }, "addresses could not be compared");
@@ -40,7 +40,7 @@ export function createAddressComparisons(
     return comparison?.updatedAt === updatedAt ? comparison : undefined;
   }
 
-  async function loadKnownServers(cluster: ClusterView, datacenter: string): Promise<Servers> {
+  async function loadKnownServers(cluster: ClusterView, datacenter: string): Promise<RaftServers> {
     const [dc] = await readKnownServers(
       deps,
       knownDatacenters.inCluster(cluster.id).filter((candidate) => candidate.datacenter === datacenter),
@@ -51,9 +51,10 @@ export function createAddressComparisons(
   const areUnexpected = async (
     cluster: ClusterView,
     datacenter: string,
-    servers: Servers,
+    servers: RaftServers,
   ): Promise<boolean> =>
-    cluster.addresses.length > 1 && areApart(await loadKnownServers(cluster, datacenter), servers);
+    cluster.addresses.length > 1 &&
+    areKnownToShareNoServer(await loadKnownServers(cluster, datacenter), servers);
 
   /** An address that lists none of the cluster's datacenters is compared by the servers of its own. */
   async function readAddressServers(
@@ -134,7 +135,7 @@ export function createAddressComparisons(
     async asideAfterSeeing(
       cluster: ClusterView,
       datacenter: string,
-      servers: Servers,
+      servers: RaftServers,
     ): Promise<readonly string[]> {
       return (await areUnexpected(cluster, datacenter, servers))
         ? compare(cluster, datacenter)
@@ -145,14 +146,15 @@ export function createAddressComparisons(
     async holdsBack(
       cluster: ClusterView,
       datacenter: string,
-      servers: Servers,
+      servers: RaftServers,
       onCompared: () => void,
     ): Promise<boolean> {
       const key = toScopeKey({ clusterId: cluster.id, datacenter });
       const earlier = unexpectedComparisons.get(key);
       if (earlier?.hasEnded) unexpectedComparisons.delete(key);
       if (!(await areUnexpected(cluster, datacenter, servers))) return false;
-      if (earlier !== undefined && !areApart(earlier.servers, servers)) return !earlier.hasEnded;
+      if (earlier !== undefined && !areKnownToShareNoServer(earlier.servers, servers))
+        return !earlier.hasEnded;
       const comparison = { servers, hasEnded: false };
       unexpectedComparisons.set(key, comparison);
       compare(cluster, datacenter).then(

@@ -1,13 +1,13 @@
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { KnownDatacenter } from "../known-datacenters.ts";
 import type { ClusterService } from "../service.ts";
 
-export type KnownServers = Datacenter & { clusterName: string; servers: Servers };
+export type KnownServers = Datacenter & { clusterName: string; servers: RaftServers };
 export type KnownServersDeps = {
   clusters: ClusterService;
   /** The servers in the latest verified snapshot of each datacenter, by `toScopeKey`. */
-  snapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, Servers>>;
+  snapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, RaftServers>>;
 };
 
 /**

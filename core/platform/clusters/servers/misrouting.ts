@@ -1,6 +1,11 @@
 import { z } from "zod";
 import { type ConsulClient, readAgentSelf, statusTimeoutMs } from "#core/engine/consul/index.ts";
-import { areApart, haveSameServer, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
+import {
+  areKnownToShareNoServer,
+  haveSameServer,
+  type RaftServers,
+  toServerIds,
+} from "#core/kernel/consul-servers.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { readAnsweringServers, readPeers } from "./answering.ts";
 
@@ -10,7 +15,7 @@ export const misroutedText =
 /** @throws AppError with the reason `misrouted` if these servers are those of the agent's own datacenter, and not of this one. */
 export async function assertForwarded(
   { client, address, datacenter }: { client: ConsulClient; address: string; datacenter: string },
-  servers: Servers,
+  servers: RaftServers,
 ): Promise<void> {
   const problem = await createRoutingCheck(client, address).detectProblem(datacenter, servers);
   if (problem !== null)
@@ -25,14 +30,14 @@ export async function assertForwarded(
 export function createRoutingCheck(client: ConsulClient, address: string, names?: readonly string[]) {
   const ask = (path: string) =>
     client.getJson(path, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected);
-  let ownPeers: Promise<Servers> | undefined;
+  let ownPeers: Promise<RaftServers> | undefined;
   let agent: Promise<{ datacenter: string } | null> | undefined;
 
-  async function belongToAgentDatacenter(datacenter: string, servers: Servers): Promise<boolean> {
+  async function belongToAgentDatacenter(datacenter: string, servers: RaftServers): Promise<boolean> {
     const question = { client, address, datacenter };
     ownPeers ??= readPeers(question);
     const peers = await ownPeers;
-    if (peers.length === 0 || servers.length === 0 || areApart(peers, servers)) return false;
+    if (peers.length === 0 || servers.length === 0 || areKnownToShareNoServer(peers, servers)) return false;
     agent ??= readAgentSelf(client, { address }).catch(nullIfExpected);
     if (((await agent)?.datacenter ?? datacenter) !== datacenter) return false;
     const ownServers = await readAnsweringServers(question);
@@ -45,7 +50,7 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
   return {
     address,
     /** @returns the problem, or null if there is none or Snapkeep can't tell. */
-    async detectProblem(datacenter: string, servers: Servers): Promise<string | null> {
+    async detectProblem(datacenter: string, servers: RaftServers): Promise<string | null> {
       // Consul sorts datacenters by distance, so the agent's own comes first. Unlike `agent/self`, this needs no token.
       const [agentDatacenter] =
         names ??

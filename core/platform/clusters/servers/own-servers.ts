@@ -1,5 +1,5 @@
 import type { ConsulClient } from "#core/engine/consul/index.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView } from "../contract.ts";
@@ -12,7 +12,7 @@ import { assertForwarded, createRoutingCheck } from "./misrouting.ts";
 
 /** The servers that have answered for a datacenter. */
 export type Answerer = {
-  servers: Servers;
+  servers: RaftServers;
   /** Default: the address that last responded for the datacenter. */
   address?: string;
   /** The datacenters that an archive names. */
@@ -22,7 +22,7 @@ export type Answerer = {
 type Round = { listings: Listings; onCompared: () => void };
 
 const getLastUsedAddress = (client: ConsulClient, datacenter: string): string =>
-  client.addressesInOrder(datacenter)[0] ?? "";
+  client.listAddressesInOrder(datacenter)[0] ?? "";
 
 /** Keeps the answers of other servers from counting as a datacenter's health, snapshot or plan. */
 export function createOwnServers(
@@ -41,7 +41,7 @@ export function createOwnServers(
         return check;
       }
       return async (datacenter: string): Promise<HealthReading | null> => {
-        const addressesBefore = client.addressesInOrder();
+        const addressesBefore = client.listAddressesInOrder();
         const reading = await readHealth(client, datacenter);
         if (reading.state === "no_leader" && cluster.asideAddresses)
           return { ...reading, hasAsideAddresses: true };
@@ -57,7 +57,9 @@ export function createOwnServers(
         if (round === undefined) await comparisons.asideAfterSeeing(cluster, datacenter, servers);
         else if (await comparisons.holdsBack(cluster, datacenter, servers, round.onCompared)) return null;
         // A snapshot can also set an address aside, after it has named its leader and before another lists the servers.
-        const isOutdated = addressesBefore.some((address) => !client.addressesInOrder().includes(address));
+        const isOutdated = addressesBefore.some(
+          (address) => !client.listAddressesInOrder().includes(address),
+        );
         return {
           ...(isOutdated ? await readHealth(client, datacenter) : reading),
           answeredBy: getLastUsedAddress(client, datacenter),

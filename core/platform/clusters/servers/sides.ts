@@ -1,4 +1,4 @@
-import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 
 /**
@@ -7,14 +7,14 @@ import type { AddressSide, ClusterView } from "../contract.ts";
  */
 export function toSides(
   { addresses, asideAddresses = [] }: Pick<ClusterView, "addresses" | "asideAddresses">,
-  lastServers: ReadonlyMap<string, Servers>,
+  lastServers: ReadonlyMap<string, RaftServers>,
 ): AddressSide[] {
   if (asideAddresses.length === 0) return [];
-  const getLastSeenServers = (address: string): Servers => lastServers.get(address) ?? [];
+  const getLastSeenServers = (address: string): RaftServers => lastServers.get(address) ?? [];
   const asideGroups: string[][] = [];
   for (const address of asideAddresses) {
     const group = asideGroups.find(
-      (others) => !areApart(others.flatMap(getLastSeenServers), getLastSeenServers(address)),
+      (others) => !areKnownToShareNoServer(others.flatMap(getLastSeenServers), getLastSeenServers(address)),
     );
     if (group === undefined) asideGroups.push([address]);
     else group.push(address);

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import {
-  areApart,
+  areKnownToShareNoServer,
   hasCommonServerId,
-  type Servers,
-  serverList,
+  type RaftServers,
+  raftServerList,
   toServerIds,
 } from "#core/kernel/consul-servers.ts";
 
@@ -12,22 +12,22 @@ export const serverTrail = z.object({
   /** The cluster's addresses when they were last read. */
   addresses: z.array(z.string()),
   /** The servers before all of them changed at once. */
-  formerServers: serverList,
+  formerServers: raftServerList,
   /** The address at which they changed to those of another connected datacenter, until a user dismisses that. */
   movedAddress: z.string().nullable(),
 });
 export type ServerTrail = z.infer<typeof serverTrail>;
 
-type TrackedDatacenter = { raftServers: Servers; trail?: ServerTrail | undefined };
+type TrackedDatacenter = { raftServers: RaftServers; trail?: ServerTrail | undefined };
 
 /** Up to 1.4, only the IDs were stored, so an unknown raft address counts as the same one. */
-const haveCommonServer = (first: Servers, second: Servers): boolean =>
-  hasCommonServerId(toServerIds(first), toServerIds(second)) && !areApart(first, second);
+const haveCommonServer = (first: RaftServers, second: RaftServers): boolean =>
+  hasCommonServerId(toServerIds(first), toServerIds(second)) && !areKnownToShareNoServer(first, second);
 
 /** A datacenter's trail after a health check has read its servers. @param connected can include `before` */
 export function advanceServerTrail(
   before: TrackedDatacenter | undefined,
-  { servers, address, addresses }: { servers: Servers; address: string; addresses: string[] },
+  { servers, address, addresses }: { servers: RaftServers; address: string; addresses: string[] },
   connected: readonly TrackedDatacenter[],
 ): ServerTrail {
   const trail = before?.trail ?? { addresses, formerServers: [], movedAddress: null };
@@ -35,7 +35,7 @@ export function advanceServerTrail(
   const hasTheseServers = (dc: TrackedDatacenter): boolean =>
     dc !== before && haveCommonServer(dc.raftServers, servers);
   const areJustSaved = trail.addresses.join() !== addresses.join();
-  if (!areApart(formerServers, servers)) {
+  if (!areKnownToShareNoServer(formerServers, servers)) {
     const isStillMoved = trail.movedAddress !== null && connected.some(hasTheseServers);
     return { ...trail, addresses, movedAddress: isStillMoved ? trail.movedAddress : null };
   }

@@ -30,7 +30,7 @@ const storedMethods = defineStoredJson("the saved auth methods", authMethod.arra
 const toEncryptionContext = encryptedColumns.Restore.sealedAuthMethods;
 
 async function checkRouteWarning(route: AuthRoute, datacenter: string): Promise<string | null> {
-  const destination = await route.destination();
+  const destination = await route.findWriteDestination();
   if (destination.state === "safe") return null;
   if (destination.state === "wrong")
     return `Snapkeep can't recreate auth methods, because ${destination.reason}.`;
@@ -128,7 +128,7 @@ export function createKeptMethods(deps: {
       const missing = methods.filter(({ Name }) => !existing.has(Name));
       const route = createAuthRoute(client, where);
       const warning = missing.length === 0 ? null : await checkRouteWarning(route, row.datacenter);
-      if (warning !== null && (await route.destination()).state === "wrong")
+      if (warning !== null && (await route.findWriteDestination()).state === "wrong")
         throw createConflictError(warning);
       const written: string[] = [];
       const refused: string[] = [];

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { type Candidate, type ChoiceOptions, chooseSnapshot } from "./choose.ts";
 
 /** The counts, or only the keys, by the hours before the latest snapshot. */
-type History = Record<number, number | RecordCounts>;
+type History = Record<number, number | LastingRecordCounts>;
 type More = ChoiceOptions & { deleted?: number[] };
 
 const ago = (hours: number) => Date.UTC(2027, 0, 1) - hours * hourMs;

@@ -1,4 +1,4 @@
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { type Counted, type Explanation, type StoredLoss, toCountName } from "#core/inspect/changes/index.ts";
 import { estimateRemovedByUndo, parseFacts } from "#core/restore/partial/index.ts";
 import type { Candidate } from "./choose.ts";
@@ -15,7 +15,7 @@ export type Decisions = {
 export async function explainCounts(
   { losses, restores, partialRestores }: Decisions,
   history: readonly Candidate[],
-  readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>,
+  readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>,
 ): Promise<{ explanations: Explanation[]; refills: Counted[] }> {
   const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(toLossExplanations);
   const refills: Counted[] = [];

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
@@ -23,7 +23,7 @@ type Deps = {
   store: ChoiceStore;
   snapshots: Pick<SnapshotService, "get" | "lastSuggested">;
   /** From the summary or the index of a snapshot. null: it has neither. */
-  readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>;
+  readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>;
   /** The large losses that are open, and all that were marked as intended. */
   listLargeLosses: (dc: Datacenter) => Promise<StoredLoss[]>;
 };
@@ -41,7 +41,7 @@ export function createFindToRestore({
   const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
 
   /** A copy that is only in its destination has no index, but its verification has counted its keys. */
-  async function readOrEstimateCounts(id: string): Promise<RecordCounts> {
+  async function readOrEstimateCounts(id: string): Promise<LastingRecordCounts> {
     const counts = await readRecordCounts(id);
     if (counts !== null) return counts;
     const records = (await snapshots.get(id).catch(nullIfExpected))?.records ?? [];

@@ -1,12 +1,12 @@
-import { haveSameServer, type Servers } from "#core/kernel/consul-servers.ts";
+import { haveSameServer, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 
 export type SeenServers = {
-  inSnapshot: Servers;
-  inTarget: Servers;
+  inSnapshot: RaftServers;
+  inTarget: RaftServers;
   datacenters: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[];
 };
 

@@ -2,13 +2,13 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { verifyStored } from "#core/backup/snapshots/index.ts";
 import {
   loadIndexOutline,
-  type Outline,
+  type ArchiveOutline,
   readOutlineWithoutWorkloads,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { assertUnchanged } from "#core/engine/consul/index.ts";
+import { assertArchiveUnchanged } from "#core/engine/consul/index.ts";
 import { waitForAll } from "#core/kernel/all-ended.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { AppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
@@ -31,8 +31,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
-    let live: Outline | undefined;
-    let servers: Servers = [];
+    let live: ArchiveOutline | undefined;
+    let servers: RaftServers = [];
     let onOutlined: () => void;
     const outlined = new Promise<void>((resolve) => {
       onOutlined = resolve;
@@ -74,7 +74,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       const archive = await snapshots.openArchive(chosen.id);
       if (archive.state !== "verified") return null;
       // Its records were verified when it was stored, so the same bytes are enough.
-      await assertUnchanged(archive, signal);
+      await assertArchiveUnchanged(archive, signal);
       return countImpact(await contents.indexOf(live), index, comparison);
     };
     // If counting fails, the full comparison runs instead. It needs no index, and reports the damage of an archive.
@@ -89,7 +89,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
 
   async function checkLiveData(
     target: PreflightTarget,
-    sides: { live: Outline; snapshot: Outline } & Pick<SnapshotFacts, "administrators">,
+    sides: { live: ArchiveOutline; snapshot: ArchiveOutline } & Pick<SnapshotFacts, "administrators">,
     targetVersion: string | null,
   ) {
     return checkAgainstLiveData({

@@ -1,4 +1,4 @@
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
@@ -7,7 +7,7 @@ import { isEmpty } from "./empty-target.ts";
 import { type CheckResult, createPreflightWarning } from "./line.ts";
 import { type AdministratorToken, hasExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
-const getTokenRecords = ({ records }: Outline) => records.filter(({ kind }) => kind === "acl-token");
+const getTokenRecords = ({ records }: ArchiveOutline) => records.filter(({ kind }) => kind === "acl-token");
 
 /**
  * Warns of the tokens that only the snapshot has, because someone may have revoked them. Issued tokens are left out:
@@ -16,8 +16,8 @@ const getTokenRecords = ({ records }: Outline) => records.filter(({ kind }) => k
  */
 export function checkDeletedTokens(
   question: {
-    snapshot: Outline;
-    live: Outline;
+    snapshot: ArchiveOutline;
+    live: ArchiveOutline;
     administrators: readonly Pick<AdministratorToken, "accessorId">[];
     nowMs: number;
   },

@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { FindToRestore } from "../choice/service.ts";
@@ -39,5 +39,5 @@ export type PreflightFindings = {
   liveIndex: number | null;
   comparisonId: string | null;
   /** The servers that were checked. */
-  servers?: Servers;
+  servers?: RaftServers;
 };

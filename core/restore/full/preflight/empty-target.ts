@@ -1,4 +1,4 @@
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import type { CheckResult } from "./line.ts";
@@ -22,10 +22,10 @@ const bookkeeping: readonly RecordKind[] = [
 const builtInId = /^0{8}-0{4}-0{4}-0{4}-0{11}\d$/;
 
 /** Whether a datacenter only has what Consul writes when servers start, agents join and ACLs are bootstrapped. */
-export const isEmpty = (live: Outline): boolean =>
+export const isEmpty = (live: ArchiveOutline): boolean =>
   [...live.kinds].every(([kind, count]) => isWrittenByConsul(live, kind, count));
 
-function isWrittenByConsul(live: Outline, kind: RecordKind, count: number): boolean {
+function isWrittenByConsul(live: ArchiveOutline, kind: RecordKind, count: number): boolean {
   switch (kind) {
     case "acl-token":
       // These are the anonymous token and the bootstrap token.

@@ -1,4 +1,4 @@
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { describeLostCounts, findLost } from "#core/inspect/changes/index.ts";
 import { type CheckResult, createPreflightWarning } from "./line.ts";
 
@@ -8,7 +8,7 @@ import { type CheckResult, createPreflightWarning } from "./line.ts";
  */
 export function checkFewerRecords(
   datacenter: string,
-  { snapshot, live }: { snapshot: RecordCounts; live: RecordCounts },
+  { snapshot, live }: { snapshot: LastingRecordCounts; live: LastingRecordCounts },
   percent: number,
 ): CheckResult | null {
   const lostCounts = findLost(snapshot, { usual: live }, percent);

@@ -1,7 +1,7 @@
 import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
-import { isFields } from "#core/engine/archive/index.ts";
+import type { DecodedFieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
+import { isRecordFields } from "#core/engine/archive/index.ts";
 import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
@@ -171,28 +171,30 @@ function toKindEntries(table: typeof fieldsSince): [RecordKind, readonly Row[]][
 }
 
 /** Puts a config entry under its kind, so that a path can start with it. */
-function toPathRoot(kind: RecordKind, fields: RecordFields): FieldValue {
+function toPathRoot(kind: RecordKind, fields: RecordFields): DecodedFieldValue {
   return kind === "config-entry" ? { [toTextOrEmpty(fields.Kind)]: fields.Entry ?? null } : fields;
 }
 
 function formatServiceInstance({ Service: service, Node: node }: RecordFields): string {
-  return `${isFields(service) ? toTextOrEmpty(service.ID) : ""} on ${toTextOrEmpty(node)}`;
+  return `${isRecordFields(service) ? toTextOrEmpty(service.ID) : ""} on ${toTextOrEmpty(node)}`;
 }
 
-function isPathSet(value: FieldValue | undefined, path: readonly string[]): boolean {
+function isPathSet(value: DecodedFieldValue | undefined, path: readonly string[]): boolean {
   const [name, ...rest] = path;
   if (name === undefined) return isSet(value);
   if (Array.isArray(value)) return value.some((item) => isPathSet(item, path));
-  if (!isFields(value)) return false;
+  if (!isRecordFields(value)) return false;
   if (name in value) return isPathSet(value[name], rest);
   // A map from users' names to similar items, such as the subsets of a resolver.
-  return Object.values(value).some((item) => isFields(item) && name in item && isPathSet(item[name], rest));
+  return Object.values(value).some(
+    (item) => isRecordFields(item) && name in item && isPathSet(item[name], rest),
+  );
 }
 
 /** Go writes all fields, so a field with only empty values was never set. */
-function isSet(value: FieldValue | undefined): boolean {
+function isSet(value: DecodedFieldValue | undefined): boolean {
   if (value === undefined || value === null || value === "" || value === false) return false;
   if (value === 0 || value === 0n) return false;
   if (Array.isArray(value)) return value.length > 0;
-  return !isFields(value) || Object.values(value).some(isSet);
+  return !isRecordFields(value) || Object.values(value).some(isSet);
 }

@@ -42,7 +42,7 @@ export async function checkSnapshotContents(
   for (const vault of vaults) {
     const isLocked =
       hasLeader && vault.path !== null ? await isVaultActive(client, datacenter, vault.path, token) : null;
-    lines.push(...checkVaultStorage(vault, (await index.kv.stats("")).keys, isLocked));
+    lines.push(...checkVaultStorage(vault, (await index.kv.readTotals("")).keys, isLocked));
   }
   lines.push(checkSnapshotSessions(facts));
   if (!hasLeader) return lines;

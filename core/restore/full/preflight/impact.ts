@@ -75,7 +75,7 @@ export async function countImpact(
     const index = [snapshot, live].find((side) => side.count(kind) > 0);
     if (index === undefined) continue;
     if (kind === "kv") {
-      const { keys: added } = await snapshot.kv.stats("");
+      const { keys: added } = await snapshot.kv.readTotals("");
       kinds.push({ kind, typeName: kvTypeName, added, changed: 0, removed: 0 });
     } else {
       const [first] = (await index.records(kind, { limit: 1 })).items;

@@ -1,5 +1,5 @@
 // A preflight can be half an hour old, and a rollback has none. Only the safety snapshot shows what a restore has replaced.
-import { loadIndexOutline, type Outline } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { checkDeletedTokens } from "./deleted-tokens-line.ts";
 import type { CheckResult } from "./line.ts";
@@ -13,7 +13,7 @@ export type LateImpact = { workloads: WorkloadImpact; deletedTokens: CheckResult
 const namedMax = 50;
 
 export async function findLateImpact(
-  safety: Outline,
+  safety: ArchiveOutline,
   index: ContentsIndex,
   nowMs: number,
 ): Promise<LateImpact> {

@@ -1,4 +1,4 @@
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { checkDeletedTokens } from "./deleted-tokens-line.ts";
 import { checkFewerRecords } from "./fewer-line.ts";
 import type { CheckResult } from "./line.ts";
@@ -10,8 +10,8 @@ import { checkAffectedWorkloads } from "./workloads-line.ts";
 
 /** The checks that need a snapshot of the target's live data. */
 export function checkAgainstLiveData(question: {
-  snapshot: Outline;
-  live: Outline;
+  snapshot: ArchiveOutline;
+  live: ArchiveOutline;
   /** The management tokens of the snapshot. */
   administrators: readonly AdministratorToken[];
   datacenter: string;

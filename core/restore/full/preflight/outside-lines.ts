@@ -1,7 +1,7 @@
 // A snapshot has the credentials for its cluster's peers and its external CA. A restore reverts these credentials, but not
 // the state of those systems.
 
-import { type Outline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
+import { type ArchiveOutline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type CheckResult, createPreflightWarning } from "./line.ts";
@@ -13,14 +13,14 @@ const otherClusterReason = "other cluster";
 const endedStates: readonly unknown[] = [5, 6];
 
 /** The names of the peerings by their ID. A peering that was created again has a new one. */
-function getPeeringNamesById(outline: Outline): Map<string, string> {
+function getPeeringNamesById(outline: ArchiveOutline): Map<string, string> {
   const peerings = outline.records.filter(
     ({ kind, fields }) => kind === "peering" && !endedStates.includes(fields.State),
   );
   return new Map(peerings.map(({ fields }) => [toTextOrEmpty(fields.ID), toTextOrEmpty(fields.Name)]));
 }
 
-export function checkRestoredPeerings(snapshot: Outline, isInPlace: boolean): CheckResult[] {
+export function checkRestoredPeerings(snapshot: ArchiveOutline, isInPlace: boolean): CheckResult[] {
   const names = [...getPeeringNamesById(snapshot).values()];
   if (names.length === 0) return [];
   const title = `The snapshot has ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`;
@@ -44,7 +44,13 @@ export function checkRestoredPeerings(snapshot: Outline, isInPlace: boolean): Ch
   ];
 }
 
-export function checkLostPeerings({ snapshot, live }: { snapshot: Outline; live: Outline }): CheckResult[] {
+export function checkLostPeerings({
+  snapshot,
+  live,
+}: {
+  snapshot: ArchiveOutline;
+  live: ArchiveOutline;
+}): CheckResult[] {
   const restored = getPeeringNamesById(snapshot);
   const names = [...getPeeringNamesById(live)].filter(([id]) => !restored.has(id)).map(([, name]) => name);
   if (names.length === 0) return [];

@@ -1,4 +1,4 @@
-import type { Primary } from "#core/engine/consul/index.ts";
+import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
 
@@ -10,7 +10,7 @@ import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
  */
 export function checkReplicatedRecords(
   target: string,
-  primary: Primary,
+  primary: ConsulPrimary,
   differing: number | null,
 ): CheckResult {
   const { datacenter, acls, isReplicating } = primary;

@@ -1,5 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
@@ -26,7 +26,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
       facts,
       current,
       servers,
-    }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth; servers: Servers },
+    }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth; servers: RaftServers },
     { token, signal }: PreflightContext,
   ) {
     const { clusterId, datacenter } = target;

@@ -1,7 +1,7 @@
 import { listAgentNodes, readIndexRecords, readManagementLinks } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
-  type FieldValue,
+  type DecodedFieldValue,
   type Inspection,
   type RecordFields,
   zeroTime,
@@ -93,10 +93,10 @@ export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: num
   return typeof expires === "string" && expires !== zeroTime && Date.parse(expires) <= nowMs;
 }
 
-export function toTextOrEmpty(value: FieldValue | undefined): string {
+export function toTextOrEmpty(value: DecodedFieldValue | undefined): string {
   return typeof value === "string" ? value : "";
 }
 
-function getRedactedFingerprint(value: FieldValue | undefined): string | null {
+function getRedactedFingerprint(value: DecodedFieldValue | undefined): string | null {
   return isRedactedValue(value) ? value.fingerprint : null;
 }

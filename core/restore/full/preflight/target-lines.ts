@@ -2,7 +2,7 @@ import {
   type ConsulClient,
   hasConsulErrorText,
   readAgentNodes,
-  readRights,
+  readAclPermissions,
 } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
@@ -101,7 +101,7 @@ export async function checkMissingNodes(
       `${formatCount(facts.agentNodes.length)} of ${formatCount(facts.agentNodes.length)}`,
     );
   // Consul silently leaves out nodes that the token can't read.
-  const rights = await readRights(
+  const rights = await readAclPermissions(
     client,
     { datacenter, token },
     missingNodes.map((node) => ({ Resource: "node", Access: "read", Segment: node })),

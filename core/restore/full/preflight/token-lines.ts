@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { tokenRulesGone } from "#core/engine/archive/loadable/index.ts";
+import { firstVersionWithoutTokenRules } from "#core/engine/archive/loadable/index.ts";
 import {
   type ConsulClient,
   describeFirstTokenHelp,
   hasConsulErrorText,
-  parseAs,
+  parseConsulResponse,
   type ReportedPrimary,
-  readRights,
+  readAclPermissions,
 } from "#core/engine/consul/index.ts";
 import { shortenAccessorId } from "#core/kernel/consul-token.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
@@ -47,8 +47,8 @@ export async function readTokenInUse(
   const noToken = { accessorId: null, secretId: null, isLocal: false };
   try {
     const path = `/v1/acl/token/self?dc=${encodeURIComponent(datacenter)}`;
-    const self = parseAs(selfSchema, await client.getJson(path, { token }), path);
-    const rights = await readRights(client, { datacenter, token }, [
+    const self = parseConsulResponse(selfSchema, await client.getJson(path, { token }), path);
+    const rights = await readAclPermissions(client, { datacenter, token }, [
       { Resource: "acl", Access: "write" },
     ]).catch(nullIfExpected);
     const mayRestore = rights?.[0] ?? null;
@@ -159,7 +159,7 @@ function checkTokenSurvives(
 
 function checkManagementTokens({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
   const target = parseConsulVersion(targetVersion);
-  const countsType = target === null || isOlder(target, tokenRulesGone);
+  const countsType = target === null || isOlder(target, firstVersionWithoutTokenRules);
   const usableTokens = administrators.filter(({ isByType }) => countsType || !isByType);
   if (usableTokens.length > 0)
     return pass(

@@ -46,7 +46,7 @@ export async function findVault(
 }
 
 async function findVaultInUsualFolders(kv: ContentsIndex["kv"]): Promise<string | null> {
-  const { items } = await kv.children(usualHead, { limit: usualFoldersMax });
+  const { items } = await kv.listChildren(usualHead, { limit: usualFoldersMax });
   for (const { path, isFolder } of items) {
     if (!isFolder) continue;
     for (const mark of vaultMarks) if ((await kv.find(path.text + mark)) !== null) return path.text;

@@ -5,7 +5,7 @@ import {
   hasDowngradeMode,
   isEnterpriseKind,
   isEnterpriseType,
-  tokenRulesGone,
+  firstVersionWithoutTokenRules,
 } from "#core/engine/archive/loadable/index.ts";
 import {
   type ConsulVersion,
@@ -121,7 +121,7 @@ async function compareVersions(
   }
   if (source[0] === target[0] && source[1] === target[1]) return pass("version", supportText, typeCountText);
   const legacyTokenCount =
-    isOlder(source, tokenRulesGone) && !isOlder(target, tokenRulesGone)
+    isOlder(source, firstVersionWithoutTokenRules) && !isOlder(target, firstVersionWithoutTokenRules)
       ? await countLegacyRuleTokens(index)
       : 0;
   const tokens =

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
-import { isFields } from "#core/engine/archive/index.ts";
+import { isRecordFields } from "#core/engine/archive/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { hasExpired, toTextOrEmpty } from "./snapshot-facts.ts";
@@ -32,7 +32,7 @@ type Workloads = {
 
 /** Compares the workloads of the data that a restore replaces with those of its snapshot. */
 export function findWorkloadImpact(
-  sides: { live: Outline; snapshot: Outline },
+  sides: { live: ArchiveOutline; snapshot: ArchiveOutline },
   nowMs: number,
 ): WorkloadImpact {
   const live = extractWorkloads(sides.live, nowMs);
@@ -71,7 +71,7 @@ const subtractByKey = <Value>(
   others: ReadonlyMap<string, Value>,
 ): Value[] => [...entries].filter(([id]) => !others.has(id)).map(([, value]) => value);
 
-function extractWorkloads({ records, instances, agentNodes }: Outline, nowMs: number): Workloads {
+function extractWorkloads({ records, instances, agentNodes }: ArchiveOutline, nowMs: number): Workloads {
   const tokens = records.filter((record) => isIssuedToken(record) && !hasExpired(record.fields, nowMs));
   return {
     tokens: new Map(tokens.map(({ identity, fields }) => [identity, { name: describeTokenHolder(fields) }])),
@@ -81,9 +81,9 @@ function extractWorkloads({ records, instances, agentNodes }: Outline, nowMs: nu
 }
 
 /** Each intention with its effect. Since Consul 1.9, one config entry has all intentions of a destination. */
-function toIntentionKeys({ kind, identity, fields }: Outline["records"][number]): string[] {
+function toIntentionKeys({ kind, identity, fields }: ArchiveOutline["records"][number]): string[] {
   if (kind === "intention") return [`${identity} ${toTextOrEmpty(fields.Action)}`];
-  const sources = isFields(fields.Entry) ? toMapList(fields.Entry.Sources) : [];
+  const sources = isRecordFields(fields.Entry) ? toMapList(fields.Entry.Sources) : [];
   return sources.map(({ Peer, Name, Action }) => [identity, Peer, Name, Action].map(toTextOrEmpty).join(" "));
 }
 
@@ -99,11 +99,11 @@ function describeTokenHolder({
     ({ TemplateName }) => TemplateName === "builtin/service",
   )?.TemplateVariables;
   const service =
-    toTextOrEmpty(identity?.ServiceName) || (isFields(variables) ? toTextOrEmpty(variables.Name) : "");
+    toTextOrEmpty(identity?.ServiceName) || (isRecordFields(variables) ? toTextOrEmpty(variables.Name) : "");
   if (service !== "") return service;
   if (toTextOrEmpty(AuthMethod) !== "") return `logins with ${toTextOrEmpty(AuthMethod)}`;
   return toTextOrEmpty(Description).startsWith("Vault") ? "tokens from Vault" : "tokens from Nomad";
 }
 
 const toMapList = (value: RecordFields[string] | undefined): RecordFields[] =>
-  Array.isArray(value) ? value.filter(isFields) : [];
+  Array.isArray(value) ? value.filter(isRecordFields) : [];

@@ -1,8 +1,8 @@
-import { type CheckCounts, countChecks, readChecksIndex } from "#core/engine/consul/index.ts";
+import { type CheckCounts, readHealthCheckCounts, readChecksIndex } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 
-export type CheckCounter = (...args: Parameters<typeof countChecks>) => Promise<CheckCounts | null>;
+export type CheckCounter = (...args: Parameters<typeof readHealthCheckCounts>) => Promise<CheckCounts | null>;
 
 /** Up to 250 checks can be counted every five seconds, and 3,000 or more once a minute. */
 const pauseMsPerCheck = 20;
@@ -19,7 +19,7 @@ export function createCheckCounter(clock: Clock): CheckCounter {
     // A token that can't read anything yet gets an empty list.
     if (last !== null && last.counts.total > 0 && (isUnchanged || clock.monotonicMs() < last.nextAtMs))
       return last.counts;
-    const counts = await countChecks(client, where);
+    const counts = await readHealthCheckCounts(client, where);
     const pauseMs = Math.min(minuteMs, counts.total * pauseMsPerCheck);
     last = { counts, index, nextAtMs: clock.monotonicMs() + pauseMs };
     return counts;

@@ -1,4 +1,4 @@
-import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
+import { type SendArchiveOutcome, readPrimary } from "#core/engine/consul/index.ts";
 import { waitForAll } from "#core/kernel/all-ended.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
@@ -91,7 +91,7 @@ export function createConclusion(deps: RestoreRunDeps) {
   async function compare(
     restoring: Restoring,
     freshSnapshots: FreshSnapshots,
-  ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
+  ): Promise<{ outcome: SendArchiveOutcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
     const tokens = getCandidateTokens(secrets);
     let previous: Promise<string | null> | null = null;
@@ -162,7 +162,7 @@ export function createConclusion(deps: RestoreRunDeps) {
     result: ExaminationResult | Unexamined,
     lateImpact: LateImpact | undefined,
     removedCounts: Counted,
-  ): Promise<Outcome> {
+  ): Promise<SendArchiveOutcome> {
     if ("problem" in result) {
       const resultText = `could not be compared: ${result.problem}`;
       return isProvenBefore(row)

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -62,7 +62,7 @@ export type RestoreProgress = {
   firstByteSent: boolean;
   /** The safety snapshot in progress. */
   safetyId: string | null;
-  safetyOutline?: Outline;
+  safetyOutline?: ArchiveOutline;
   watching: AbortController;
   /** The outcome is written. Later states of the row can belong to another comparison. */
   isEnded: boolean;

@@ -1,4 +1,4 @@
-import type { Outcome } from "#core/engine/consul/index.ts";
+import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { redactHiddenOrigin, storedLabelOf } from "#core/restore/origin/index.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
@@ -14,7 +14,11 @@ type Deps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit" | "clock
  * Writes the outcome of a restore with its audit entry. After a success, the monitoring starts.
  * @throws only when Snapkeep stops. The next start continues with the row.
  */
-export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outcome): Promise<void> {
+export async function endRestore(
+  deps: Deps,
+  restoring: Restoring,
+  outcome: SendArchiveOutcome,
+): Promise<void> {
   const { row, job, subject } = restoring;
   const { progress } = job;
   const nowMs = deps.clock.nowMs();
@@ -61,7 +65,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
 }
 
 /** Stores the reason beside a new outcome's text, so that later versions can reword that text. */
-async function loadDoubtsUpdate({ store }: Deps, id: string, { reason }: Outcome) {
+async function loadDoubtsUpdate({ store }: Deps, id: string, { reason }: SendArchiveOutcome) {
   const row = await store.find(id);
   if (row === null) return {};
   const hasMetOtherServers = reason === "other_servers";

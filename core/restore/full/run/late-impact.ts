@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { loadIndexOutline, type Outline } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
@@ -16,7 +16,7 @@ export async function readLateImpact(
   { snapshots, contents, clock, log }: Pick<PreflightDeps, "snapshots" | "contents" | "clock" | "log">,
   { snapshotId, safetySnapshotId }: RestoreRecord,
   /** After a restart, it is read from the index. */
-  safetyOutline: Outline | undefined,
+  safetyOutline: ArchiveOutline | undefined,
 ): Promise<LateImpact | undefined> {
   if (safetySnapshotId === null) return undefined;
   const loadSnapshotIndex = async (id: string) => contents.indexOf(await snapshots.stored(id));

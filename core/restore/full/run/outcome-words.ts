@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Outcome } from "#core/engine/consul/index.ts";
+import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -22,7 +22,7 @@ const storedAccepted = defineStoredJson(
   z.array(z.enum(preflightNames)),
 );
 
-export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown"> = {
+export const auditOutcome: Record<SendArchiveOutcome["state"], "ok" | "failed" | "unknown"> = {
   succeeded: "ok",
   refused: "failed",
   failed: "failed",
@@ -34,7 +34,7 @@ export function parseAcceptedWarningNames(row: Pick<RestoreRecord, "acceptedJson
 }
 
 /** The datacenter could not be compared, so nothing new is known. */
-export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined): Outcome {
+export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined): SendArchiveOutcome {
   const { datacenter, consulStatus, finishedAt, outcomeText } = row;
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
@@ -52,14 +52,14 @@ export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined
   return { state: "unknown", text: `${text}${adviceText}`, consulStatus, reason: failure.reason };
 }
 
-const statesByProof: Record<Proof["end"], Outcome["state"]> = {
+const statesByProof: Record<Proof["end"], SendArchiveOutcome["state"]> = {
   restored: "succeeded",
   unchanged: "failed",
   unproven: "unknown",
 };
 
 /** The outcome according to the comparison. */
-export function fromExamination(row: RestoreRecord, examination: Examination): Outcome {
+export function fromExamination(row: RestoreRecord, examination: Examination): SendArchiveOutcome {
   const { datacenter, consulStatus, cutBy, safetySnapshotId } = row;
   const hasSafety = safetySnapshotId !== null;
   const { end, text } = describeRestoreProof(examination, {
@@ -95,18 +95,18 @@ export function mayServersDiffer(row: RestoreRecord, examination?: Examination |
 export function createStillProvenOutcome(
   { datacenter, checkedAt, consulStatus }: RestoreRecord,
   resultText: string,
-): Outcome {
+): SendArchiveOutcome {
   const at = checkedAt === null ? "before" : formatUtcMoment(checkedAt.toISOString());
   const text = `Compared again: ${datacenter} ${resultText.replace(/\.$/, "")}. The result from ${at} still applies: nothing was replaced.`;
   return { state: "failed", text, consulStatus };
 }
 
-export function describeConsulResponse(outcome: Outcome): string {
+export function describeConsulResponse(outcome: SendArchiveOutcome): string {
   return outcome.consulStatus === null ? "got no response" : `returned ${outcome.consulStatus}`;
 }
 
 /** @param isSent whether the first byte was sent. After that, a restore only counts as failed after a comparison. */
-export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean): Outcome {
+export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean): SendArchiveOutcome {
   const failure = toAppError(error);
   if (isSent) {
     return {

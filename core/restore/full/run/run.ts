@@ -1,4 +1,4 @@
-import type { Outcome } from "#core/engine/consul/index.ts";
+import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { assertSafetyOfSameServers, assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { createConclusion } from "./conclude.ts";
@@ -30,7 +30,7 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     await conclusion.conclude({ ...restoring, row: currentRow ?? row });
   }
 
-  async function sendWithSafety(restoring: Restoring): Promise<Outcome> {
+  async function sendWithSafety(restoring: Restoring): Promise<SendArchiveOutcome> {
     const { row, job, secrets, steps } = restoring;
     // Asked first, so that another cluster's data doesn't end up in this history as a safety snapshot.
     await assertSameServersAnswer(deps, row, secrets.token);
@@ -64,7 +64,7 @@ export function createRestoreRun(deps: RestoreRunDeps) {
   }
 
   /** Saves Consul's response before the comparison starts, so that it survives a crash. */
-  async function saveResponse({ row, job }: Restoring, outcome: Outcome): Promise<void> {
+  async function saveResponse({ row, job }: Restoring, outcome: SendArchiveOutcome): Promise<void> {
     const isAnswered = outcome.state === "succeeded";
     const now = new Date(clock.nowMs());
     const data = {

@@ -1,5 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
@@ -99,7 +99,7 @@ function prepareTake(
     correlationId: row.correlationId,
     source: "safety" as const,
     pinnedMs: safetyPinnedMs,
-    onOutline: (outline: Outline) => {
+    onOutline: (outline: ArchiveOutline) => {
       job.progress.safetyOutline = outline;
     },
   };

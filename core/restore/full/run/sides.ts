@@ -1,6 +1,10 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
-import { isIssuedToken, mayEnd, toKindAndIdentityKey } from "#core/engine/archive/identity/index.ts";
+import {
+  isIssuedToken,
+  mayBeRemovedByConsul,
+  toKindAndIdentityKey,
+} from "#core/engine/archive/identity/index.ts";
 import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
@@ -21,7 +25,7 @@ export function createSnapshotSide(
       const recordIds: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
         for await (const record of readIndexRecords(index, kind))
-          if (mayEnd(record, endsBeforeMs) || isIssuedToken(record))
+          if (mayBeRemovedByConsul(record, endsBeforeMs) || isIssuedToken(record))
             recordIds.push(toKindAndIdentityKey(record.kind, record.identity));
       }
       return recordIds;

@@ -1,4 +1,9 @@
-import { type ConsulClient, countChecks, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  readHealthCheckCounts,
+  readAutopilot,
+  readLeader,
+} from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
@@ -17,7 +22,7 @@ export async function fetchDatacenterSample(
   datacenter: string,
   token: string | undefined,
   nowMs: number,
-  count: CheckCounter = countChecks,
+  count: CheckCounter = readHealthCheckCounts,
 ): Promise<NamedSample> {
   const at = new Date(nowMs).toISOString();
   const empty = {

@@ -58,10 +58,11 @@ async function fetchLiveAclRecords(reading: Reading, timeouts: SnapshotTimeouts)
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
   const verifier = createArchiveVerifier({ visitor: { other: collectAcl } });
   try {
-    for await (const chunk of createTransfer(client, answer, token).bytes()) await verifier.write(chunk);
+    for await (const chunk of createTransfer(client, answer, token).streamBytes())
+      await verifier.write(chunk);
     const { ok, findings } = await verifier.end();
     if (ok) return records;
-    const text = client.withoutSecrets(findings[0]?.text ?? "It is incomplete.", token);
+    const text = client.redactCredentials(findings[0]?.text ?? "It is incomplete.", token);
     const userMessage = `Consul's snapshot of the live data is damaged: ${text}`;
     throw new AppError({ code: "consul_broken_stream", userMessage });
   } finally {

@@ -1,10 +1,10 @@
 import {
   describeNetworkFault,
   hasConsulErrorText,
-  isBeforeWork,
+  isRefusedBeforeWork,
   isNeverConnected,
   isRateLimited,
-  withoutForwarding,
+  stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -56,7 +56,9 @@ export function toOtherAnswer({ status, text }: { status: number; text: string }
   const isRefusal =
     (status >= 400 && status < 500 && status !== 429) || hasConsulErrorText("unknownDatacenter", message);
   // Without a leader, nothing can have been written.
-  if (!isRefusal && (isRateLimited({ status, text }) || isBeforeWork({ status, text })))
+  if (!isRefusal && (isRateLimited({ status, text }) || isRefusedBeforeWork({ status, text })))
     return { kind: "unsent", text: message };
-  return isRefusal ? { kind: "refused", text: withoutForwarding(message) } : { kind: "lost", text: message };
+  return isRefusal
+    ? { kind: "refused", text: stripForwardingPrefix(message) }
+    : { kind: "lost", text: message };
 }

@@ -1,4 +1,4 @@
-import { hasConsulErrorText, withoutForwarding } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Answer, toLost, toOtherAnswer, toOutcome } from "./answers.ts";
@@ -70,7 +70,7 @@ async function sendByPath(reading: Reading, change: KeyChange): Promise<Answer> 
     const responseText = response.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
     if (response.status === 400 || hasConsulErrorText("denied", response.text))
-      return { kind: "apart", text: cleanText(withoutForwarding(response.text)) || pathText };
+      return { kind: "apart", text: cleanText(stripForwardingPrefix(response.text)) || pathText };
     if (response.status !== 200 || (responseText !== "true" && responseText !== "false"))
       return toOtherAnswer(response);
     if (responseText === "false")

@@ -1,6 +1,6 @@
 import {
   type ConsulClient,
-  fromAnswer,
+  toConsulResponseError,
   hasConsulErrorText,
   isBareStatus,
 } from "#core/engine/consul/index.ts";
@@ -67,7 +67,7 @@ async function readBatch(
     }
     const answer =
       response.status === 200 || response.status === 409 ? parseTransaction(response.text) : null;
-    if (answer === null) throw fromAnswer(response);
+    if (answer === null) throw toConsulResponseError(response);
     if (response.status === 200) {
       for (const { key, live } of answer.results) readings.set(Buffer.from(key).toString("latin1"), live);
       for (const key of remaining) {

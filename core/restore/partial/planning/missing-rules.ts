@@ -1,16 +1,16 @@
-import { hasConsulErrorText, type Right, readRights } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, type AclPermission, readAclPermissions } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
-function toRule({ Resource, Segment, Access }: Right): string {
+function toRule({ Resource, Segment, Access }: AclPermission): string {
   if (Segment === undefined) return `${Resource} = "${Access}"`;
   const [block, field] = Resource === "intention" ? ["service", "intentions"] : [Resource, "policy"];
   return `${block} ${JSON.stringify(Segment)} { ${field} = "${Access}" }`;
 }
 
 /** Adds the rules to a denial that doesn't name them. */
-export function withRules(text: string, missingRights: readonly Right[]): string {
+export function withRules(text: string, missingRights: readonly AclPermission[]): string {
   if (!hasConsulErrorText("deniedWithoutRule", text) || missingRights.length === 0) return text;
   return `${ensureFullStop(text.trim())} The ACL token needs ${[...new Set(missingRights.map(toRule))].join(" and ")}.`;
 }
@@ -19,10 +19,10 @@ export function withRules(text: string, missingRights: readonly Right[]): string
 export async function withMissingRules(
   reading: Reading,
   text: string,
-  neededRights: readonly Right[],
+  neededRights: readonly AclPermission[],
 ): Promise<string> {
   if (!hasConsulErrorText("deniedWithoutRule", text)) return text;
-  const allowed = await readRights(reading.client, reading, neededRights).catch(nullIfExpected);
+  const allowed = await readAclPermissions(reading.client, reading, neededRights).catch(nullIfExpected);
   return withRules(
     text,
     neededRights.filter((_, at) => allowed?.[at] === false),

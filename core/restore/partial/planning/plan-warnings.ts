@@ -180,7 +180,8 @@ async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<Words
   const isRouted = records.restored.some(
     ({ kind }) => kind === "acl-auth-method" || kind === "acl-binding-rule",
   );
-  if (!isRouted || (await getOrCreateAuthRoute(reading).destination()).state !== "unknown") return null;
+  if (!isRouted || (await getOrCreateAuthRoute(reading).findWriteDestination()).state !== "unknown")
+    return null;
   return {
     ...createUnknownAgentWarning(reading.datacenter),
     accept: `The agent is in ${reading.datacenter}, or its Consul version is recent enough`,

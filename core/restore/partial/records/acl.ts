@@ -1,12 +1,12 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
-import { hasConsulErrorText, isBareStatus, type Right } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, isBareStatus, type AclPermission } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
 import { getPlainList, getPlainText, isFields, type PlainFields, pick } from "./kind.ts";
 
 // What the endpoints of ACL records have in common.
 
-export const getAclWriteRights = (): Right[] => [{ Resource: "acl", Access: "write" }];
+export const getAclWriteRights = (): AclPermission[] => [{ Resource: "acl", Access: "write" }];
 
 export const linkFields = ["Policies", "Roles"] as const;
 export const permissionFields = [...linkFields, "ServiceIdentities", "NodeIdentities", "TemplatedPolicies"];

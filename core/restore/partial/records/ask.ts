@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
-import { parseAs } from "#core/engine/consul/index.ts";
+import { parseConsulResponse } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { ConsulResponse, PlainFields } from "./kind.ts";
 
@@ -29,13 +29,13 @@ export async function getList(
   isWanted: (record: PlainFields) => boolean = () => true,
 ): Promise<PlainFields[]> {
   const records = await fetchFromLeader(reading, path, (item) =>
-    isWanted(parseAs(plain, item, path)) ? item : undefined,
+    isWanted(parseConsulResponse(plain, item, path)) ? item : undefined,
   );
-  return parseAs(z.array(plain).nullable(), records, path) ?? [];
+  return parseConsulResponse(z.array(plain).nullable(), records, path) ?? [];
 }
 
 export async function getOne(reading: Reading, path: string): Promise<PlainFields> {
-  return parseAs(plain, await fetchFromLeader(reading, path), path);
+  return parseConsulResponse(plain, await fetchFromLeader(reading, path), path);
 }
 
 export function send(

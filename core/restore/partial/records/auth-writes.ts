@@ -39,7 +39,10 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
     body: PlainFields,
     before: LiveRecord | null,
   ): Promise<ConsulResponse> {
-    if (response.status !== 200 || (await getOrCreateAuthRoute(reading).destination()).state === "safe")
+    if (
+      response.status !== 200 ||
+      (await getOrCreateAuthRoute(reading).findWriteDestination()).state === "safe"
+    )
       return response;
     const isUnchanged = await endpoint
       .find(reading, body, before?.ref ?? "")
@@ -50,7 +53,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
   return {
     ...endpoint,
     async whyUnwritable(reading) {
-      const destination = await getOrCreateAuthRoute(reading).destination();
+      const destination = await getOrCreateAuthRoute(reading).findWriteDestination();
       return destination.state === "wrong" ? destination.reason : null;
     },
     put: async (reading, body, live) =>

@@ -1,4 +1,4 @@
-import { hasConsulErrorText, type Right } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, type AclPermission } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getModifyIndex, getOne, send } from "./ask.ts";
 import {
@@ -71,11 +71,11 @@ const collectServiceNames = (value: Json): string[] =>
     : [];
 
 /** As of Consul 1.11. Later versions name the missing permission themselves. */
-function listEntryWriteRights(body: PlainFields): Right[] {
+function listEntryWriteRights(body: PlainFields): AclPermission[] {
   const kind = getPlainText(body, "Kind");
   const Segment = getPlainText(body, "Name");
   if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
-  const toRead = (name: string): Right => ({ Resource: "service", Segment: name, Access: "read" });
+  const toRead = (name: string): AclPermission => ({ Resource: "service", Segment: name, Access: "read" });
   if (kind.startsWith("service-"))
     return [{ Resource: "service", Segment, Access: "write" }, ...collectServiceNames(body).map(toRead)];
   return [{ Resource: "operator", Access: "write" }, ...(kind.endsWith("-gateway") ? [toRead(Segment)] : [])];

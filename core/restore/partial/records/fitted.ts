@@ -1,9 +1,9 @@
 import {
-  fromAnswer,
+  toConsulResponseError,
   hasConsulErrorText,
-  isBeforeWork,
+  isRefusedBeforeWork,
   parseUnknownFields,
-  withoutForwarding,
+  stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { Reading } from "../keys/read-keys.ts";
@@ -37,19 +37,19 @@ export async function adaptToConsulVersion(
     refusal:
       unknownFields.length > 0
         ? `this Consul version doesn't support ${unknownFields.sort().join(", ")}`
-        : `this Consul rejects it: ${cleanText(withoutForwarding(response.text))}`,
+        : `this Consul rejects it: ${cleanText(stripForwardingPrefix(response.text))}`,
   };
 }
 
 /** @throws AppError if the response isn't about the record. */
 function isAcceptable(response: ConsulResponse): boolean {
   if (response.status === 200 || hasConsulErrorText("nothingToUpdate", response.text)) return true;
-  const error = fromAnswer(response);
+  const error = toConsulResponseError(response);
   // Another token may be used for applying the plan.
   if (error.code === "consul_denied") return true;
   if (
     error.code !== "consul_error" ||
-    isBeforeWork(response) ||
+    isRefusedBeforeWork(response) ||
     hasConsulErrorText("serverLost", response.text)
   )
     throw error;

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { Right } from "#core/engine/consul/index.ts";
+import type { AclPermission } from "#core/engine/consul/index.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
@@ -43,7 +43,7 @@ export type KindEndpoint = {
   atCreation?: (fields: PlainFields) => PlainFields;
   label: (body: PlainFields) => string;
   /** The permissions for writing it. */
-  rights: (body: PlainFields) => Right[];
+  rights: (body: PlainFields) => AclPermission[];
   /**
    * Finds the current record with the same identity, or null.
    * @param ref its probable ID.

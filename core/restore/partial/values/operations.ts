@@ -1,4 +1,4 @@
-import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
+import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { chooseDisclosure, formatKeyLabel, judgeValues } from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createTargets, type TargetDeps } from "../targets.ts";
@@ -14,7 +14,7 @@ export function createValueOperations(deps: TargetDeps) {
   const common = {
     uses: "contents" as const,
     seenWith: "restore.read" as const,
-    target: (_: ActContext, { id }: { id: string }) => valuesTarget(id),
+    target: (_: OperationRunContext, { id }: { id: string }) => valuesTarget(id),
     detail: ({ item }: { item: string }) => `${formatItemLabel(item)}, before and after`,
   };
   return {

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { diffFields } from "#core/engine/archive/compare/index.ts";
+import { diffRecordFields } from "#core/engine/archive/compare/index.ts";
 import {
   type Fingerprinter,
   findCredentialRule,
@@ -180,7 +180,7 @@ function buildChangedFields(
     isRedactedValue(otherSide) && !isRedactedValue(value)
       ? redactValue(value, computeFingerprint)
       : withoutNulls(value);
-  return diffFields(redact(before), redact(after))
+  return diffRecordFields(redact(before), redact(after))
     .filter(({ path }) => names.includes(String(path[1])))
     .map((field) => toFieldDifference({ ...field, path: field.path.slice(1) }))
     .map((field) => ({

@@ -2,7 +2,7 @@ import path from "node:path";
 import { beforeEach, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { createLimits } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import { createExecute } from "#core/runtime/execution/execute.ts";
 import {
@@ -80,7 +80,7 @@ function run(name: "get" | "value" | "reveal", item = plain) {
   });
   const execute = createExecute({
     ...services,
-    limits: createLimits(),
+    limits: createConcurrencyLimiter(),
     logFailure: toAppError,
   });
   const viewer = user("ada", "viewer");

@@ -1,4 +1,4 @@
-import { hasConsulErrorText, withoutForwarding } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
@@ -243,6 +243,6 @@ function toLostResponse(error: unknown): ConsulResponse {
 function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {
   if (status === 0 || hasConsulErrorText("serverLost", text))
     return { result: otherwise, index: 0, text: cleanText(text) };
-  const message = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;
+  const message = cleanText(stripForwardingPrefix(text)) || `Consul responded with ${status} and no message`;
   return { result: "refused", index: 0, text: message };
 }

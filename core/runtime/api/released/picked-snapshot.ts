@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
-import { isConsulsOwn } from "#core/engine/archive/names.ts";
+import { isBuiltInRecord } from "#core/engine/archive/names.ts";
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -49,7 +49,7 @@ function toChangedKeyGroup({ keyId, text, isUtf8, isFolder, count, names }: Chan
 /** Each group fits into one plan. */
 function toChangedEntryGroups(identities: readonly string[]): PickGroup[] {
   const kind = "config-entry";
-  const restorable = identities.filter((identity) => !isConsulsOwn(kind, identity));
+  const restorable = identities.filter((identity) => !isBuiltInRecord(kind, identity));
   const batches = groupBy(restorable.entries(), ([at]) => Math.floor(at / selectionsMax));
   return [...batches].map(([batch, entries]) => ({
     id: `changed:${kind}:${batch}`,

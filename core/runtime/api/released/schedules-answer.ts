@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatAndList, formatShortList } from "#core/kernel/words.ts";
 import { type AlertView, alertList } from "#core/monitoring/alerts/contract.ts";
@@ -120,7 +120,7 @@ const joinDetail = (texts: readonly string[]): string => joinSentences(...texts)
 
 function buildScheduleTexts(
   datacenters: readonly ScheduledDatacenter[],
-  labelDatacenter: LabelOf,
+  labelDatacenter: DatacenterLabeler,
   now: number,
 ) {
   const names = (some: readonly ScheduledDatacenter[]): string =>

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { diffTexts, type TextDiff } from "#core/engine/archive/compare/index.ts";
+import { diffTexts, type TextDiffResult } from "#core/engine/archive/compare/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { type ValueDifference, valueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { createComparisonOperations } from "#core/inspect/comparisons/index.ts";
@@ -77,7 +77,7 @@ function buildLineDiff(
 }
 
 /** The hunks, or a sentence that explains why there are none. */
-function toTextHunks(diff: TextDiff): { hunks: { lines: DiffLine[] }[] } | { without: string } {
+function toTextHunks(diff: TextDiffResult): { hunks: { lines: DiffLine[] }[] } | { without: string } {
   switch (diff.kind) {
     case "too-large":
       return { without: "The values are too large for a line-by-line diff." };
@@ -91,7 +91,7 @@ function toTextHunks(diff: TextDiff): { hunks: { lines: DiffLine[] }[] } | { wit
   }
 }
 
-type EngineLine = Extract<TextDiff, { kind: "lines" }>["hunks"][number]["lines"][number];
+type EngineLine = Extract<TextDiffResult, { kind: "lines" }>["hunks"][number]["lines"][number];
 
 function toLine({ kind, before, after, parts }: EngineLine): DiffLine {
   return {

@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import type { ActContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
 import type { Operation } from "#core/kernel/operation.ts";
 
 type Unnamed<Input extends z.ZodType, Output extends z.ZodType> = Omit<
-  Operation<Input, Output, ActContext>,
+  Operation<Input, Output, OperationRunContext>,
   "name"
 >;
 
