@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { evidence } from "#core/monitoring/evidence/contract.ts";
+import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { exceptionKinds } from "#core/monitoring/evidence/names.ts";
 import { renderEvidencePage } from "#core/monitoring/evidence/page.ts";
 import type { Activity, AuditFacets, AuditPage } from "#core/platform/audit/contract.ts";
@@ -248,7 +248,7 @@ test("the evidence report begins at the installation, and its summary fits one p
   await page.getByRole("dialog").getByText("JSON", { exact: true }).click();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save report" }).click();
-  const found = evidence.parse(JSON.parse(readFileSync(await (await download).path(), "utf8")));
+  const found = evidenceReport.parse(JSON.parse(readFileSync(await (await download).path(), "utf8")));
 
   // The longest summary: every kind of exception, in 37 datacenters with long names.
   const where = Array.from({ length: 37 }, (_, at) => ({

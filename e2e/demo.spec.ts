@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Page } from "@playwright/test";
-import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { applyPlan, stored } from "./support/acts.ts";
 import { cardOf, dc1Page, partsOf } from "./support/datacenter-page.ts";
@@ -10,14 +10,14 @@ import { expect, test, watchConsole } from "./support/fixtures.ts";
 
 async function expectStatuses(page: Page, expected: { dc1: string; dc2: string }): Promise<void> {
   const statuses = async () => {
-    const { datacenters } = await stored<VerdictList>(page, "/api/v1/verdicts");
+    const { datacenters } = await stored<FleetOverviewData>(page, "/api/v1/verdicts");
     return Object.fromEntries(datacenters.map(({ datacenter, verdict }) => [datacenter, verdict.kind]));
   };
   await expect.poll(statuses).toEqual(expected);
 }
 
 async function expectStory(page: Page): Promise<void> {
-  const { datacenters } = await stored<VerdictList>(page, "/api/v1/verdicts");
+  const { datacenters } = await stored<FleetOverviewData>(page, "/api/v1/verdicts");
   for (const { facts } of datacenters)
     expect(facts.filter(({ state }) => state !== "ok")).toMatchObject([
       { name: "copy", state: "not_needed" },

@@ -7,7 +7,7 @@ import { commandTable } from "#core/cli/commands/index.ts";
 import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
 import { listUnknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
-import { conditions } from "#core/monitoring/alerts/conditions.ts";
+import { alertConditions } from "#core/monitoring/alerts/conditions.ts";
 import { renderMetrics } from "#core/monitoring/metrics/index.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
@@ -123,9 +123,9 @@ it.each([
 
 it("lists every alert by its name on the pages", () => {
   const manual = readPage("alerts.md");
-  expect(Object.values(conditions).flatMap(({ label }) => (manual.includes(label) ? [] : [label]))).toEqual(
-    [],
-  );
+  expect(
+    Object.values(alertConditions).flatMap(({ label }) => (manual.includes(label) ? [] : [label])),
+  ).toEqual([]);
 });
 
 it("lists every metric, and no other", async () => {

@@ -12,12 +12,12 @@ import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/stor
 import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { parseKinds, toPaths } from "#core/inspect/changes/rows.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
-import { readMessage } from "#core/monitoring/alerts/ended.ts";
+import { parseStoredMessage } from "#core/monitoring/alerts/ended.ts";
 import { parseChosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
 import { parseLatestMessages } from "#core/monitoring/alerts/receipts.ts";
 import { storedSilences } from "#core/monitoring/alerts/silence.ts";
-import { storedAction } from "#core/monitoring/alerts/to-message.ts";
-import { proof } from "#core/monitoring/datacenters/contract.ts";
+import { storedAlertAction } from "#core/monitoring/alerts/to-message.ts";
+import { wentBackProof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseTexts } from "#core/platform/clusters/view.ts";
 import { parsePreflightChecks } from "#core/restore/full/preflight/line.ts";
@@ -72,7 +72,7 @@ function released(source: string): string[] {
 it.each<[string, (text: string) => unknown]>([
   ["Setting.alerts.silences", storedSilences.read],
   ["Setting.schedules.objectives", storedObjectives.read],
-  ["Alarm.actionJson", storedAction.read],
+  ["Alarm.actionJson", storedAlertAction.read],
   [
     "Alarm.toldJson",
     (toldJson) =>
@@ -85,7 +85,7 @@ it.each<[string, (text: string) => unknown]>([
       ),
   ],
   ["Channel.onlyJson", parseChosenAlerts],
-  ["Delivery.messageJson", (messageJson) => readMessage({ messageJson })],
+  ["Delivery.messageJson", (messageJson) => parseStoredMessage({ messageJson })],
   ["Cluster.addressesJson", parseTexts],
   ["Cluster.watchedJson", parseTexts],
   ["User.grantsJson", parseGrants],
@@ -115,7 +115,7 @@ it.each<[string, (text: string) => unknown]>([
   ["Loss.countsJson", storedCounts.read],
   ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
   ["LossReport.checkJson", storedCheck.read],
-  ["Outage.proofJson", (text) => proof.parse(JSON.parse(text))],
+  ["Outage.proofJson", (text) => wentBackProof.parse(JSON.parse(text))],
   ["RestorePreflight.linesJson", (linesJson) => parsePreflightChecks({ linesJson })],
   ["Restore.acceptedJson", (acceptedJson) => parseAcceptedWarningNames({ acceptedJson })],
   ["Recovery.selectionJson", (selectionJson) => parseSelections({ selectionJson })],

@@ -1,14 +1,14 @@
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { DatacenterPage, VerdictList } from "#core/monitoring/datacenters/contract.ts";
-import { troubleListed } from "#core/monitoring/datacenters/names.ts";
+import type { DatacenterPage, FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
+import { troubledDatacentersListedMax } from "#core/monitoring/datacenters/names.ts";
 import { apiPath, apiQuery } from "./api-query.ts";
 
 /** The status and the safeguards of every datacenter, and the alerts by cause. */
-export const verdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts");
+export const verdictsQuery = apiQuery<FleetOverviewData>("verdicts", "/verdicts");
 
 /** The same for the worst ones, because every page has this list in its navigation. */
-export const worstVerdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts", {
-  input: { limit: troubleListed },
+export const worstVerdictsQuery = apiQuery<FleetOverviewData>("verdicts", "/verdicts", {
+  input: { limit: troubledDatacentersListedMax },
 });
 
 export const buildDatacenterApiPath = ({ clusterId, datacenter }: Datacenter): string =>

@@ -118,7 +118,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     clock,
     box,
     deletion: createDeletion({ db, archives: options.aroundStore?.(localStore) ?? localStore, clock }),
-    unreadableValues: unreadable.names,
+    unreadableValues: unreadable.listNames,
     async close(): Promise<void> {
       unreadable.stop();
       await database.close();

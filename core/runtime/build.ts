@@ -75,7 +75,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     approvals,
     reschedule: () => scheduler.scheduleClock.reschedule(),
   });
-  const operations = guard.around(env.isRehearsal ? restrictForRehearsal(unguarded) : unguarded);
+  const operations = guard.guardOperations(env.isRehearsal ? restrictForRehearsal(unguarded) : unguarded);
   const endpoints = buildApiEndpoints(operations);
   const logFailure = createFailureLog(log);
   const limits = createConcurrencyLimiter();

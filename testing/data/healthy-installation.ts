@@ -55,8 +55,11 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
     },
   } as ConditionContext;
   const { alertStore } = known.ask;
-  const openAlerts = async () => [foreignAlert, ...(await alertStore.openAlerts())];
-  return { ...known, ask: { ...known.ask, alertStore: { ...alertStore, openAlerts } } } as ConditionContext;
+  const listOpenAlerts = async () => [foreignAlert, ...(await alertStore.listOpenAlerts())];
+  return {
+    ...known,
+    ask: { ...known.ask, alertStore: { ...alertStore, listOpenAlerts } },
+  } as ConditionContext;
 }
 
 export const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({

@@ -4,7 +4,7 @@ import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: ConditionContext["ask"] = {
   alertStore: {
-    openAlerts: async () => [],
+    listOpenAlerts: async () => [],
     findLastActor: async () => null,
     hasPendingCopies: async () => false,
   },
@@ -30,7 +30,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   },
   oldDatabase: { view: async () => null },
   outages: {
-    offers: async () => [],
+    listOffers: async () => [],
     readAftermath: async () => ({
       offers: [],
       isInDoubt: false,

@@ -5,7 +5,7 @@ import type {
   DestinationSettings,
   RetentionSettings,
   ScheduleSettings,
-  Settings,
+  ProtectionSettings,
 } from "#core/monitoring/protection/protection.ts";
 
 const stored = { updatedAt: "2027-01-01T00:00:00.000Z", clusterId: "c", datacenter: null, enabled: true };
@@ -65,7 +65,7 @@ export const channel = rowOf<ChannelSettings>({
 });
 
 /** The cluster `c` with these settings. */
-export const settingsWith = rowOf<Settings>({
+export const settingsWith = rowOf<ProtectionSettings>({
   clusters: [cluster()],
   schedules: [],
   drillSchedules: [],

@@ -13,8 +13,8 @@ vi.mock(import("#core/kernel/rounds.ts"), async (load) => {
 // Alerts have a second timer, which would add their statements to the points of the current actor.
 vi.mock(import("#core/monitoring/alerts/watch.ts"), async (load) => {
   const real = await load();
-  const createWatch: typeof real.createWatch = (deps) => ({
-    ...real.createWatch(deps),
+  const createWatch: typeof real.createAlertChecker = (deps) => ({
+    ...real.createAlertChecker(deps),
     onChange: () => undefined,
   });
   return { createWatch };

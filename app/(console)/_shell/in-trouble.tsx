@@ -5,8 +5,8 @@ import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
-import { troubleListed } from "#core/monitoring/datacenters/names.ts";
+import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
+import { troubledDatacentersListedMax } from "#core/monitoring/datacenters/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./shell.module.css";
 
@@ -22,7 +22,7 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
       <h2 className={css.heading}>In trouble</h2>
       <ul aria-label="In trouble">
         {toTroubleLines(data)
-          .slice(0, troubleListed)
+          .slice(0, troubledDatacentersListedMax)
           .map(({ id, href, name, label }) => (
             <li key={id}>
               <Link href={href} className={css.dc} title={`${name}: ${label}`} onClick={onChoose}>
@@ -35,21 +35,21 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
             </li>
           ))}
       </ul>
-      {count > troubleListed && (
+      {count > troubledDatacentersListedMax && (
         <Link
           href="/?state=trouble"
           className={css.item}
           title="All datacenters in trouble"
           onClick={onChoose}
         >
-          <span>{count - troubleListed} more</span>
+          <span>{count - troubledDatacentersListedMax} more</span>
         </Link>
       )}
     </div>
   );
 }
 
-const toTroubleLines = ({ datacenters, unreached }: VerdictList): Line[] => [
+const toTroubleLines = ({ datacenters, unreached }: FleetOverviewData): Line[] => [
   ...datacenters
     .filter(({ verdict }) => verdict.isInTrouble)
     .map((row) => ({

@@ -4,7 +4,12 @@ import { choosePollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
 import { buildDatacenterApiPath } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { CardList, LiveKey, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
+import type {
+  CardList,
+  LiveKeyComparison,
+  PickedSnapshot,
+  TimelinePage,
+} from "#core/monitoring/datacenters/contract.ts";
 
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
@@ -14,7 +19,7 @@ export const timelineQuery = (
   cursor?: string,
 ) =>
   infiniteQueryOptions({
-    ...apiPagesQuery<Timeline>("verdicts", `${buildDatacenterApiPath(dc)}/timeline`, {
+    ...apiPagesQuery<TimelinePage>("verdicts", `${buildDatacenterApiPath(dc)}/timeline`, {
       since: since ?? periods[0],
       only: only ?? undefined,
       key,
@@ -28,7 +33,7 @@ export const timelineQuery = (
 
 /** Snapkeep doesn't hear of a write to Consul, so this asks again even while the server reports changes. */
 export const liveKeyQuery = (dc: Datacenter, key: string) => ({
-  ...apiQuery<LiveKey>("verdicts", `${buildDatacenterApiPath(dc)}/live-key`, {
+  ...apiQuery<LiveKeyComparison>("verdicts", `${buildDatacenterApiPath(dc)}/live-key`, {
     input: { key },
     every: () => 15_000,
   }),

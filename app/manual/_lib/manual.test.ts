@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { errorTable } from "#core/kernel/errors.ts";
 import { buildManualTopicHref, buildManualCheckHref, isErrorExplainedInManual } from "#core/kernel/manual.ts";
-import { conditions } from "#core/monitoring/alerts/conditions.ts";
+import { alertConditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
 import { readPage } from "#testing/manual.ts";
@@ -37,7 +37,7 @@ it("every link and anchor in the manual leads to one of its pages, and it loads 
 
 it("every alert, explained error, preflight check and warning of a plan has its section", () => {
   const links = [
-    ...Object.keys(conditions).map((name) => buildManualTopicHref("alert", name)),
+    ...Object.keys(alertConditions).map((name) => buildManualTopicHref("alert", name)),
     ...Object.keys(errorTable)
       .filter(isErrorExplainedInManual)
       .map((code) => buildManualTopicHref("error", code)),

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { evidence } from "#core/monitoring/evidence/contract.ts";
+import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
@@ -101,7 +101,7 @@ it("the evidence report judges each hour by the RPO that alerts used, also while
   const day = new Date(midnightMs).toISOString().slice(0, 10);
   const report = async (format: "html" | "json") =>
     (await snapkeep.execute("evidence.report", { from: day, to: day, format })).content;
-  expect(evidence.parse(JSON.parse(await report("json"))).datacenters).toMatchObject([
+  expect(evidenceReport.parse(JSON.parse(await report("json"))).datacenters).toMatchObject([
     {
       objectiveMinutes: 1_500,
       objectives: [
@@ -136,7 +136,7 @@ it("an upgrade during the wait for a first run doesn't judge the past by that wa
   hours = 21;
   const day = new Date(midnightMs).toISOString().slice(0, 10);
   const { content } = await snapkeep.execute("evidence.report", { from: day, to: day, format: "json" });
-  expect(evidence.parse(JSON.parse(content)).datacenters).toMatchObject([
+  expect(evidenceReport.parse(JSON.parse(content)).datacenters).toMatchObject([
     { objectiveAssumedUntil: `${day}T20:00:00.000Z`, objectives: [{ minutes: 120 }, { minutes: 1_500 }] },
   ]);
 });
@@ -165,6 +165,6 @@ it("a preflight that waits for Consul doesn't record the RPO from before a chang
   hours = 23;
   const day = new Date(midnightMs).toISOString().slice(0, 10);
   const { content } = await snapkeep.execute("evidence.report", { from: day, to: day, format: "json" });
-  const [dc] = evidence.parse(JSON.parse(content)).datacenters;
+  const [dc] = evidenceReport.parse(JSON.parse(content)).datacenters;
   expect(dc?.objectives.map(({ minutes }) => minutes)).toEqual([1_500, 60]);
 });

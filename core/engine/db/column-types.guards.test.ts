@@ -9,7 +9,7 @@ import type { lossLevels } from "#core/inspect/changes/names.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { ConditionName } from "#core/monitoring/alerts/find-conditions.ts";
-import type { Message } from "#core/monitoring/channels/index.ts";
+import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import type { restoreApprovals } from "#core/platform/clusters/names.ts";
@@ -60,7 +60,7 @@ it("the schema and the features have the same lists", () => {
     (typeof restoreApprovals)[number]
   >();
   expectTypeOf<ColumnTypes["Copy"]["state"]>().toEqualTypeOf<CopyState>();
-  expectTypeOf<ColumnTypes["Delivery"]["kind"]>().toEqualTypeOf<Message["kind"]>();
+  expectTypeOf<ColumnTypes["Delivery"]["kind"]>().toEqualTypeOf<ChannelMessage["kind"]>();
   expectTypeOf<ColumnTypes["Destination"]>().toEqualTypeOf<{
     kind: DestinationKind;
     heldFor: HeldFor;

@@ -4,7 +4,7 @@ import {
   type ClusterView,
   describeAddressServers,
 } from "#core/platform/clusters/contract.ts";
-import type { AlertFinding, ConditionContext, OutcomeRule, Said } from "./condition.ts";
+import type { AlertFinding, ConditionContext, AlertOutcomeRule, AlertContent } from "./condition.ts";
 import { createLinkAction, judgeEachDatacenter } from "./condition-words.ts";
 import { findAlertDatacenter } from "./datacenter-outcomes.ts";
 
@@ -19,18 +19,20 @@ const describeSides = (sides: readonly AddressSide[]): string =>
 export const describeMovedAddress = (address: string): string =>
   `All servers at ${address} have changed to those of another connected datacenter. Snapshots and restores now use these servers. Correct the address, or dismiss the alert if this is intended, as after a failover.`;
 
-const describeAddressAlert = (name: string, detail: string): Said => ({
+const describeAddressAlert = (name: string, detail: string): AlertContent => ({
   severity: "critical",
   title: `An address of ${name} leads to other servers.`,
   detail,
   action: createLinkAction("Check address…", "/clusters#addresses"),
 });
 
-const ofDatacenters = judgeEachDatacenter(({ health: { misroutedAddress, movedAddress, problem } }, name) => {
-  if (misroutedAddress !== undefined)
-    return describeAddressAlert(name, `${problem} Until then, snapshots fail and restores are blocked.`);
-  return movedAddress === undefined ? null : describeAddressAlert(name, describeMovedAddress(movedAddress));
-});
+const findDatacenterAddressAlerts = judgeEachDatacenter(
+  ({ health: { misroutedAddress, movedAddress, problem } }, name) => {
+    if (misroutedAddress !== undefined)
+      return describeAddressAlert(name, `${problem} Until then, snapshots fail and restores are blocked.`);
+    return movedAddress === undefined ? null : describeAddressAlert(name, describeMovedAddress(movedAddress));
+  },
+);
 
 export async function findAddressAlerts(context: ConditionContext): Promise<AlertFinding[]> {
   const findClusterAlerts = (cluster: ClusterView): AlertFinding[] => {
@@ -45,10 +47,13 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
     }
     return context.ask.health.hasCompared(cluster) ? [] : [{ clusterId, content: "as before" }];
   };
-  return [...(await context.ask.clusters.list()).flatMap(findClusterAlerts), ...ofDatacenters(context)];
+  return [
+    ...(await context.ask.clusters.list()).flatMap(findClusterAlerts),
+    ...findDatacenterAddressAlerts(context),
+  ];
 }
 
-export const judgeAddressOutcome: OutcomeRule = async (alert, context) => {
+export const judgeAddressOutcome: AlertOutcomeRule = async (alert, context) => {
   const { clusterId, datacenter, since } = alert;
   if (datacenter === null) return { why: "Snapkeep no longer sets any of the cluster's addresses aside." };
   const who = await context.ask.alertStore.findLastActor(["cluster.accept_servers"], since, {

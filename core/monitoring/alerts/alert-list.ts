@@ -10,14 +10,14 @@ import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import type { AlertList, AlertView } from "./contract.ts";
 import { toCauseKey } from "./names.ts";
 import { parseLatestMessages } from "./receipts.ts";
-import { getViewerReach, isSeenBy } from "./seen-by.ts";
+import { getViewerReach, createAlertVisibilityFilter } from "./seen-by.ts";
 import { createSilenceFinder } from "./silence.ts";
 import { findStalledAlertCheck } from "./stalled-work.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
-import type { DatacenterStatus, SystemStatus } from "./system-status.ts";
-import { toAlert } from "./view.ts";
+import type { MonitoredDatacenter, SystemStatus } from "./system-status.ts";
+import { toAlertView } from "./view.ts";
 
-const factsWaitMs = 2_000;
+const statusWaitMs = 2_000;
 
 export type AlertListDeps = {
   store: AlertStore;
@@ -30,7 +30,7 @@ export type AlertListDeps = {
 export function createAlertList({ store, facts, supervisor, clock }: AlertListDeps) {
   /** The saved alerts. If the check of alerts has stalled, the alert about that is added, even if it couldn't be saved. */
   async function listOpenAlerts(): Promise<AlertRecord[]> {
-    const saved = await store.openAlerts();
+    const saved = await store.listOpenAlerts();
     const stalled = findStalledAlertCheck(supervisor.listWorkerStates());
     if (stalled === null) return saved;
     const { action, ...words } = stalled;
@@ -49,10 +49,10 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
   }
 
   /** The check of alerts reads the same status. If that read hangs, the page that reports it must still load. */
-  function readDatacenters(): Promise<DatacenterStatus[]> {
+  function readDatacenters(): Promise<MonitoredDatacenter[]> {
     const reading = facts().then(({ datacenters }) => datacenters);
     if (findStalledAlertCheck(supervisor.listWorkerStates()) === null) return reading;
-    return Promise.race([reading.catch(() => []), after(factsWaitMs, [], { ref: false })]);
+    return Promise.race([reading.catch(() => []), after(statusWaitMs, [], { ref: false })]);
   }
 
   return {
@@ -63,11 +63,11 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       const records = await listOpenAlerts();
       const isManager = viewer === null || evaluateAccess(viewer, "alert.manage", [everywhere]).allowed;
       const getNotifications = isManager ? await readSentNotifications(store, records) : () => [];
-      const findSilence = createSilenceFinder(await store.silences(), clock);
+      const findSilence = createSilenceFinder(await store.listSilences(), clock);
       const open = records
-        .map((alert) => toAlert(alert, getNotifications(alert), findSilence(alert)))
+        .map((alert) => toAlertView(alert, getNotifications(alert), findSilence(alert)))
         .sort(compareBySeverity);
-      const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
+      const alerts = [...open, ...(await store.listEndedAlerts()).map((alert) => toAlertView(alert))];
       return {
         datacenters: datacenters
           .filter((dc) => isPartlyInReach(getViewerReach(viewer, "snapshot.read"), dc))
@@ -85,14 +85,14 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
               objectiveSeconds: objectiveMinutes * 60,
             };
           }),
-        alarms: alerts.filter(isSeenBy(viewer)),
+        alarms: alerts.filter(createAlertVisibilityFilter(viewer)),
       };
     },
     /** The open alerts, worst first, without their notifications. */
-    async open(viewer: CallerRoles | null): Promise<AlertView[]> {
-      const findSilence = createSilenceFinder(await store.silences(), clock);
-      const seen = (await listOpenAlerts()).filter(isSeenBy(viewer));
-      return seen.map((alert) => toAlert(alert, [], findSilence(alert))).sort(compareBySeverity);
+    async listOpen(viewer: CallerRoles | null): Promise<AlertView[]> {
+      const findSilence = createSilenceFinder(await store.listSilences(), clock);
+      const seen = (await listOpenAlerts()).filter(createAlertVisibilityFilter(viewer));
+      return seen.map((alert) => toAlertView(alert, [], findSilence(alert))).sort(compareBySeverity);
     },
   };
 }

@@ -1,9 +1,9 @@
-import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
+import { type ChannelConfig, channelSecretFields } from "#core/monitoring/channels/contract.ts";
 import type { ChannelRecord } from "./store.ts";
 import { formatChannelTarget } from "./view.ts";
 
 /** The fields of a channel that the audit log shows. */
-export const auditFields = [
+export const channelAuditFields = [
   "name",
   "kind",
   "sendsTo",
@@ -20,10 +20,10 @@ export const auditFields = [
 const alwaysSecret = ["url", "username"];
 
 /** A channel for the audit log. @param config null: the key of its settings is lost. */
-export function toAudited(record: ChannelRecord, config: ChannelConfig | null) {
+export function toAuditedChannel(record: ChannelRecord, config: ChannelConfig | null) {
   if (config === null) return record;
   const { kind, ...settings } = config;
-  const hidden = [...secretFields[kind], ...alwaysSecret];
+  const hidden = [...channelSecretFields[kind], ...alwaysSecret];
   const pickSettings = (isSecret: boolean) =>
     Object.fromEntries(Object.entries(settings).filter(([name]) => hidden.includes(name) === isSecret));
   return {

@@ -1,7 +1,7 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, formatUtcTimestamp, toDestinations } from "./condition-words.ts";
-import { withoutBackup } from "./exposures.ts";
+import { createLinkAction, formatUtcTimestamp, destinationsLinkAction } from "./condition-words.ts";
+import { findNoDatabaseBackupNotice } from "./exposures.ts";
 
 /** A backup is due every ten minutes. */
 const backupPatienceMs = 60 * minuteMs;
@@ -19,9 +19,9 @@ export async function findBackupProblems({ ask, nowMs }: ConditionContext): Prom
     const detail =
       fault ??
       "A backup is still running, or hasn't started. After Snapkeep's database is restored, backups resume after 15 minutes.";
-    return [{ key, content: { severity: "warning", title, detail, action: toDestinations } }];
+    return [{ key, content: { severity: "warning", title, detail, action: destinationsLinkAction } }];
   });
-  if (backups.length === 0) return withoutBackup(ask);
+  if (backups.length === 0) return findNoDatabaseBackupNotice(ask);
   if (backups.some(({ needs }) => needs !== "key")) return findings;
   const content = {
     severity: "notice",

@@ -1,12 +1,12 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
-import type { DatacenterStatus, Ending } from "./system-status.ts";
+import type { MonitoredDatacenter, CredentialExpiry } from "./system-status.ts";
 
 /** Longer than an election, which takes seconds. */
-export const patienceMs = 60_000;
+export const electionPatienceMs = 60_000;
 
-type Judge = (dc: DatacenterStatus, name: string, nowMs: number) => AlertFinding["content"] | null;
+type Judge = (dc: MonitoredDatacenter, name: string, nowMs: number) => AlertFinding["content"] | null;
 
 /** For conditions that a datacenter has at most once. */
 export const judgeEachDatacenter =
@@ -36,7 +36,7 @@ export const describeImportedOnly = (takenAt: string): string =>
   `There are only imported or uploaded snapshots. The latest good one is from ${formatUtcTimestamp(takenAt)}.`;
 
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
-export function chooseSnapshotAction(dc: DatacenterStatus): ConditionAction {
+export function chooseSnapshotAction(dc: MonitoredDatacenter): ConditionAction {
   const { health, lastAttempt } = dc;
   const trouble = findRestoreObstacle(health);
   if (trouble === "unreachable") return createLinkAction("Open", buildDatacenterHref(dc));
@@ -53,7 +53,7 @@ const warningDays = 7;
  * life, because programs renew it before that.
  */
 export function findExpiryAlerts(
-  expiries: readonly Ending[],
+  expiries: readonly CredentialExpiry[],
   nowMs: number,
   what: string,
   detail: string,
@@ -78,5 +78,5 @@ export function findExpiryAlerts(
 export const formatUtcTimestamp = (at: string): string =>
   `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-export const toDestinations = createLinkAction("Destinations", "/destinations");
-export const toRelease = createLinkAction("Release…", "/schedules#kept");
+export const destinationsLinkAction = createLinkAction("Destinations", "/destinations");
+export const releaseLinkAction = createLinkAction("Release…", "/schedules#kept");

@@ -31,7 +31,7 @@ export type AlertOffer = Datacenter & {
   proofText: string | null;
 };
 /** What an outage has left. `isInDoubt`: the leader's raft index looks too low, and the next checks will tell. */
-export type Aftermath = {
+export type OutageAftermath = {
   offers: readonly AlertOffer[];
   isInDoubt: boolean;
   mayHaveDropped: boolean;
@@ -44,7 +44,7 @@ export type ConditionContext = SystemStatus & {
   /** Sources for data that only one entry needs. */
   ask: {
     alertStore: {
-      openAlerts: () => Promise<readonly { key: string; since: Date }[]>;
+      listOpenAlerts: () => Promise<readonly { key: string; since: Date }[]>;
       findLastActor: (
         actions: string[],
         since: Date,
@@ -66,9 +66,9 @@ export type ConditionContext = SystemStatus & {
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;
     oldDatabase: Pick<OldDatabase, "view">;
     outages: {
-      offers: () => Promise<readonly AlertOffer[]>;
+      listOffers: () => Promise<readonly AlertOffer[]>;
       /** @param since the start of the outage's alert */
-      readAftermath: (dc: Datacenter, since: Date) => Promise<Aftermath>;
+      readAftermath: (dc: Datacenter, since: Date) => Promise<OutageAftermath>;
     };
     /** The keys and records that partial restores have written in a period, and that weren't undone. */
     ownWrites: {
@@ -103,7 +103,7 @@ export type ConditionAction =
   | { kind: "take"; label: string; mode: "consistent" | "stale"; failedId: string | null }
   | { kind: "link"; label: string; href: string };
 
-export type Said = {
+export type AlertContent = {
   severity: Severity;
   /** A complete sentence: "dc1 in prod has no leader." */
   title: string;
@@ -114,13 +114,13 @@ export type Said = {
   /** It asks for a decision that can wait. Channels get it once, and after a day it is a notice. */
   canWait?: true;
 };
-export type AlertWords = Pick<Said, "title" | "detail" | "reasons">;
+export type AlertWording = Pick<AlertContent, "title" | "detail" | "reasons">;
 
 /**
  * The location. Together with the condition's name, it identifies an incident in services like PagerDuty, so it must
  * never change for the same problem.
  */
-export type Where = {
+export type AlertLocation = {
   clusterId?: string | null;
   clusterName?: string;
   datacenter?: string | null;
@@ -134,7 +134,7 @@ export type Where = {
  * `as before`: an open alert stays open, and no new one starts. The state is currently unknown, or another alert
  * explains it.
  */
-export type AlertFinding = Where & ({ content: Said } | { content: "as before" });
+export type AlertFinding = AlertLocation & ({ content: AlertContent } | { content: "as before" });
 
 /**
  * What becomes of an open alert whose problem is no longer found.
@@ -144,7 +144,7 @@ export type AlertFinding = Where & ({ content: Said } | { content: "as before" }
  * - `stays`: the fault has turned into another or can't be checked. The alert gets these words, and no reminders.
  *   With `isNews`, channels get it once, unless they already have it with this severity.
  */
-export type Outcome =
+export type AlertOutcome =
   | "works"
   | { why: string | null; title?: string; severity?: Severity; actionJson?: string }
   | {
@@ -152,8 +152,15 @@ export type Outcome =
       isNews?: boolean;
     };
 export type OpenAlert = Scope &
-  Pick<Said, "severity" | keyof AlertWords> & { key: string; since: Date; actionJson: string | null };
-export type OutcomeRule = (alert: OpenAlert, context: ConditionContext) => Outcome | Promise<Outcome>;
+  Pick<AlertContent, "severity" | keyof AlertWording> & {
+    key: string;
+    since: Date;
+    actionJson: string | null;
+  };
+export type AlertOutcomeRule = (
+  alert: OpenAlert,
+  context: ConditionContext,
+) => AlertOutcome | Promise<AlertOutcome>;
 
 export type ConditionKind = {
   /** The name in a channel's settings. */
@@ -167,6 +174,6 @@ export type ConditionKind = {
   /** For how long after its start channels get reminders, unless it is critical. Default: until it ends. */
   remindsForMs?: number;
   /** Whether it has become worse than a message has said, although its severity is the same. */
-  hasSpread?: (now: AlertWords, sent: AlertWords) => boolean;
+  hasSpread?: (now: AlertWording, sent: AlertWording) => boolean;
   find: (context: ConditionContext) => readonly AlertFinding[] | Promise<readonly AlertFinding[]>;
 };

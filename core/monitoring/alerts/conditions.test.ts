@@ -6,7 +6,7 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
 import type { ConditionContext } from "./condition.ts";
 import { conditionNames, findConditions, getConditionKind } from "./find-conditions.ts";
-import type { DatacenterStatus, SnapkeepStatus } from "./system-status.ts";
+import type { MonitoredDatacenter, SnapkeepStatus } from "./system-status.ts";
 
 const now = Date.parse("2026-12-19T12:00:00Z");
 const ago = (hours: number): string => new Date(now - hours * 3_600_000).toISOString();
@@ -22,7 +22,7 @@ const well: SnapkeepStatus = {
 };
 
 const dc = { clusterId: "c-1", clusterName: "prod" };
-const health = (state: DatacenterStatus["health"]["state"], hours: number, serversHealthy = 3) => ({
+const health = (state: MonitoredDatacenter["health"]["state"], hours: number, serversHealthy = 3) => ({
   state,
   since: ago(hours),
   problem: state === "ok" ? null : "No cluster leader",
@@ -37,7 +37,7 @@ const attempt = (state: SnapshotState, hours = 1, failureCode: ErrorCode | null 
   failureText: state === "failed" ? "No cluster leader" : null,
 });
 
-function facts(change: Partial<DatacenterStatus> = {}): DatacenterStatus {
+function facts(change: Partial<MonitoredDatacenter> = {}): MonitoredDatacenter {
   return {
     clusterId: "c-1",
     clusterName: "prod",
@@ -58,7 +58,7 @@ function facts(change: Partial<DatacenterStatus> = {}): DatacenterStatus {
 const fail = (_condition: string, error: unknown): never => {
   throw error;
 };
-async function found(datacenters: DatacenterStatus[], own: Partial<SnapkeepStatus> = {}) {
+async function found(datacenters: MonitoredDatacenter[], own: Partial<SnapkeepStatus> = {}) {
   const known = { datacenters, own: { ...well, ...own }, ask: nobodyAsked, nowMs: now };
   const all = await findConditions(known, fail);
   // The *Alerts* page selects channels by the highest possible severity of each condition.
@@ -68,7 +68,7 @@ async function found(datacenters: DatacenterStatus[], own: Partial<SnapkeepStatu
     );
   return all;
 }
-const listAlertLines = async (change: Partial<DatacenterStatus>, own: Partial<SnapkeepStatus> = {}) =>
+const listAlertLines = async (change: Partial<MonitoredDatacenter>, own: Partial<SnapkeepStatus> = {}) =>
   (await found([facts(change)], own)).conditions.map(
     ({ condition, severity, title }) => `${severity} ${condition}: ${title}`,
   );
@@ -137,7 +137,7 @@ it("nothing is reported without a problem", async () => {
 });
 
 describe("the alerts for a datacenter", () => {
-  it.each<[string, Partial<DatacenterStatus>, string[]]>([
+  it.each<[string, Partial<MonitoredDatacenter>, string[]]>([
     [
       "that has missed its RPO",
       { lastGood: { id: "s", takenAt: ago(30), archiveBytes: 1, verifiedAt: null } },
@@ -239,7 +239,10 @@ describe("the alerts for a datacenter", () => {
       condition,
       since: new Date(0),
     }));
-    const ask = { ...nobodyAsked, alertStore: { ...nobodyAsked.alertStore, openAlerts: async () => open } };
+    const ask = {
+      ...nobodyAsked,
+      alertStore: { ...nobodyAsked.alertStore, listOpenAlerts: async () => open },
+    };
     const datacenters = [facts({ health: health("unknown", 1) })];
     const { conditions, isAsBefore } = await findConditions(
       { datacenters, own: well, ask, nowMs: now },

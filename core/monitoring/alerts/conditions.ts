@@ -22,11 +22,11 @@ import {
   formatDatacenterInCluster,
   formatUtcTimestamp,
   judgeEachDatacenter,
-  patienceMs,
-  toDestinations,
-  toRelease,
+  electionPatienceMs,
+  destinationsLinkAction,
+  releaseLinkAction,
 } from "./condition-words.ts";
-import { copyProblems } from "./copy-problems.ts";
+import { findCopyProblems } from "./copy-problems.ts";
 import { findExposures } from "./exposures.ts";
 import { createLossCondition } from "./loss-alerts.ts";
 import { buildPendingChangeHref } from "./names.ts";
@@ -44,7 +44,7 @@ const restoreDays = 7;
  * All possible problems. The overview, the *Alerts* page, notifications, `/metrics` and the page of a restore show what
  * these entries find. Never rename an entry: channels store the names, and keys contain them.
  */
-export const conditions = {
+export const alertConditions = {
   "no-snapshot": {
     label: "No good snapshot",
     worst: "critical",
@@ -95,7 +95,7 @@ export const conditions = {
       // If Consul has no leader or doesn't respond, the alert for that replaces this one as soon as the problem is
       // confirmed.
       const isByConsul = state === "stale" || failureCode?.startsWith("consul_") === true;
-      const isYoung = nowMs - Date.parse(takenAt) < patienceMs;
+      const isYoung = nowMs - Date.parse(takenAt) < electionPatienceMs;
       // After the outage, it would only report the same trouble again.
       const isOfOutage = findRestoreObstacle(health) !== null || takenAt < (health.recoveredAt ?? "");
       if (isByConsul && (isYoung || isOfOutage)) return "as before";
@@ -121,7 +121,7 @@ export const conditions = {
       const { datacenters, own, nowMs, ask } = context;
       const neverReached = own.unreached.map(({ clusterId, clusterName, problem, since }): AlertFinding => {
         const content = {
-          severity: nowMs - Date.parse(since) < patienceMs ? "notice" : "critical",
+          severity: nowMs - Date.parse(since) < electionPatienceMs ? "notice" : "critical",
           title: `Snapkeep has never connected to ${clusterName}.`,
           detail: `${ensureFullStop(problem)} Check the address.`,
           action: createLinkAction("Check address…", "/clusters"),
@@ -148,7 +148,7 @@ export const conditions = {
         return null;
       const down = total - healthy;
       // For a moment after its election, a leader lists the other servers as unhealthy.
-      const isYoung = Math.abs(nowMs - Date.parse(health.unhealthySince ?? "")) < patienceMs;
+      const isYoung = Math.abs(nowMs - Date.parse(health.unhealthySince ?? "")) < electionPatienceMs;
       return {
         severity: down === 1 || isYoung ? "notice" : "warning",
         title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
@@ -260,7 +260,7 @@ export const conditions = {
       ];
     },
   },
-  copies: { label: "Copy or destination problem", find: copyProblems },
+  copies: { label: "Copy or destination problem", find: findCopyProblems },
   locks: {
     label: "Object Lock expiring",
     find: judgeEachDatacenter(({ unlocked: { count, text } }, name) => {
@@ -270,7 +270,7 @@ export const conditions = {
         severity: "warning",
         title: `${whose} of ${name} can't be extended.`,
         detail: text ?? "",
-        action: toDestinations,
+        action: destinationsLinkAction,
       };
     }),
   },
@@ -327,7 +327,7 @@ export const conditions = {
         const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${formatUtcTimestamp(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         findings.push({
           key: "old",
-          content: { severity: "warning", title, detail, action: toRelease, canWait: true },
+          content: { severity: "warning", title, detail, action: releaseLinkAction, canWait: true },
         });
       }
       if (unlisted === 0) return findings;

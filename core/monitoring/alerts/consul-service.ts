@@ -22,7 +22,7 @@ const agentsKeptMs = 3_600_000;
 type Config = Extract<ChannelConfig, { kind: "consul" }>;
 
 /** Registers the service of the Enterprise agent, in each cluster or at a single agent. */
-export function createConsulServices(deps: {
+export function createConsulServiceReporter(deps: {
   clusters: Pick<ClusterService, "client">;
   targets: TargetPolicy;
   clock: Clock;
@@ -63,12 +63,12 @@ export function createConsulServices(deps: {
         const agent = await reportServiceChecks(await clusters.client(clusterId), config.service, fault);
         spread = recordAgentAndDetectOthers(`${channelId}/${clusterId}`, agent) || spread;
       }
-      return spread ? spreadText : null;
+      return spread ? severalAgentsText : null;
     },
   };
 }
 
-const spreadText =
+const severalAgentsText =
   "Different Consul agents respond, and each keeps its own copy of the service. Copies that get no updates turn critical. Enter the address of one agent in the channel.";
 
 /** Uses its own token, because a cluster's token is only sent to the cluster's addresses. */
@@ -123,7 +123,7 @@ async function reportServiceChecks(
   for (const check of [alive, saving]) {
     const answer = await update(check);
     // The registration existed a moment ago, so requests go to different agents.
-    if (hasConsulErrorText("checkNotFound", answer.text)) throw createConflictError(spreadText);
+    if (hasConsulErrorText("checkNotFound", answer.text)) throw createConflictError(severalAgentsText);
     if (answer.status !== 200) throw toConsulResponseError(answer);
   }
   const filter = encodeURIComponent(`CheckID == "${alive.CheckID}"`);

@@ -1,10 +1,15 @@
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { formatUtcTimestamp, judgeEachDatacenter, toDestinations, toRelease } from "./condition-words.ts";
+import {
+  formatUtcTimestamp,
+  judgeEachDatacenter,
+  destinationsLinkAction,
+  releaseLinkAction,
+} from "./condition-words.ts";
 
 const createWarning = (key: string, words: { title: string; detail: string }): AlertFinding => ({
   key,
-  content: { severity: "warning", ...words, action: toDestinations },
+  content: { severity: "warning", ...words, action: destinationsLinkAction },
 });
 
 const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
@@ -18,13 +23,13 @@ const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
       severity: "warning",
       title,
       detail: text ?? "Copying has taken more than a day.",
-      action: toDestinations,
+      action: destinationsLinkAction,
     };
   });
 
 /** The problems of copies, by datacenter, and those of whole destinations. */
-export async function copyProblems(context: ConditionContext): Promise<AlertFinding[]> {
-  const openKeys = new Set((await context.ask.alertStore.openAlerts()).map(({ key }) => key));
+export async function findCopyProblems(context: ConditionContext): Promise<AlertFinding[]> {
+  const openKeys = new Set((await context.ask.alertStore.listOpenAlerts()).map(({ key }) => key));
   const findings = [...createBadCopiesFinder(openKeys)(context)];
   for (const { id, name, held, failingSince, text } of context.own.destinations) {
     const words =
@@ -60,7 +65,7 @@ export async function copyProblems(context: ConditionContext): Promise<AlertFind
     };
     findings.push({
       key: `unaccepted/${id}`,
-      content: { severity: "warning", ...words, action: toRelease, canWait: true },
+      content: { severity: "warning", ...words, action: releaseLinkAction, canWait: true },
     });
   }
   return findings;

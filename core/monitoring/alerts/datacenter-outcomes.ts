@@ -1,14 +1,20 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import type { Aftermath, ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import type {
+  OutageAftermath,
+  ConditionContext,
+  OpenAlert,
+  AlertOutcome,
+  AlertOutcomeRule,
+} from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
-import { proofDaysMost } from "./names.ts";
-import { droppedEntries, findOfferAlertKey } from "./outage-alerts.ts";
-import type { DatacenterStatus } from "./system-status.ts";
+import { restoreProofDaysMax } from "./names.ts";
+import { droppedConfigEntriesAdvice, findOfferAlertKey } from "./outage-alerts.ts";
+import type { MonitoredDatacenter } from "./system-status.ts";
 
 /** A deletion check that fails for another reason must not keep an outage open for ever. */
-const liveCheckWaitMs = 30 * minuteMs;
+const deletionCheckWaitMs = 30 * minuteMs;
 const closedOfferText =
   "The offer of its snapshot was dismissed or has expired. Writes may still be missing.";
 
@@ -21,19 +27,25 @@ export const findAlertDatacenter = (
 /** The alerts of a whole cluster need no further proof. */
 const createDatacenterRule =
   (
-    rule: (dc: DatacenterStatus, alert: OpenAlert, context: ConditionContext) => Outcome | Promise<Outcome>,
-  ): OutcomeRule =>
+    rule: (
+      dc: MonitoredDatacenter,
+      alert: OpenAlert,
+      context: ConditionContext,
+    ) => AlertOutcome | Promise<AlertOutcome>,
+  ): AlertOutcomeRule =>
   (alert, context) => {
     const dc = findAlertDatacenter(alert, context);
     return dc === undefined ? "works" : rule(dc, alert, context);
   };
 
 /** Resolves an alert once this is seen. @param detail what the alert says until then. */
-export const resolveOnceSeen = (isSeen: (dc: DatacenterStatus) => boolean, detail: string): OutcomeRule =>
-  createDatacenterRule((dc) => (isSeen(dc) ? "works" : { stays: { detail } }));
+export const resolveOnceSeen = (
+  isSeen: (dc: MonitoredDatacenter) => boolean,
+  detail: string,
+): AlertOutcomeRule => createDatacenterRule((dc) => (isSeen(dc) ? "works" : { stays: { detail } }));
 
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
-export const createOutageRule = (past: string): OutcomeRule =>
+export const createOutageRule = (past: string): AlertOutcomeRule =>
   createDatacenterRule(async (dc, { key, severity, since }, { ask, nowMs }) => {
     const { health, removal } = dc;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
@@ -50,7 +62,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     if (health.tokenProblem !== undefined)
       return keepOpen("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
     const backMs = Date.parse(health.since ?? "");
-    const { check, losses, large, isRead, hasSnapshot } = await readSince(dc, backMs, ask);
+    const { check, losses, large, isRead, hasSnapshot } = await readLossesSince(dc, backMs, ask);
     const lossTimes = [
       removal?.before,
       ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
@@ -59,7 +71,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return keepOpen("It has a leader again, but records are missing.");
     const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(dc, since);
-    const open = await ask.alertStore.openAlerts();
+    const open = await ask.alertStore.listOpenAlerts();
     const offer = offers.find((candidate) => (findOfferAlertKey(candidate, open) ?? key) === key);
     if (offer !== undefined) {
       const detail = `It has a leader again, but may be missing writes that the snapshot from ${formatUtcTimestamp(offer.takenAt)} has.`;
@@ -74,7 +86,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     if (hasNewServers(health, since) ? hasSnapshot : isRead) return over;
     const doubt = describeDoubtAfterOutage(health, since);
     if (doubt !== null) return keepOpen(doubt);
-    const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < liveCheckWaitMs;
+    const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < deletionCheckWaitMs;
     return severity !== "notice" && isCheckDue
       ? keepOpen("It has a leader again. Snapkeep hasn't checked its records yet.")
       : over;
@@ -83,20 +95,20 @@ export const createOutageRule = (past: string): OutcomeRule =>
 function describeOutageEnd({
   hasClosedOffer,
   mayHaveDropped,
-}: Omit<Aftermath, "offers" | "isInDoubt">): Outcome {
+}: Omit<OutageAftermath, "offers" | "isInDoubt">): AlertOutcome {
   if (hasClosedOffer) return { why: `It has a leader again. ${closedOfferText}` };
   if (!mayHaveDropped) return "works";
   return {
-    why: `It has a leader again. ${droppedEntries.text}`,
-    actionJson: JSON.stringify(droppedEntries.action),
+    why: `It has a leader again. ${droppedConfigEntriesAdvice.text}`,
+    actionJson: JSON.stringify(droppedConfigEntriesAdvice.action),
   };
 }
 
-const hasNewServers = ({ newServersSince }: DatacenterStatus["health"], since: Date): boolean =>
+const hasNewServers = ({ newServersSince }: MonitoredDatacenter["health"], since: Date): boolean =>
   newServersSince !== undefined && new Date(newServersSince) >= since;
 
 /** Why a leader doesn't show that the outage of this time is over, or null. */
-export function describeDoubtAfterOutage(health: DatacenterStatus["health"], since: Date): string | null {
+export function describeDoubtAfterOutage(health: MonitoredDatacenter["health"], since: Date): string | null {
   const proof = "The next good snapshot will show whether its data is intact.";
   if (health.unclearAnswer !== undefined)
     return `It has a leader again, but a request failed: ${ensureFullStop(health.unclearAnswer)} ${proof}`;
@@ -104,7 +116,11 @@ export function describeDoubtAfterOutage(health: DatacenterStatus["health"], sin
 }
 
 /** What a datacenter lacks. `isRead`: a deletion check or a verified snapshot has shown that since the given time. */
-async function readSince(dc: DatacenterStatus, sinceMs: number, { losses }: ConditionContext["ask"]) {
+async function readLossesSince(
+  dc: MonitoredDatacenter,
+  sinceMs: number,
+  { losses }: ConditionContext["ask"],
+) {
   const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
   // In this order, so that the state has the losses of the snapshot.
   const hasSnapshot = isLater(dc.lastGood?.takenAt) && (await losses.isSearched(dc));
@@ -113,26 +129,29 @@ async function readSince(dc: DatacenterStatus, sinceMs: number, { losses }: Cond
 }
 
 /** A response that Snapkeep doesn't understand can be another way to reject the token. */
-export const afterRejection = createDatacenterRule(async (dc, { since }, { ask }) => {
+export const judgeTokenOutcome = createDatacenterRule(async (dc, { since }, { ask }) => {
   const { state, unclearAnswer } = dc.health;
   const isAccepted =
-    state === "ok" && (unclearAnswer === undefined || (await readSince(dc, since.getTime(), ask)).isRead);
+    state === "ok" &&
+    (unclearAnswer === undefined || (await readLossesSince(dc, since.getTime(), ask)).isRead);
   return isAccepted ? "works" : { stays: { detail: "Snapkeep can't check the token now." } };
 });
 
 /** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
-export const afterFailure = createDatacenterRule(({ lastGood }, { since, actionJson }, { nowMs }) => {
-  const stays = { stays: { detail: "No snapshot has succeeded since then." } };
-  if (lastGood === null) return stays;
-  // The alert links to its snapshot.
-  const isRepaired = actionJson?.includes(lastGood.id);
-  const isClockSetBack = since.getTime() > nowMs;
-  const isLater = new Date(lastGood.verifiedAt ?? lastGood.takenAt) >= since;
-  return isLater || isRepaired || isClockSetBack ? "works" : stays;
-});
+export const judgeFailedSnapshotOutcome = createDatacenterRule(
+  ({ lastGood }, { since, actionJson }, { nowMs }) => {
+    const stays = { stays: { detail: "No snapshot has succeeded since then." } };
+    if (lastGood === null) return stays;
+    // The alert links to its snapshot.
+    const isRepaired = actionJson?.includes(lastGood.id);
+    const isClockSetBack = since.getTime() > nowMs;
+    const isLater = new Date(lastGood.verifiedAt ?? lastGood.takenAt) >= since;
+    return isLater || isRepaired || isClockSetBack ? "works" : stays;
+  },
+);
 
-export const afterDrills = createDatacenterRule(({ lastProven }, _, { nowMs }) =>
-  lastProven !== null && nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs
+export const judgeOverdueDrillOutcome = createDatacenterRule(({ lastProven }, _, { nowMs }) =>
+  lastProven !== null && nowMs - Date.parse(lastProven.at) <= restoreProofDaysMax * dayMs
     ? "works"
     : { stays: { severity: "notice" } },
 );

@@ -12,33 +12,33 @@ import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
-import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
-import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
-import { settleReplaced } from "./replaced.ts";
+import { type AlertText, type ChannelMessage, sendToChannel } from "#core/monitoring/channels/index.ts";
+import { parseStoredMessage, type StoredMessage, reconcileResolvedMessages } from "./ended.ts";
+import { dropReplacedAlerts } from "./replaced.ts";
 import type { AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 const storedConfig = defineStoredJson("the settings of a notification channel", channelConfig);
 
 /** One day in total. After that, an open alert waits until the channel is saved or works again. */
-const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
+const retryDelaysMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
 /** Proxies in front of Snapkeep time out after a minute, but a mail server can need ten. */
 const testWaitMs = 30_000;
 
-export type Deliveries = ReturnType<typeof createDeliveries>;
+export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
 
-export const configContext = encryptedColumns.Channel.sealedConfig;
+export const getChannelConfigContext = encryptedColumns.Channel.sealedConfig;
 
 /** null: the settings are damaged, or were encrypted with a lost key. */
 export function tryDecryptChannelConfig(
   box: SecretBox,
   { id, sealedConfig }: ChannelRecord,
 ): ChannelConfig | null {
-  const text = tryDecryptSecret(box, sealedConfig, configContext(id));
+  const text = tryDecryptSecret(box, sealedConfig, getChannelConfigContext(id));
   return storedConfig.readOr(text, null);
 }
 
 /** Sends saved messages, and retries for one day. */
-export function createDeliveries(deps: {
+export function createDeliveryQueue(deps: {
   store: AlertStore;
   box: SecretBox;
   managed: Pick<ManagedSettings, "applyRenewedCredentials">;
@@ -53,7 +53,10 @@ export function createDeliveries(deps: {
   const getNow = () => new Date(clock.nowMs());
 
   const readChannelConfig = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
-    deps.managed.applyRenewedCredentials(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
+    deps.managed.applyRenewedCredentials(
+      id,
+      storedConfig.read(box.decrypt(sealedConfig, getChannelConfigContext(id))),
+    );
 
   async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal)
@@ -63,7 +66,7 @@ export function createDeliveries(deps: {
       const text = channel === null ? "The channel was removed." : "The channel was disabled.";
       return finish(delivery, "failed", { text });
     }
-    const message = readMessage(delivery);
+    const message = parseStoredMessage(delivery);
     if (message === null)
       return finish(delivery, "failed", { text: "Snapkeep can't read the stored message." });
     const arrived: AlertText[] = [];
@@ -72,7 +75,7 @@ export function createDeliveries(deps: {
       messageJson: JSON.stringify({ ...message, mayHaveArrived: true }),
     });
     try {
-      const text = await send(readChannelConfig(channel), message, targets, {
+      const text = await sendToChannel(readChannelConfig(channel), message, targets, {
         arrived: (alert) => arrived.push(alert),
         signal: stopping.signal,
       });
@@ -100,7 +103,7 @@ export function createDeliveries(deps: {
     };
     const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
     // A test isn't retried, because the user is waiting for its result.
-    const waitMs = delivery.kind === "test" ? undefined : waitsMs[delivery.attempts];
+    const waitMs = delivery.kind === "test" ? undefined : retryDelaysMs[delivery.attempts];
     if (waitMs === undefined) await finish(delivery, "failed", outcome);
     else await store.updateDelivery(delivery.id, { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) });
   }
@@ -116,7 +119,7 @@ export function createDeliveries(deps: {
   /** Withdraws messages that are no longer needed. */
   const withdrawObsoleteMessages = (channelId: string): Promise<void> =>
     store.transaction(async (tx) => {
-      const waiting = await store.waiting(channelId, tx);
+      const waiting = await store.listWaitingDeliveries(channelId, tx);
       const shortenDelivery = async (
         { id, message }: { id: string; message: StoredMessage },
         why: string,
@@ -128,14 +131,14 @@ export function createDeliveries(deps: {
         const fault = waiting.find((row) => row.id === id)?.text ?? "";
         return finish({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
       };
-      for (const delivery of settleReplaced(waiting))
+      for (const delivery of dropReplacedAlerts(waiting))
         await shortenDelivery(delivery, "Replaced by a later notification.");
       const ended = waiting
         .filter(({ kind }) => kind === "resolved")
-        .flatMap((row) => readMessage(row)?.alarms ?? []);
+        .flatMap((row) => parseStoredMessage(row)?.alarms ?? []);
       if (ended.length === 0) return;
       const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
-      for (const delivery of settleEnded(await store.deliveriesSince(channelId, since, tx)))
+      for (const delivery of reconcileResolvedMessages(await store.listDeliveriesSince(channelId, since, tx)))
         await shortenDelivery(delivery, "The alert was resolved before it could be sent.");
     });
 
@@ -143,9 +146,9 @@ export function createDeliveries(deps: {
   async function sendAll(channelId: string): Promise<void> {
     while (!stopping.signal.aborted) {
       await withdrawObsoleteMessages(channelId);
-      const next = (await store.waiting(channelId)).find(
+      const next = (await store.listWaitingDeliveries(channelId)).find(
         ({ id, nextTryAt }) =>
-          !lanes.isBusy(id) && isPlannedTimeDue(nextTryAt, getNow(), Math.max(...waitsMs)),
+          !lanes.isBusy(id) && isPlannedTimeDue(nextTryAt, getNow(), Math.max(...retryDelaysMs)),
       );
       if (next === undefined) return;
       await sendDelivery(next);
@@ -157,7 +160,7 @@ export function createDeliveries(deps: {
       work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
     );
 
-  const write = ({ id, name }: ChannelRecord, message: Message, at: Date, tx?: Tx) =>
+  const write = ({ id, name }: ChannelRecord, message: ChannelMessage, at: Date, tx?: Tx) =>
     store.createDelivery(
       {
         id: message.id,
@@ -177,7 +180,7 @@ export function createDeliveries(deps: {
 
     /** Starts sending all messages that are due, independently for each channel. */
     async send(): Promise<void> {
-      const channels = new Set((await store.waiting()).map(({ channelId }) => channelId));
+      const channels = new Set((await store.listWaitingDeliveries()).map(({ channelId }) => channelId));
       for (const id of channels) void startInLane(id, () => sendAll(id));
     },
 
@@ -185,7 +188,7 @@ export function createDeliveries(deps: {
      * Sends a message immediately, whatever else is waiting for the channel.
      * @returns the result. If there is no response yet, sending continues.
      */
-    async sendNow(channel: ChannelRecord, message: Message): Promise<DeliveryRecord | null> {
+    async sendNow(channel: ChannelRecord, message: ChannelMessage): Promise<DeliveryRecord | null> {
       const sending = startInLane(message.id, async () =>
         sendDelivery(await write(channel, message, getNow())),
       );

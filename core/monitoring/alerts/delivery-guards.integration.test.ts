@@ -20,7 +20,7 @@ const [save, daily] = [saveWith({}), saveWith({ repeatHours: 24 })];
 const refuses: Event = ({ channel }) => channel.set("refuses");
 const drops: Event = ({ channel }) => channel.set("drops");
 const works: Event = ({ channel }) => channel.set("works");
-const test = checked(({ alerts, channel }) => alerts.test(channel.id, "ada"));
+const test = checked(({ alerts, channel }) => alerts.testChannel(channel.id, "ada"));
 const otherAlert = checked(({ own }) => Object.assign(own, { unlisted: 1 }));
 const allAttempts = inTurn(...Array.from({ length: 7 }, () => wait(12 * hourMs)));
 /** The channel misses every attempt to send that the disk is full, and would work again afterwards. */
@@ -34,7 +34,7 @@ const silence: Event = ({ store, db, clock }) => {
 };
 /** Leaves what 1.1.0 stored. */
 const upgrade = checked(async ({ store, db, channel: { id } }) => {
-  for (const alert of await store.openAlerts()) {
+  for (const alert of await store.listOpenAlerts()) {
     const toldJson = JSON.stringify({ [id]: parseLatestMessages(alert)[id]?.at });
     await store.updateAlert(alert.id, { toldJson }, db.prisma);
   }
@@ -102,9 +102,9 @@ it("sends to one channel while twenty others don't respond", async () => {
   for (const state of ["low", "full"] as const) {
     own.store.state = state;
     await watch.runRound();
-    await expect.poll(() => store.waiting(channel.id)).toEqual([]);
+    await expect.poll(() => store.listWaitingDeliveries(channel.id)).toEqual([]);
   }
   expect(channel.received.map(({ severity }) => severity)).toEqual(["warning", "critical"]);
   // No attempt of the others had to end for that.
-  expect((await store.waiting()).map(({ attempts }) => attempts)).toEqual(Array(40).fill(0));
+  expect((await store.listWaitingDeliveries()).map(({ attempts }) => attempts)).toEqual(Array(40).fill(0));
 });

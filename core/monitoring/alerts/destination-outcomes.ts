@@ -1,11 +1,11 @@
 import type { DestinationRecord } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
-import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import type { ConditionContext, OpenAlert, AlertOutcome, AlertOutcomeRule } from "./condition.ts";
 
 export const releaseActions = ["retention.release", "retention.release_kept"];
 const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];
 
-const resolveIf = (isSeen: boolean): Outcome => (isSeen ? "works" : { stays: {} });
+const resolveIf = (isSeen: boolean): AlertOutcome => (isSeen ? "works" : { stays: {} });
 
 /** The key of a destination's alert is a topic and the destination's ID. */
 async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionContext) {
@@ -13,14 +13,14 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
   return {
     topic,
     destination: (await ask.copyStore.destinations()).find(({ id }) => id === targetId),
-    async endByChange(change: string): Promise<Outcome> {
+    async endByChange(change: string): Promise<AlertOutcome> {
       const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
       return { why: `${who ?? "A settings change"} ${change}.` };
     },
   };
 }
 
-export const judgeCopiesOutcome: OutcomeRule = async (alert, context) => {
+export const judgeCopiesOutcome: AlertOutcomeRule = async (alert, context) => {
   if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
   const { alertStore, listingTimes } = context.ask;
   const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
@@ -34,18 +34,19 @@ export const judgeCopiesOutcome: OutcomeRule = async (alert, context) => {
       ? endByChange("enabled the destination")
       : { why: "The destination no longer has the only copy of any archive." };
   if (!destination.enabled) return endByChange("disabled the destination");
-  if (topic === "listing") return resolveIf(isRight(destination) && listingTimes.hasSucceeded(destination));
+  if (topic === "listing")
+    return resolveIf(isLocationAccepted(destination) && listingTimes.hasSucceeded(destination));
   const isBehind = await alertStore.hasPendingCopies(
     { destinationId: destination.id, copiedAt: null },
     alert.since,
   );
-  return resolveIf(isRight(destination) && destination.failingSince === null && !isBehind);
+  return resolveIf(isLocationAccepted(destination) && destination.failingSince === null && !isBehind);
 };
 
-const isRight = ({ heldFor }: DestinationRecord): boolean => heldFor === null;
+const isLocationAccepted = ({ heldFor }: DestinationRecord): boolean => heldFor === null;
 
 /** A bad copy that is being written or read again isn't good yet. */
-async function arePending(
+async function hasPendingDatacenterCopies(
   { clusterId, datacenter, since }: OpenAlert,
   { ask }: ConditionContext,
 ): Promise<boolean> {
@@ -55,21 +56,21 @@ async function arePending(
   return false;
 }
 
-async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<Outcome> {
-  if (await arePending(alert, context)) return { stays: {} };
+async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome> {
+  if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
   const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;
   return { why: `Each of these copies is good again, or is no longer kept.${removal}` };
 }
 
-export const judgeLocksOutcome: OutcomeRule = async (alert, context) => {
-  if (await arePending(alert, context)) return { stays: {} };
+export const judgeLocksOutcome: AlertOutcomeRule = async (alert, context) => {
+  if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
   const who = await context.ask.alertStore.findLastActor(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
   return { why: `Each of these locks was extended, or is no longer needed.${change}` };
 };
 
-export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
+export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
   const backups = await context.ask.backups();
   const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
@@ -85,7 +86,7 @@ export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
   );
 };
 
-export const judgeExposureOutcome: OutcomeRule = async (alert, context) => {
+export const judgeExposureOutcome: AlertOutcomeRule = async (alert, context) => {
   const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
   if (destination === undefined) return endByChange("removed the destination. Its files can still be read");
   return topic === "database" && isDatabaseRecipient(destination)

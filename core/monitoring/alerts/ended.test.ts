@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
-import { type StoredMessage, settleEnded } from "./ended.ts";
+import { type StoredMessage, reconcileResolvedMessages } from "./ended.ts";
 
 const alert = (key: string, day = 1): AlertText => ({
   key,
@@ -22,7 +22,10 @@ const row = (
 /** The remaining alerts of each changed message. */
 const listRemainingAlerts = (...rows: ReturnType<typeof row>[]) =>
   Object.fromEntries(
-    settleEnded(rows).map(({ id, message }) => [id, message.alarms.map(({ key }) => key).join()]),
+    reconcileResolvedMessages(rows).map(({ id, message }) => [
+      id,
+      message.alarms.map(({ key }) => key).join(),
+    ]),
   );
 
 describe("the message that an alert is resolved", () => {
@@ -57,7 +60,7 @@ describe("the message that an alert is resolved", () => {
     const [first, second] = [alert("a", 1), alert("a", 2)];
     const end = row("resolved waiting", [first], { isSettled: true });
     expect(listRemainingAlerts(end, row("raised sent", [second]))).toEqual({ "resolved waiting": "" });
-    const changes = settleEnded([end, row("raised waiting", [second])]);
+    const changes = reconcileResolvedMessages([end, row("raised waiting", [second])]);
     const again = changes.find(({ id }) => id === "raised waiting")?.message;
     expect(again).toMatchObject({ alarms: [second], stillOpen: [second] });
     expect(

@@ -38,9 +38,9 @@ export type StoredMessage = z.infer<typeof queuedMessage>;
 const storedMessage = defineStoredJson("a notification", queuedMessage);
 
 type Row = Pick<DeliveryRecord, "id" | "kind" | "messageJson" | "state">;
-type Read = Row & { message: StoredMessage };
+type ParsedDelivery = Row & { message: StoredMessage };
 
-export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMessage | null =>
+export const parseStoredMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMessage | null =>
   storedMessage.readOr(messageJson, null);
 
 /**
@@ -52,14 +52,14 @@ export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMe
  * @param rows the channel's messages since the start of the alerts whose end is waiting.
  * @returns the changed messages with their remaining alerts.
  */
-export function settleEnded(rows: readonly Row[]): { id: string; message: StoredMessage }[] {
-  const deliveries = rows.flatMap((row): Read[] => {
-    const message = readMessage(row);
+export function reconcileResolvedMessages(rows: readonly Row[]): { id: string; message: StoredMessage }[] {
+  const deliveries = rows.flatMap((row): ParsedDelivery[] => {
+    const message = parseStoredMessage(row);
     return message === null ? [] : [{ ...row, message }];
   });
   const ends = deliveries.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
   const raisingDeliveries = deliveries.filter(({ kind }) => kind === "raised" || kind === "repeated");
-  const receivedKeys = new Set(raisingDeliveries.flatMap(listHeardAlerts).map(toOccurrenceKey));
+  const receivedKeys = new Set(raisingDeliveries.flatMap(listPossiblyReceivedAlerts).map(toOccurrenceKey));
   const ended = new Set(ends.flatMap(({ message }) => message.alarms).map(toOccurrenceKey));
   const begun = raisingDeliveries.flatMap(({ message }) => message.alarms);
   const findRecurrence = ({ key, since }: AlertText) =>
@@ -91,7 +91,7 @@ export function settleEnded(rows: readonly Row[]): { id: string; message: Stored
     .map(({ id, message }) => ({ id, message }));
 }
 
-const listHeardAlerts = ({ state, message }: Read): readonly AlertText[] => [
+const listPossiblyReceivedAlerts = ({ state, message }: ParsedDelivery): readonly AlertText[] => [
   ...(message.arrived ?? []),
   ...(message.stillOpen ?? []),
   ...(state === "sent" || message.mayHaveArrived === true ? message.alarms : []),

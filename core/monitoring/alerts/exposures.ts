@@ -1,36 +1,36 @@
 import { pluralize } from "#core/kernel/words.ts";
-import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
-import { createLinkAction, toDestinations } from "./condition-words.ts";
+import type { AlertFinding, ConditionContext, AlertContent } from "./condition.ts";
+import { createLinkAction, destinationsLinkAction } from "./condition-words.ts";
 
-type Use = Awaited<ReturnType<ConditionContext["ask"]["databaseUses"]>>[number];
+type DatabaseUseStatus = Awaited<ReturnType<ConditionContext["ask"]["databaseUses"]>>[number];
 
-const decide = createLinkAction("Decide…", "/destinations");
-const contents =
+const decideAction = createLinkAction("Decide…", "/destinations");
+const databaseContentsText =
   "The database has the addresses and encrypted tokens of all clusters, hashed passwords and the audit log.";
 
-function describeDatabaseExposure({ name, use, isRefused, fault }: Use): Said | null {
+function describeDatabaseExposure({ name, use, isRefused, fault }: DatabaseUseStatus): AlertContent | null {
   if (use === "inherited")
     return {
       severity: "warning",
       title: `${name} gets Snapkeep's database, although it isn't for all clusters.`,
-      detail: `${contents} Decide whether the destination should get it. Until then, backups continue, and earlier backups are kept.`,
-      action: decide,
+      detail: `${databaseContentsText} Decide whether the destination should get it. Until then, backups continue, and earlier backups are kept.`,
+      action: decideAction,
       canWait: true,
     };
   if (use !== "left") return null;
   const title = `${name} still has backups of Snapkeep's database.`;
   if (!isRefused) {
-    const detail = `The destination is no longer for all clusters, so it gets no new backups. ${contents} Decide whether to delete the backups.`;
-    return { severity: "warning", title, detail, action: decide, canWait: true };
+    const detail = `The destination is no longer for all clusters, so it gets no new backups. ${databaseContentsText} Decide whether to delete the backups.`;
+    return { severity: "warning", title, detail, action: decideAction, canWait: true };
   }
   const detail = fault ?? "Snapkeep deletes them as soon as it can use the destination.";
-  return { severity: fault === null ? "notice" : "warning", title, detail, action: toDestinations };
+  return { severity: fault === null ? "notice" : "warning", title, detail, action: destinationsLinkAction };
 }
 
 function describeUnencryptedFiles({
   name,
   unencrypted,
-}: ConditionContext["own"]["listings"][number]): Said | null {
+}: ConditionContext["own"]["listings"][number]): AlertContent | null {
   if (unencrypted === null) return null;
   const { copies, backupFiles, example, haveStayed } = unencrypted;
   const what = [
@@ -45,7 +45,7 @@ function describeUnencryptedFiles({
     title: `${name} is encrypted, but still has ${what} without encryption.`,
     detail: `${detail} One of the files is ${example}.`,
     ...(haveStayed && { canWait: true }),
-    action: toDestinations,
+    action: destinationsLinkAction,
   };
 }
 
@@ -65,7 +65,7 @@ export async function findExposures({ own, ask }: ConditionContext): Promise<Ale
 }
 
 /** The notice that destinations exist, but the loss of this host would take the database with it. */
-export async function withoutBackup(ask: ConditionContext["ask"]): Promise<AlertFinding[]> {
+export async function findNoDatabaseBackupNotice(ask: ConditionContext["ask"]): Promise<AlertFinding[]> {
   const databaseUses = await ask.databaseUses();
   if (databaseUses.length === 0 || databaseUses.some(({ use }) => use !== "none" && use !== "left"))
     return [];
@@ -74,7 +74,7 @@ export async function withoutBackup(ask: ConditionContext["ask"]): Promise<Alert
     title: "No destination gets Snapkeep's database.",
     detail:
       "If the Snapkeep host is lost, so are users, schedules and the audit log. Add a destination for all clusters, or back up the database to an existing destination.",
-    action: toDestinations,
+    action: destinationsLinkAction,
     canWait: true,
   } as const;
   return [{ key: "none", content }];

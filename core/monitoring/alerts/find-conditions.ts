@@ -1,13 +1,13 @@
 import type { Severity } from "#core/monitoring/channels/names.ts";
-import type { ConditionAction, ConditionContext, ConditionKind, Where } from "./condition.ts";
-import { conditions } from "./conditions.ts";
+import type { ConditionAction, ConditionContext, ConditionKind, AlertLocation } from "./condition.ts";
+import { alertConditions } from "./conditions.ts";
 
-export type ConditionName = keyof typeof conditions;
-export const conditionNames = Object.keys(conditions) as [ConditionName, ...ConditionName[]];
-export const getConditionKind = (name: ConditionName): ConditionKind => conditions[name];
+export type ConditionName = keyof typeof alertConditions;
+export const conditionNames = Object.keys(alertConditions) as [ConditionName, ...ConditionName[]];
+export const getConditionKind = (name: ConditionName): ConditionKind => alertConditions[name];
 
 /** A problem that currently exists. */
-export type Condition = {
+export type ActiveCondition = {
   key: string;
   clusterId: string | null;
   clusterName: string;
@@ -22,7 +22,7 @@ export type Condition = {
 };
 
 export type FoundConditions = {
-  conditions: Condition[];
+  conditions: ActiveCondition[];
   /** Whether an open alert must stay open, because its end can't be confirmed now. */
   isAsBefore: (alert: { key: string; condition: ConditionName }) => boolean;
 };
@@ -68,5 +68,5 @@ export async function findConditions(
   };
 }
 
-const buildAlertKey = (condition: ConditionName, { key, clusterId, datacenter, id }: Where): string =>
+const buildAlertKey = (condition: ConditionName, { key, clusterId, datacenter, id }: AlertLocation): string =>
   key ?? [clusterId, datacenter, condition, id].filter((part) => part != null).join("/");

@@ -6,7 +6,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { createHeartbeats } from "./heartbeats.ts";
 import type { ChannelRecord } from "./store.ts";
-import type { DatacenterStatus } from "./system-status.ts";
+import type { MonitoredDatacenter } from "./system-status.ts";
 
 type Deps = Parameters<typeof createHeartbeats>[0];
 let pings = 0;
@@ -53,6 +53,9 @@ it.each<[string, number, object[], { channel?: Partial<ChannelRecord>; deps?: Pa
     yieldedDestination: async () => null,
     ...deps,
   } as Deps);
-  await heartbeats.pingChannel({ id: "n-1", ...channel } as ChannelRecord, datacenters as DatacenterStatus[]);
+  await heartbeats.pingChannel(
+    { id: "n-1", ...channel } as ChannelRecord,
+    datacenters as MonitoredDatacenter[],
+  );
   expect(pings).toBe(count);
 });

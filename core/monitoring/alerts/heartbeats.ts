@@ -4,15 +4,15 @@ import { createConflictError, formatFullMessage, toAppError } from "#core/kernel
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { send } from "#core/monitoring/channels/index.ts";
+import { sendToChannel } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
-import { createConsulServices } from "./consul-service.ts";
-import type { Deliveries } from "./deliveries.ts";
+import { createConsulServiceReporter } from "./consul-service.ts";
+import type { DeliveryQueue } from "./deliveries.ts";
 import { lossUrgentMs } from "./loss-alerts.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
-import type { DatacenterStatus } from "./system-status.ts";
+import type { MonitoredDatacenter } from "./system-status.ts";
 
 type Ping = { at: string; state: "sent" | "failed"; text: string | null };
 export type Heartbeats = ReturnType<typeof createHeartbeats>;
@@ -23,7 +23,7 @@ export type Heartbeats = ReturnType<typeof createHeartbeats>;
  */
 export function createHeartbeats(deps: {
   store: AlertStore;
-  deliveries: Pick<Deliveries, "readChannelConfig">;
+  deliveries: Pick<DeliveryQueue, "readChannelConfig">;
   clusters: Pick<ClusterService, "client">;
   targets: TargetPolicy;
   isRehearsal: boolean;
@@ -34,12 +34,12 @@ export function createHeartbeats(deps: {
   const { store, deliveries, targets, clock } = deps;
   const pings = new Map<string, Ping>();
   const lanes = createOneJobPerKey();
-  const services = createConsulServices(deps);
+  const services = createConsulServiceReporter(deps);
 
   /** @returns a warning about a successful ping, or null. @throws the reason if nothing was sent. */
   async function sendPing(
     channel: ChannelRecord,
-    datacenters: readonly DatacenterStatus[],
+    datacenters: readonly MonitoredDatacenter[],
     formatLabel: DatacenterLabeler,
   ): Promise<string | null> {
     // The pings of a copy would hide that production is dead.
@@ -62,14 +62,14 @@ export function createHeartbeats(deps: {
       );
     }
     if (why !== null) throw createConflictError(`Ping not sent: ${why}`);
-    await send(config, { id: "", kind: "test", alarms: [], link: "" }, targets);
+    await sendToChannel(config, { id: "", kind: "test", alarms: [], link: "" }, targets);
     return null;
   }
 
   /** @returns the result, or that of the running ping. */
   async function pingChannel(
     channel: ChannelRecord,
-    datacenters: readonly DatacenterStatus[],
+    datacenters: readonly MonitoredDatacenter[],
   ): Promise<Ping | null> {
     const monitoredDatacenters = datacenters.filter(
       ({ clusterId, datacenter }) =>
@@ -92,23 +92,23 @@ export function createHeartbeats(deps: {
   return {
     pingChannel,
     /** Starts all pings. A slow one delays neither the others nor alerts. */
-    async beat(datacenters: readonly DatacenterStatus[]): Promise<void> {
-      const heartbeatChannels = (await store.channels()).filter(
-        ({ kind, enabled }) => isHeartbeat(kind) && enabled,
+    async startAllPings(datacenters: readonly MonitoredDatacenter[]): Promise<void> {
+      const heartbeatChannels = (await store.listChannels()).filter(
+        ({ kind, enabled }) => isHeartbeatKind(kind) && enabled,
       );
       for (const channel of heartbeatChannels) void pingChannel(channel, datacenters);
     },
     idle: lanes.idle,
-    lastPing: (channelId: string): Ping | null => pings.get(channelId) ?? null,
+    getLastPing: (channelId: string): Ping | null => pings.get(channelId) ?? null,
   };
 }
 
 /** Channels that get a ping every minute while all is well, and no alerts. */
-export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
+export const isHeartbeatKind = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Why a datacenter doesn't meet its RPO, with or without a leader, or null. */
 function describeHeartbeatFault(
-  datacenters: readonly DatacenterStatus[],
+  datacenters: readonly MonitoredDatacenter[],
   formatLabel: DatacenterLabeler,
   nowMs: number,
 ): string | null {

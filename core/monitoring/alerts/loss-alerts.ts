@@ -11,16 +11,19 @@ import {
 import { dayMs } from "#core/kernel/durations.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
+import type { AlertFinding, ConditionContext, ConditionKind, AlertOutcomeRule } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 import { findAlertDatacenter } from "./datacenter-outcomes.ts";
-import { wasRestored } from "./restored-loss.ts";
+import { wasLossRestoredBySnapkeep } from "./restored-loss.ts";
 
 /** After this time, an open loss was probably intended. Heartbeats resume, and only a critical one gets reminders. */
 export const lossUrgentMs = dayMs;
 
 /** Both conditions of one check read the same list, because a loss that becomes large in between would be in neither. */
-const lists = new WeakMap<ConditionContext, ReturnType<ConditionContext["ask"]["losses"]["alerting"]>>();
+const lossListsByCheck = new WeakMap<
+  ConditionContext,
+  ReturnType<ConditionContext["ask"]["losses"]["alerting"]>
+>();
 
 /** One alert for each loss: `removal` if it is large, otherwise `loss`. It never names keys, because channels get it. */
 export const createLossCondition = (condition: "removal" | "loss"): Omit<ConditionKind, "label"> => ({
@@ -28,8 +31,8 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
   remindsForMs: lossUrgentMs,
 
   async find(context) {
-    const list = lists.get(context) ?? context.ask.losses.alerting();
-    lists.set(context, list);
+    const list = lossListsByCheck.get(context) ?? context.ask.losses.alerting();
+    lossListsByCheck.set(context, list);
     const datacenters = new Map(context.datacenters.map((status) => [toScopeKey(status), status]));
     return (await list).flatMap((loss): AlertFinding[] => {
       const dc = datacenters.get(toScopeKey(loss));
@@ -52,7 +55,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
   },
 });
 
-export const judgeLossOutcome: OutcomeRule = async (alert, context) => {
+export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
   const loss = await context.ask.losses.ofAlert(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
@@ -74,7 +77,7 @@ const noSnapshotText = "The last snapshot with these records was deleted or is d
 
 async function describeLossEnd(loss: ShownLoss, context: ConditionContext): Promise<string> {
   // An unreadable plan must not keep the alert open.
-  if (await wasRestored(loss, context).catch(() => false)) return "The records are back.";
+  if (await wasLossRestoredBySnapkeep(loss, context).catch(() => false)) return "The records are back.";
   const { snapshotAt, isRestorable, parts } = loss;
   const oldValues =
     snapshotAt === null || !isRestorable

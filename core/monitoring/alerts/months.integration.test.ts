@@ -4,14 +4,14 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Message } from "#core/monitoring/channels/index.ts";
+import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createAlertStore } from "./store.ts";
-import type { DatacenterStatus, SnapkeepStatus } from "./system-status.ts";
-import { createWatch } from "./watch.ts";
+import type { MonitoredDatacenter, SnapkeepStatus } from "./system-status.ts";
+import { createAlertChecker } from "./watch.ts";
 
 const stepMs = 6 * hourMs;
 const begin = Date.parse("2027-01-01T00:00:00Z");
@@ -41,10 +41,10 @@ afterAll(async () => {
 
 const createTestChecker = (
   nowMs: () => number,
-  datacenters: () => DatacenterStatus[],
-  onMessage?: (message: Message) => void,
+  datacenters: () => MonitoredDatacenter[],
+  onMessage?: (message: ChannelMessage) => void,
 ) =>
-  createWatch({
+  createAlertChecker({
     store: createAlertStore(db),
     deliveries: {
       write: async (_channel, message) => onMessage?.(message),
@@ -52,7 +52,7 @@ const createTestChecker = (
       idle: async () => undefined,
       stop: async () => undefined,
     },
-    heartbeats: { beat: async () => undefined, idle: async () => undefined },
+    heartbeats: { startAllPings: async () => undefined, idle: async () => undefined },
     facts: async () => ({ datacenters: datacenters(), own }),
     ask: nobodyAsked,
     link: "https://snapkeep.test",
@@ -60,7 +60,7 @@ const createTestChecker = (
     log: createLogger("silent"),
   });
 
-const newDatacenter: DatacenterStatus = {
+const newDatacenter: MonitoredDatacenter = {
   clusterId: "c-1",
   clusterName: "prod",
   datacenter: "dc1",
@@ -97,7 +97,7 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
   ]);
   const outages = [...certain, ...fc.sample(outage, { numRuns: 12, unbiased: true })];
   let nowMs = begin;
-  const told: { key: string; kind: Message["kind"]; atMs: number }[] = [];
+  const told: { key: string; kind: ChannelMessage["kind"]; atMs: number }[] = [];
   const lastGood = new Map([
     ["dc1", begin],
     ["dc2", begin],
@@ -110,7 +110,7 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
         nowMs >= one.fromMs &&
         nowMs < one.fromMs + one.hours * hourMs,
     );
-  const buildMonitoredDatacenter = (datacenter: string): DatacenterStatus => {
+  const buildMonitoredDatacenter = (datacenter: string): MonitoredDatacenter => {
     const isFailing = isOut(datacenter, "takes") || isOut(datacenter, "leader");
     if (!isFailing) lastGood.set(datacenter, nowMs);
     const takenAt = new Date(lastGood.get(datacenter) ?? begin).toISOString();

@@ -9,13 +9,13 @@ import { compareBySeverity, type Severity } from "#core/monitoring/channels/name
 export const buildPendingChangeHref = (id: string): string => `/schedules#${id}`;
 
 /** How long a drill or a restore proves that a datacenter can be restored. */
-export const proofDaysMost = 35;
+export const restoreProofDaysMax = 35;
 
 /**
  * Whether a channel gets an alert. A large loss is only sent as `removal`, so `loss` includes it.
  * @param only the alerts that it names. Without any, it gets all.
  */
-export const isChosen = (only: readonly string[], condition: string): boolean =>
+export const isConditionChosen = (only: readonly string[], condition: string): boolean =>
   only.length === 0 || only.includes(condition) || (condition === "removal" && only.includes("loss"));
 
 /** A silence always ends, so that a forgotten one can't replace a channel's settings. */
@@ -48,7 +48,7 @@ export function formatLabelledTitle(
 type AlertTexts = { severity: Severity; title: string; detail: string };
 
 /** Merges the alerts of one cause into the worst one, and appends the other titles to its detail, except those of notices. */
-export function asOne<Alert extends AlertTexts>(alerts: readonly Alert[]): Alert | undefined {
+export function mergeAlertTexts<Alert extends AlertTexts>(alerts: readonly Alert[]): Alert | undefined {
   const [first, ...others] = alerts.toSorted(
     (a, b) => compareBySeverity(a, b) || compareNames(a.title, b.title),
   );
@@ -65,5 +65,5 @@ export function mergeAlertsByCause<Alert extends AlertTexts & { cause?: string |
     const cause = alert.cause ?? alert;
     groups.set(cause, [...(groups.get(cause) ?? []), alert]);
   }
-  return [...groups.values()].map((group) => asOne(group)).filter((alert) => alert !== undefined);
+  return [...groups.values()].map((group) => mergeAlertTexts(group)).filter((alert) => alert !== undefined);
 }

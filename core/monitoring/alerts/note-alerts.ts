@@ -2,21 +2,21 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { newAlertId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ConditionContext, Outcome } from "./condition.ts";
-import type { Condition, FoundConditions } from "./find-conditions.ts";
+import type { ConditionContext, AlertOutcome } from "./condition.ts";
+import type { ActiveCondition, FoundConditions } from "./find-conditions.ts";
 import { toCauseKey } from "./names.ts";
 import { judgeAlertOutcome } from "./outcomes.ts";
-import type { Alerts, Sendable } from "./pending-messages.ts";
+import type { CheckedAlerts, SendableAlert } from "./pending-messages.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 type Deps = { store: AlertStore; log: Logger };
-type Words = Partial<
+type AlertUpdate = Partial<
   Pick<AlertRecord, "condition" | "title" | "detail" | "reasons" | "severity" | "actionJson">
 >;
 
 /** Past alerts keep the details of the fault, which are no longer true for a channel. */
 const worksText = "Snapkeep has checked again, and the problem is gone.";
-const waitsForOthers: Outcome = {
+const waitsForOthers: AlertOutcome = {
   stays: { severity: "notice", detail: "This problem is over, but the destination had other problems, too." },
 };
 
@@ -25,10 +25,10 @@ export async function judgeOpenAlerts(
   { store, log }: Deps,
   { conditions, isAsBefore }: FoundConditions,
   context: ConditionContext,
-): Promise<Map<string, Outcome>> {
+): Promise<Map<string, AlertOutcome>> {
   const foundKeys = new Set(conditions.map(({ key }) => key));
-  const outcomes = new Map<string, Outcome>();
-  const open = await store.openAlerts();
+  const outcomes = new Map<string, AlertOutcome>();
+  const open = await store.listOpenAlerts();
   for (const alert of open) {
     if (foundKeys.has(alert.key) || isAsBefore(alert)) continue;
     try {
@@ -47,19 +47,19 @@ export async function judgeOpenAlerts(
 }
 
 /** Opens new alerts, updates those that are still active, and ends the others. */
-export async function noteAlerts(
+export async function saveAlertChanges(
   { store, log }: Deps,
   {
     conditions,
     outcomes,
     now,
-  }: { conditions: readonly Condition[]; outcomes: ReadonlyMap<string, Outcome>; now: Date },
+  }: { conditions: readonly ActiveCondition[]; outcomes: ReadonlyMap<string, AlertOutcome>; now: Date },
   tx: Tx,
-): Promise<Alerts> {
-  const update = async (alert: AlertRecord, words: Words): Promise<AlertRecord> =>
+): Promise<CheckedAlerts> {
+  const update = async (alert: AlertRecord, words: AlertUpdate): Promise<AlertRecord> =>
     isChanged(alert, words) ? store.updateAlert(alert.id, words, tx) : alert;
-  const before = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
-  const open: Sendable[] = [];
+  const before = new Map((await store.listOpenAlerts(tx)).map((alert) => [alert.key, alert]));
+  const open: SendableAlert[] = [];
   for (const { action, canWait, ...condition } of conditions) {
     const existingAlert = before.get(condition.key);
     before.delete(condition.key);
@@ -97,7 +97,7 @@ export async function noteAlerts(
   return { open, ended };
 }
 
-const isChanged = (alert: AlertRecord, words: Words): boolean =>
+const isChanged = (alert: AlertRecord, words: AlertUpdate): boolean =>
   (["condition", "title", "detail", "reasons", "severity", "actionJson"] as const).some(
     (name) => name in words && alert[name] !== words[name],
   );

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
-import { auditFields } from "./audited.ts";
+import { channelAuditFields } from "./audited.ts";
 import {
   channelList,
   channelRef,
@@ -18,7 +18,7 @@ const channelsTarget = { kind: "channel", id: null, label: "channels", scopes: [
 
 export function createAlertOperations({ alerts }: { alerts: AlertService }) {
   const loadChannelTarget = async (id: string) => {
-    const { name } = await alerts.find(id);
+    const { name } = await alerts.findChannel(id);
     return { ...channelsTarget, id, label: name };
   };
   return {
@@ -30,8 +30,8 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       auditAction: "channel.list",
       target: () => channelsTarget,
       run: async () => ({
-        channels: await alerts.channels(),
-        conditions: await alerts.conditions(),
+        channels: await alerts.listChannels(),
+        conditions: await alerts.listConditions(),
       }),
     }),
     "alerts.deliveries": defineOperation({
@@ -42,7 +42,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       audit: "none",
       auditAction: "channel.deliveries",
       target: () => channelsTarget,
-      run: (_, input) => alerts.deliveries(input),
+      run: (_, input) => alerts.listDeliveries(input),
     }),
     "alerts.saveChannel": defineOperation({
       api: ["PUT /alerts/channels", "Add or update a notification channel"],
@@ -52,13 +52,13 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.set",
-      auditFields,
+      auditFields: channelAuditFields,
       target: (_, { id, name }) =>
         id === undefined ? { ...channelsTarget, label: name } : loadChannelTarget(id),
       run: async (context, input) => {
         // The settings file must not keep Snapkeep from starting. There, each delivery names the cause.
         if (context.caller.kind !== "system") assertSmtpHost(input.config);
-        const { before, after } = await alerts.save(input, context.caller.name, context.tx);
+        const { before, after } = await alerts.saveChannel(input, context.caller.name, context.tx);
         context.changed(before && alerts.toAudited(before), alerts.toAudited(after));
         return { id: after.id };
       },
@@ -71,10 +71,10 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.remove",
-      auditFields,
+      auditFields: channelAuditFields,
       target: (_, { id }) => loadChannelTarget(id),
       run: async (context, { id }) => {
-        context.changed(alerts.toAudited(await alerts.remove(id, context.tx)), null);
+        context.changed(alerts.toAudited(await alerts.removeChannel(id, context.tx)), null);
         return { id };
       },
     }),
@@ -88,7 +88,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       auditAction: "channel.test",
       target: (_, { name, config }) => ({ ...channelsTarget, label: name || config.kind }),
       run: async (context, input) => {
-        await alerts.tryOut(input, context.caller.name);
+        await alerts.testUnsavedChannel(input, context.caller.name);
         return {};
       },
     }),
@@ -102,7 +102,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       auditAction: "channel.test",
       target: (_, { id }) => loadChannelTarget(id),
       run: async (context, { id }) => {
-        await alerts.test(id, context.caller.name);
+        await alerts.testChannel(id, context.caller.name);
         return { id };
       },
     }),

@@ -26,7 +26,7 @@ function beside(open: Open, change: Change) {
   const alerts = Object.entries(open).map(([key, hours]) => ({ key, since: new Date(ago(hours)) }));
   return knownWith({
     ...change,
-    ask: { ...change.ask, ...asked("alertStore", { openAlerts: gives(alerts) }).ask },
+    ask: { ...change.ask, ...asked("alertStore", { listOpenAlerts: gives(alerts) }).ask },
   });
 }
 const find = (open: Open, change: Change) => findConditions(beside(open, change), () => expect.unreachable());
@@ -94,7 +94,7 @@ it.each<[string, object, Open, string[]]>([
   ["is sent beside an outage's alert", {}, { [usualKey]: 1 }, ["warning"]],
   ["outlasts a later outage", {}, { [usualKey]: 0.5, [offerKey]: 1 }, ["warning"]],
 ])("the alert about going back %s", async (_, change, open, expected) => {
-  const { conditions } = await find(open, asked("outages", { offers: gives([{ ...offer, ...change }]) }));
+  const { conditions } = await find(open, asked("outages", { listOffers: gives([{ ...offer, ...change }]) }));
   expect(conditions.map(({ severity }) => severity)).toEqual(expected);
 });
 
@@ -102,7 +102,7 @@ it("two offers share one alert, which stays until both have ended", async () => 
   const accident = { ...offer, showsAccident: true };
   const complete = { ...offer, snapshotId: "s-0", takenAt: ago(3) };
   for (const offers of [[accident, complete], [complete], [accident]]) {
-    const { conditions } = await find({}, asked("outages", { offers: gives(offers) }));
+    const { conditions } = await find({}, asked("outages", { listOffers: gives(offers) }));
     expect(conditions.map(({ key, detail }) => [key, detail.includes("don't restore all")])).toEqual([
       [offerKey, !offers.includes(complete)],
     ]);

@@ -16,7 +16,7 @@ import {
 } from "#testing/data/healthy-installation.ts";
 import { type ConditionName, conditionNames, findConditions } from "./find-conditions.ts";
 import { judgeAlertOutcome } from "./outcomes.ts";
-import { toMessage } from "./to-message.ts";
+import { buildAlertMessage } from "./to-message.ts";
 
 const workers = (states: Record<string, string>) =>
   asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
@@ -42,7 +42,7 @@ const live = (checkedAt: string, losses: object[] = [], large: object | null = n
 });
 const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
 const outageIsOpen = asked("alertStore", {
-  openAlerts: gives(
+  listOpenAlerts: gives(
     ["no-leader", "unreachable"].map((form) => ({ key: `c-1/dc1/${form}`, since: new Date(0) })),
   ),
 });
@@ -183,7 +183,7 @@ const table: Record<ConditionName, Row[]> = {
   unreachable: [{ fault: down, ends: { ...outageEnds, "one server returns": [leaderless, "stays"] } }],
   "went-back": [
     {
-      fault: asked("outages", { offers: gives([offer]) }),
+      fault: asked("outages", { listOffers: gives([offer]) }),
       ends: { "its offer has ended": [{}, "no longer offered"] },
     },
   ],
@@ -412,7 +412,12 @@ describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name,
 
     it("links to its fix, has reminders if it is urgent, and names who removed its cluster", async () => {
       const alert = await raise(name, fault);
-      const { link, alarms } = toMessage("raised", [alert], "https://snapkeep.test/alerts", () => "prod/dc1");
+      const { link, alarms } = buildAlertMessage(
+        "raised",
+        [alert],
+        "https://snapkeep.test/alerts",
+        () => "prod/dc1",
+      );
       expect(link).not.toMatch(alert.datacenter === null ? /\/alerts$/ : /\/(alerts|clusters)$/);
       expect(alarms[0]?.title).not.toContain("dc1 in prod");
       expect(alert.canWait).toBe(canWait);
@@ -446,8 +451,8 @@ it.each([
   async (seconds, severity) => {
     const first = await raise("token", rejected);
     expect(first.severity).toBe("notice");
-    const openAlerts = gives([{ ...first, since: new Date(nowMs - seconds * 1_000) }]);
-    expect(await raise("token", { ...rejected, ...asked("alertStore", { openAlerts }) })).toMatchObject({
+    const listOpenAlerts = gives([{ ...first, since: new Date(nowMs - seconds * 1_000) }]);
+    expect(await raise("token", { ...rejected, ...asked("alertStore", { listOpenAlerts }) })).toMatchObject({
       severity,
     });
   },

@@ -1,10 +1,10 @@
 import type { RestoreRecord } from "#core/restore/full/index.ts";
 import { judgeAddressOutcome } from "./address-alerts.ts";
-import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import type { ConditionContext, OpenAlert, AlertOutcome, AlertOutcomeRule } from "./condition.ts";
 import {
-  afterDrills,
-  afterFailure,
-  afterRejection,
+  judgeOverdueDrillOutcome,
+  judgeFailedSnapshotOutcome,
+  judgeTokenOutcome,
   createOutageRule,
   findAlertDatacenter,
   resolveOnceSeen,
@@ -23,13 +23,16 @@ import { judgeStallOutcome } from "./stalled-work.ts";
 
 const getLastKeySegment = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
-const resolveAlways: OutcomeRule = () => "works";
-const hasGoodSnapshot = resolveOnceSeen(({ lastGood }) => lastGood !== null, "No good snapshot is left.");
+const resolveAlways: AlertOutcomeRule = () => "works";
+const resolveWithGoodSnapshot = resolveOnceSeen(
+  ({ lastGood }) => lastGood !== null,
+  "No good snapshot is left.",
+);
 
-const rules: Record<ConditionName, OutcomeRule> = {
+const rules: Record<ConditionName, AlertOutcomeRule> = {
   "no-snapshot": resolveAlways,
-  overdue: hasGoodSnapshot,
-  failing: afterFailure,
+  overdue: resolveWithGoodSnapshot,
+  failing: judgeFailedSnapshotOutcome,
   "no-leader": createOutageRule("had no leader"),
   unreachable: createOutageRule("was unreachable"),
   "went-back": judgeWentBackOutcome,
@@ -41,12 +44,12 @@ const rules: Record<ConditionName, OutcomeRule> = {
   removal: judgeLossOutcome,
   loss: judgeLossOutcome,
   async size(alert, context) {
-    const outcome = await hasGoodSnapshot(alert, context);
+    const outcome = await resolveWithGoodSnapshot(alert, context);
     return outcome === "works" ? { why: "The size is in line with recent snapshots now." } : outcome;
   },
   clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
   drill: resolveAlways,
-  proof: afterDrills,
+  proof: judgeOverdueDrillOutcome,
   async restore(alert, { ask }) {
     const id = getLastKeySegment(alert);
     if ((await ask.restoreStore.unsettled(new Date(0))).some((restore) => restore.id === id))
@@ -91,7 +94,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
       : { why: "The receiver was removed from Snapkeep's settings." },
   exposure: judgeExposureOutcome,
   certificate: resolveAlways,
-  token: afterRejection,
+  token: judgeTokenOutcome,
   settings: resolveAlways,
   workers: judgeStallOutcome,
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
@@ -111,12 +114,12 @@ function describeSettledRestore({ state, verdict, returnOf }: RestoreRecord): st
 export async function judgeAlertOutcome(
   alert: OpenAlert & { condition: ConditionName },
   context: ConditionContext,
-): Promise<Outcome> {
+): Promise<AlertOutcome> {
   return (await judgeRemovedScope(alert, context)) ?? rules[alert.condition](alert, context);
 }
 
 /** null: Snapkeep still monitors the alert's cluster and datacenter. */
-async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): Promise<Outcome | null> {
+async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome | null> {
   const { clusterId, datacenter, since } = alert;
   if (clusterId === null || findAlertDatacenter(alert, context) !== undefined) return null;
   const { alertStore, clusters } = context.ask;

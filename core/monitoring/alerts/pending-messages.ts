@@ -2,18 +2,18 @@ import { z } from "zod";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import type { Message } from "#core/monitoring/channels/index.ts";
-import { isWorse, severities } from "#core/monitoring/channels/names.ts";
+import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
+import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, getConditionKind } from "./find-conditions.ts";
-import { isHeartbeat } from "./heartbeats.ts";
-import { asOne, isChosen, toCauseKey } from "./names.ts";
-import { parseLatestMessages, type Receipt } from "./receipts.ts";
+import { isHeartbeatKind } from "./heartbeats.ts";
+import { mergeAlertTexts, isConditionChosen, toCauseKey } from "./names.ts";
+import { parseLatestMessages, type AlertReceipt } from "./receipts.ts";
 import type { AlertRecord, ChannelRecord } from "./store.ts";
 
 /** An open alert. Unless `sends` says otherwise, channels get it and its reminders. */
-export type Sendable = AlertRecord & { sends?: "once" | "nothing" };
-export type Alerts = { open: readonly Sendable[]; ended: readonly AlertRecord[] };
-type Kind = Exclude<Message["kind"], "test">;
+export type SendableAlert = AlertRecord & { sends?: "once" | "nothing" };
+export type CheckedAlerts = { open: readonly SendableAlert[]; ended: readonly AlertRecord[] };
+type Kind = Exclude<ChannelMessage["kind"], "test">;
 
 const storedChoice = defineStoredJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
 
@@ -28,15 +28,15 @@ export function isSubscribedTo(
   const only = parseChosenAlerts(onlyJson);
   // The notices of losses used to be warnings, and a channel that names losses has asked for them.
   const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
-  if (!isNamedLoss && isWorse(leastSeverity, alert.severity)) return false;
-  if (!isChosen(only, alert.condition)) return false;
+  if (!isNamedLoss && isMoreSevere(leastSeverity, alert.severity)) return false;
+  if (!isConditionChosen(only, alert.condition)) return false;
   if (clusterId === null) return true;
   return alert.clusterId === clusterId && (datacenter === null || alert.datacenter === datacenter);
 }
 
 /** Every condition that a channel gets within its scope, with each of its severities: `overdue critical`. */
 export function listSubscribedAlerts(channel: ChannelRecord): ReadonlySet<string> {
-  if (isHeartbeat(channel.kind)) return new Set();
+  if (isHeartbeatKind(channel.kind)) return new Set();
   const possible = conditionNames.flatMap((condition) =>
     severities
       .slice(0, severities.indexOf(getConditionKind(condition).worst ?? "warning") + 1)
@@ -53,8 +53,8 @@ export function listSubscribedAlerts(channel: ChannelRecord): ReadonlySet<string
  */
 export function selectPendingMessages(
   channel: ChannelRecord,
-  { open, ended }: Alerts,
-  getReceipt: (alert: AlertRecord) => Receipt,
+  { open, ended }: CheckedAlerts,
+  getReceipt: (alert: AlertRecord) => AlertReceipt,
   now: Date,
 ): { kind: Kind; alarms: AlertRecord[] }[] {
   const getLastSentTime = (alert: AlertRecord): string | undefined =>
@@ -64,28 +64,30 @@ export function selectPendingMessages(
     channel.repeatHours > 0 &&
     // If the clock was set back, the last time is in the future.
     Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
-  const isUrgent = ({ condition, since, sends, severity }: Sendable): boolean => {
+  const isUrgent = ({ condition, since, sends, severity }: SendableAlert): boolean => {
     if (sends === "once") return false;
     if (severity === "critical") return true;
     const { remindsForMs } = getConditionKind(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
   };
-  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()].flatMap((group): Sendable[] => {
-    const current = group.filter(({ sends }) => sends !== "nothing");
-    const subscribed = current.find((alert) => isSubscribedTo(channel, alert));
-    const words = asOne(current);
-    if (subscribed === undefined || words === undefined) return [];
-    const { id, key, condition, since, toldJson } =
-      group.find((alert) => getLastSentTime(alert) !== undefined) ?? subscribed;
-    return [{ ...words, id, key, condition, since, toldJson }];
-  });
+  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()].flatMap(
+    (group): SendableAlert[] => {
+      const current = group.filter(({ sends }) => sends !== "nothing");
+      const subscribed = current.find((alert) => isSubscribedTo(channel, alert));
+      const words = mergeAlertTexts(current);
+      if (subscribed === undefined || words === undefined) return [];
+      const { id, key, condition, since, toldJson } =
+        group.find((alert) => getLastSentTime(alert) !== undefined) ?? subscribed;
+      return [{ ...words, id, key, condition, since, toldJson }];
+    },
+  );
   const byKind = groupBy(wanted, (alert) => {
     const { received, awaited } = getReceipt(alert);
     const needsReminder = isDue(getLastSentTime(alert)) && isUrgent(alert);
-    if (!isWorse(alert.severity, received)) return needsReminder ? "repeated" : "none";
+    if (!isMoreSevere(alert.severity, received)) return needsReminder ? "repeated" : "none";
     // What never arrived is tried again even if it needs no reminders.
     const needsRetry = isDue(getLastSentTime(alert)) && alert.sends !== "once";
-    return needsRetry || isWorse(alert.severity, awaited) ? "raised" : "none";
+    return needsRetry || isMoreSevere(alert.severity, awaited) ? "raised" : "none";
   });
   const groups = [
     { kind: "raised" as const, alarms: byKind.get("raised") ?? [] },

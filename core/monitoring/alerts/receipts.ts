@@ -3,7 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { findWorstSeverity, type Severity, severities } from "#core/monitoring/channels/names.ts";
-import { readMessage, toOccurrenceKey } from "./ended.ts";
+import { parseStoredMessage, toOccurrenceKey } from "./ended.ts";
 import { getConditionKind } from "./find-conditions.ts";
 import type { AlertRecord, AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
@@ -30,7 +30,7 @@ export const withLatestMessage = (alert: AlertRecord, channelId: string, latest:
   JSON.stringify({ ...parseLatestMessages(alert), [channelId]: latest });
 
 /** The highest severities of an alert that a channel has received, and that it is waiting for. */
-export type Receipt = { received: Severity | null; awaited: Severity | null };
+export type AlertReceipt = { received: Severity | null; awaited: Severity | null };
 
 /**
  * Reads what has become of a channel's messages about open alerts. A message whose last attempt has failed is awaited
@@ -40,7 +40,7 @@ export async function readReceipts(
   store: Pick<AlertStore, "findLastSentTime" | "listChannelMessagesByTimes">,
   { channel, open, now }: { channel: ChannelRecord; open: readonly AlertRecord[]; now: Date },
   tx: Tx,
-): Promise<(alert: AlertRecord) => Receipt> {
+): Promise<(alert: AlertRecord) => AlertReceipt> {
   const times = [
     ...new Set(
       open.map((alert) => parseLatestMessages(alert)[channel.id]?.at).filter((at) => at !== undefined),
@@ -80,7 +80,7 @@ export async function readReceipts(
 }
 
 function listMentions(row: DeliveryRecord) {
-  const { alarms: alerts = [], arrived = [] } = readMessage(row) ?? {};
+  const { alarms: alerts = [], arrived = [] } = parseStoredMessage(row) ?? {};
   return [
     ...arrived.map((alert) => ({ ...alert, row, hasArrived: true })),
     ...alerts.map((alert) => ({ ...alert, row, hasArrived: row.state === "sent" })),

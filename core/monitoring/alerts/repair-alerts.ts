@@ -1,10 +1,10 @@
 import { parseOpenRepairs, type RestoreRecord } from "#core/restore/full/index.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
-import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
+import type { AlertFinding, ConditionContext, AlertContent } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster } from "./condition-words.ts";
 
-function describeRepairAlert(row: RestoreRecord): Said {
+function describeRepairAlert(row: RestoreRecord): AlertContent {
   const open = parseOpenRepairs(row);
   const name = formatDatacenterInCluster(row);
   const href = `/restores/${row.id}`;

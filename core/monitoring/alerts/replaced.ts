@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
-import { isWorse } from "#core/monitoring/channels/names.ts";
-import { readMessage, type StoredMessage, toOccurrenceKey } from "./ended.ts";
+import { isMoreSevere } from "#core/monitoring/channels/names.ts";
+import { parseStoredMessage, type StoredMessage, toOccurrenceKey } from "./ended.ts";
 import type { DeliveryRecord } from "./store.ts";
 
 /**
@@ -9,9 +9,11 @@ import type { DeliveryRecord } from "./store.ts";
  * after "full", and a repaired channel would get all the reminders that it has missed.
  * @returns the changed messages with their remaining alerts.
  */
-export function settleReplaced(waiting: readonly DeliveryRecord[]): { id: string; message: StoredMessage }[] {
+export function dropReplacedAlerts(
+  waiting: readonly DeliveryRecord[],
+): { id: string; message: StoredMessage }[] {
   const deliveries = waiting.flatMap((row) => {
-    const message = row.kind === "raised" || row.kind === "repeated" ? readMessage(row) : null;
+    const message = row.kind === "raised" || row.kind === "repeated" ? parseStoredMessage(row) : null;
     return message === null ? [] : [{ ...row, message }];
   });
   const mentions = groupBy(
@@ -22,7 +24,7 @@ export function settleReplaced(waiting: readonly DeliveryRecord[]): { id: string
     // After the clock was set back, the worse message can look like the earlier one.
     const isReplaced = (alert: AlertText): boolean =>
       (mentions.get(toOccurrenceKey(alert)) ?? []).some(
-        (mention) => mention.at > at && !isWorse(alert.severity, mention.severity),
+        (mention) => mention.at > at && !isMoreSevere(alert.severity, mention.severity),
       );
     const replaced = message.alarms.filter(isReplaced);
     if (replaced.length === 0) return [];

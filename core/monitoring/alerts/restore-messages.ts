@@ -7,7 +7,7 @@ import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreNews } from "#core/restore/full/index.ts";
 import { removedUnknownText } from "#core/restore/full/names.ts";
-import type { Deliveries } from "./deliveries.ts";
+import type { DeliveryQueue } from "./deliveries.ts";
 import { parseChosenAlerts } from "./pending-messages.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 
@@ -15,7 +15,7 @@ import type { AlertStore, ChannelRecord } from "./store.ts";
 const chatAndMail: readonly ChannelKind[] = ["email", "slack", "teams", "ntfy"];
 
 /** A channel for critical or chosen alerts only can be a pager. */
-const isFor = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): boolean =>
+const isRestoreRecipient = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): boolean =>
   channel.enabled &&
   chatAndMail.includes(channel.kind) &&
   channel.leastSeverity !== "critical" &&
@@ -24,9 +24,9 @@ const isFor = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): 
   (channel.datacenter ?? datacenter) === datacenter;
 
 /** Tells chat and mail channels about a full restore, because it also removes what other teams have written. */
-export function createRestoreMessages(deps: {
-  store: Pick<AlertStore, "channels">;
-  deliveries: Pick<Deliveries, "send" | "write">;
+export function createRestoreNotifier(deps: {
+  store: Pick<AlertStore, "listChannels">;
+  deliveries: Pick<DeliveryQueue, "send" | "write">;
   clusters: Pick<ClusterService, "list">;
   /** The URL of the console. */
   link: string;
@@ -45,7 +45,7 @@ export function createRestoreMessages(deps: {
       ...describeRestore(restore, formatLabel(restore), now),
     } as const;
     const link = `${deps.link}/restores/${restore.id}`;
-    const channels = (await store.channels()).filter((channel) => isFor(restore, channel));
+    const channels = (await store.listChannels()).filter((channel) => isRestoreRecipient(restore, channel));
     for (const channel of channels)
       await deliveries.write(channel, { id: newDeliveryId(), kind: "restore", alarms: [text], link }, now);
     if (channels.length > 0) await deliveries.send();

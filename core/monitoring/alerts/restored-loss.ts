@@ -7,7 +7,7 @@ import type { ConditionContext } from "./condition.ts";
 /** A loss counts the sources and services of these one by one, and a plan writes their whole entry. */
 const entryKinds: readonly string[] = ["config-entry", "intention"];
 
-function includes({ kind, place }: MissingPart, item: WrittenItem): boolean {
+function isItemInLossPart({ kind, place }: MissingPart, item: WrittenItem): boolean {
   if (entryKinds.includes(kind)) return entryKinds.includes(item.kind);
   if (kind !== item.kind) return false;
   if (place === null || place.keyId === item.id) return true;
@@ -19,7 +19,10 @@ function includes({ kind, place }: MissingPart, item: WrittenItem): boolean {
  * Whether Snapkeep has written all the records of an ended loss. A loss only follows names, so it also ends when an
  * application writes its defaults under them.
  */
-export async function wasRestored(loss: StoredLoss, { ask, nowMs }: ConditionContext): Promise<boolean> {
+export async function wasLossRestoredBySnapkeep(
+  loss: StoredLoss,
+  { ask, nowMs }: ConditionContext,
+): Promise<boolean> {
   if (loss.restoredBy !== null) return true;
   const kinds = [...groupBy(getLargestLossParts(loss), ({ kind }) => kind)].map(([kind, parts]) => ({
     parts,
@@ -28,6 +31,6 @@ export async function wasRestored(loss: StoredLoss, { ask, nowMs }: ConditionCon
   }));
   for await (const item of ask.ownWrites.readRestoredItems(loss, loss.startedAt, new Date(nowMs)))
     for (const { parts, writtenIds } of kinds)
-      if (parts.some((part) => includes(part, item))) writtenIds.add(item.id);
+      if (parts.some((part) => isItemInLossPart(part, item))) writtenIds.add(item.id);
   return kinds.length > 0 && kinds.every(({ needed, writtenIds }) => writtenIds.size >= needed);
 }

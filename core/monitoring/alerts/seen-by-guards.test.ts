@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ConditionName } from "./find-conditions.ts";
-import { isSeenBy } from "./seen-by.ts";
+import { createAlertVisibilityFilter } from "./seen-by.ts";
 
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };
 const nowhere = { clusterId: null, datacenter: null };
@@ -14,14 +14,14 @@ it.each<[ConditionName, string, boolean, (typeof viewer)[]]>([
   ["store", "a user without a role", false, []],
 ])("the alert %s is shown to %s: %s", (condition, _, isSeen, grants) => {
   const scope = condition === "store" ? nowhere : dc1;
-  expect(isSeenBy({ grants })({ condition, ...scope })).toBe(isSeen);
+  expect(createAlertVisibilityFilter({ grants })({ condition, ...scope })).toBe(isSeen);
 });
 
 it.each<ConditionName>(["audit-feed", "exposure", "settings", "proxy"])(
   "the alert %s is shown to an administrator, but not to a viewer of everything",
   (condition) => {
     const isSeenAs = (role: string) =>
-      isSeenBy({ grants: [{ role, ...nowhere }] })({ condition, ...nowhere });
+      createAlertVisibilityFilter({ grants: [{ role, ...nowhere }] })({ condition, ...nowhere });
     expect(isSeenAs("administrator")).toBe(true);
     expect(isSeenAs("viewer")).toBe(false);
   },

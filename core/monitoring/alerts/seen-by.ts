@@ -8,7 +8,7 @@ import { getConditionKind } from "./find-conditions.ts";
 export const getViewerReach = (viewer: CallerRoles | null, permission: Permission): Reach =>
   viewer === null ? null : computeReach(viewer, permission);
 
-export const isSeenBy =
+export const createAlertVisibilityFilter =
   (viewer: CallerRoles | null) =>
   (alert: Pick<AlertView, "clusterId" | "condition" | "datacenter">): boolean => {
     const { seenWith = "snapshot.read", isShared } = getConditionKind(alert.condition);

@@ -8,10 +8,14 @@ import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
-import { describeSmtpHostFault, type Message, send } from "#core/monitoring/channels/index.ts";
+import {
+  describeSmtpHostFault,
+  type ChannelMessage,
+  sendToChannel,
+} from "#core/monitoring/channels/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
-import { toAudited } from "./audited.ts";
+import { toAuditedChannel } from "./audited.ts";
 import type {
   ChannelList,
   ChannelView,
@@ -20,11 +24,11 @@ import type {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import { configContext, type Deliveries, tryDecryptChannelConfig } from "./deliveries.ts";
+import { getChannelConfigContext, type DeliveryQueue, tryDecryptChannelConfig } from "./deliveries.ts";
 import { conditionNames, getConditionKind } from "./find-conditions.ts";
-import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
+import { type Heartbeats, isHeartbeatKind } from "./heartbeats.ts";
 import type { ChannelRecord } from "./store.ts";
-import { toChannel, toDelivery, toLast, toLatest } from "./view.ts";
+import { toChannelView, toDeliveryView, toLastDeliveryView, toLatestAlertView } from "./view.ts";
 
 /** Short, because the user waits for the result. */
 const trialMs = 30_000;
@@ -32,7 +36,7 @@ const trialMs = 30_000;
 export type AlertService = ReturnType<typeof createAlertService>;
 
 type Deps = AlertListDeps & {
-  deliveries: Deliveries;
+  deliveries: DeliveryQueue;
   heartbeats: Heartbeats;
   clusters: ClusterService;
   box: SecretBox;
@@ -47,14 +51,16 @@ export function createAlertService(deps: Deps) {
   const { store, deliveries, clusters, box, managed, clock } = deps;
 
   async function toView(channel: ChannelRecord): Promise<ChannelView> {
-    return toChannel(channel, {
+    return toChannelView(channel, {
       config: tryDecryptChannelConfig(box, channel),
       fixed: managed.getManagedReason(channel.id),
-      last: deps.heartbeats.lastPing(channel.id) ?? toLast(await store.lastDelivery(channel.id)),
+      last:
+        deps.heartbeats.getLastPing(channel.id) ??
+        toLastDeliveryView(await store.findLastDelivery(channel.id)),
     });
   }
 
-  async function find(id: string): Promise<ChannelRecord> {
+  async function findChannel(id: string): Promise<ChannelRecord> {
     const channel = await store.findChannel(id);
     if (channel === null) throw createNotFoundError("channel");
     return channel;
@@ -67,7 +73,7 @@ export function createAlertService(deps: Deps) {
     if (ping?.state !== "sent") throw createConflictError(ping?.text ?? "Could not send to the channel.");
   }
 
-  const createTestMessage = (name: string, byName: string): Message => ({
+  const createTestMessage = (name: string, byName: string): ChannelMessage => ({
     id: newDeliveryId(),
     kind: "test",
     link: deps.link,
@@ -90,7 +96,7 @@ export function createAlertService(deps: Deps) {
       ...rest,
       id,
       kind: config.kind,
-      sealedConfig: box.encrypt(JSON.stringify(config), configContext(id)),
+      sealedConfig: box.encrypt(JSON.stringify(config), getChannelConfigContext(id)),
       leastSeverity: "warning",
       onlyJson: "[]",
       repeatHours: 0,
@@ -104,28 +110,30 @@ export function createAlertService(deps: Deps) {
   return {
     ...createAlertList(deps),
 
-    async conditions(): Promise<ChannelList["conditions"]> {
-      const latest = await store.latestAlerts();
+    async listConditions(): Promise<ChannelList["conditions"]> {
+      const latest = await store.listLatestAlertPerCondition();
       return conditionNames.map((name) => {
         const { label, worst = "warning" } = getConditionKind(name);
         const last = latest.find(({ condition }) => condition === name);
-        return { name, label, severity: worst, last: last === undefined ? null : toLatest(last) };
+        return { name, label, severity: worst, last: last === undefined ? null : toLatestAlertView(last) };
       });
     },
-    channels: async (): Promise<ChannelView[]> => Promise.all((await store.channels()).map(toView)),
-    find,
-    toAudited: (record: ChannelRecord) => toAudited(record, tryDecryptChannelConfig(box, record)),
+    listChannels: async (): Promise<ChannelView[]> => Promise.all((await store.listChannels()).map(toView)),
+    findChannel,
+    toAudited: (record: ChannelRecord) => toAuditedChannel(record, tryDecryptChannelConfig(box, record)),
 
-    async save(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
+    async saveChannel(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findChannel(input.id, tx);
       if (input.id !== undefined && before === null) throw createNotFoundError("channel");
       if (before !== null) managed.assertNotManaged(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
-      assertAgent(input.config, deps.targets);
+      assertAgentAddress(input.config, deps.targets);
       const id = before?.id ?? newChannelId();
       const { config, only, ...rest } = input;
       const sealedConfig =
-        config === undefined ? before?.sealedConfig : box.encrypt(JSON.stringify(config), configContext(id));
+        config === undefined
+          ? before?.sealedConfig
+          : box.encrypt(JSON.stringify(config), getChannelConfigContext(id));
       if (sealedConfig === undefined)
         throw new AppError({
           code: "invalid_input",
@@ -148,15 +156,15 @@ export function createAlertService(deps: Deps) {
       return { before, after };
     },
 
-    async remove(id: string, tx: Tx) {
+    async removeChannel(id: string, tx: Tx) {
       managed.assertNotManaged(id);
       return store.removeChannel(id, tx);
     },
 
     /** Sends a test message. @throws AppError with the other server's words. */
-    async test(id: string, byName: string): Promise<void> {
-      const channel = await find(id);
-      if (isHeartbeat(channel.kind)) return testHeartbeat(channel);
+    async testChannel(id: string, byName: string): Promise<void> {
+      const channel = await findChannel(id);
+      if (isHeartbeatKind(channel.kind)) return testHeartbeat(channel);
       const message = createTestMessage(channel.name, byName);
       const sent = await deliveries.sendNow(channel, message);
       if (sent?.state === "waiting")
@@ -170,23 +178,28 @@ export function createAlertService(deps: Deps) {
     },
 
     /** Sends a test with unsaved settings, and stores nothing. @throws AppError with the other server's words. */
-    async tryOut(input: z.output<typeof tryChannelInput>, byName: string): Promise<void> {
+    async testUnsavedChannel(input: z.output<typeof tryChannelInput>, byName: string): Promise<void> {
       const { config, name } = input;
       if (config.kind === "consul")
         throw createConflictError("Save the channel first. A test registers its service in Consul.");
       if (config.kind === "heartbeat") return testHeartbeat(toDraftChannel(input));
       const signal = AbortSignal.timeout(trialMs);
-      const missed = await send(config, createTestMessage(name || "a new channel", byName), deps.targets, {
-        arrived: () => undefined,
-        signal,
-      });
+      const missed = await sendToChannel(
+        config,
+        createTestMessage(name || "a new channel", byName),
+        deps.targets,
+        {
+          arrived: () => undefined,
+          signal,
+        },
+      );
       if (missed !== null) throw createConflictError(`Not delivered to all recipients: ${missed}`);
     },
 
-    async deliveries({ cursor, limit }: z.output<typeof deliveryListInput>): Promise<DeliveryPage> {
-      const deliveryRecords = await store.deliveries(parseTimeCursor(cursor), limit);
+    async listDeliveries({ cursor, limit }: z.output<typeof deliveryListInput>): Promise<DeliveryPage> {
+      const deliveryRecords = await store.listDeliveries(parseTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(deliveryRecords, limit, ({ at }) => at);
-      return { rows: rows.map(toDelivery), nextCursor };
+      return { rows: rows.map(toDeliveryView), nextCursor };
     },
   };
 }
@@ -198,7 +211,7 @@ export function assertSmtpHost(config: ChannelConfig | undefined): void {
 }
 
 /** @throws AppError `invalid_input` for an agent's address that can't be used. */
-function assertAgent(config: ChannelConfig | undefined, targets: TargetPolicy): void {
+function assertAgentAddress(config: ChannelConfig | undefined, targets: TargetPolicy): void {
   if (config?.kind === "consul" && config.address !== undefined)
     assertEnteredAddressAllowed(parseConsulAddress(config.address), targets);
 }

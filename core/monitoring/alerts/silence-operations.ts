@@ -12,10 +12,10 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { formatUtcTimestamp } from "./condition-words.ts";
 import { describeSilenceScopes, type SilenceScope } from "./silence.ts";
 import { type CreateSilenceInput, createSilenceInput, silenceList, silenceRef } from "./silence-contract.ts";
-import { type Silences, toSilenceTimes } from "./silences.ts";
+import { type SilenceService, toSilenceTimes } from "./silences.ts";
 
 type Deps = {
-  silences: Silences;
+  silences: SilenceService;
   approvals: Pick<ApprovalService, "hold">;
   clusters: Pick<ClusterService, "list">;
   /** Updates open pages, and sends the alerts that are no longer silenced. */
@@ -104,11 +104,11 @@ export function createSilenceOperations(deps: Deps) {
         if (input.clusterId === null) return target;
         return { ...target, scopes, kind: input.alerts === undefined ? "cluster" : "open alert" };
       },
-      before: (input) => silences.assertKnown(input),
+      before: (input) => silences.assertDatacenterExists(input),
       run: async (context, input) => {
         const { caller, subject, tx } = context;
         assertAllowed(caller, input);
-        const silence = silences.draft(
+        const silence = silences.buildDraft(
           input,
           await silences.resolveScopes(input, toViewer(caller)),
           caller.name,

@@ -9,19 +9,19 @@ import { pluralize } from "#core/kernel/words.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { silenceLimits } from "./names.ts";
-import { getViewerReach, isSeenBy } from "./seen-by.ts";
+import { getViewerReach, createAlertVisibilityFilter } from "./seen-by.ts";
 import { describeSilenceScopes, getSilenceState, type Silence, type SilenceScope } from "./silence.ts";
 import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
 import type { AlertStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 
-export type Silences = ReturnType<typeof createSilences>;
+export type SilenceService = ReturnType<typeof createSilenceService>;
 
 const createInvalidStartError = (userMessage: string) =>
   new AppError({ code: "invalid_input", field: "startsAt", userMessage });
 
 /** The active and planned silences. After its end, a silence is only in the audit log. */
-export function createSilences(deps: {
+export function createSilenceService(deps: {
   store: AlertStore;
   clusters: Pick<ClusterService, "get">;
   facts: () => Promise<SystemStatus>;
@@ -29,7 +29,7 @@ export function createSilences(deps: {
 }) {
   const { store, clock } = deps;
   const listCurrentSilences = async (tx?: Tx): Promise<Silence[]> =>
-    (await store.silences(tx)).filter((silence) => getSilenceState(silence, clock) !== "ended");
+    (await store.listSilences(tx)).filter((silence) => getSilenceState(silence, clock) !== "ended");
 
   async function find(id: string, tx?: Tx): Promise<Silence> {
     const silence = (await listCurrentSilences(tx)).find((candidate) => candidate.id === id);
@@ -42,7 +42,9 @@ export function createSilences(deps: {
     ids: ReadonlySet<string>,
     viewer: CallerRoles | null,
   ): Promise<SilenceScope[]> {
-    const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
+    const open = (await store.listOpenAlerts())
+      .filter(({ id }) => ids.has(id))
+      .filter(createAlertVisibilityFilter(viewer));
     if (open.length === 0) throw createNotFoundError("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
       clusterId,
@@ -60,7 +62,7 @@ export function createSilences(deps: {
       const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
         alert === undefined
           ? scope.clusterId === null || isPartlyInReach(reach, scope)
-          : isSeenBy(viewer)({ ...scope, ...alert });
+          : createAlertVisibilityFilter(viewer)({ ...scope, ...alert });
       return (await listCurrentSilences())
         .map((silence) => ({ ...silence, scopes: silence.scopes.filter(isSeen) }))
         .filter(({ scopes }) => scopes.length > 0)
@@ -82,7 +84,7 @@ export function createSilences(deps: {
     },
 
     /** A misspelled name would silence nothing. @throws AppError `not_found` */
-    async assertKnown({ clusterId, datacenter }: CreateSilenceInput): Promise<void> {
+    async assertDatacenterExists({ clusterId, datacenter }: CreateSilenceInput): Promise<void> {
       if (datacenter === null) return;
       const { datacenters } = await deps.facts();
       if (
@@ -94,7 +96,7 @@ export function createSilences(deps: {
     },
 
     /** A silence that isn't stored yet. A start in the past doesn't move its end. */
-    draft(
+    buildDraft(
       { startsAt, minutes, reason }: CreateSilenceInput,
       scopes: SilenceScope[],
       byName: string,

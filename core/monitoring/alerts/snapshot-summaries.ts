@@ -4,16 +4,16 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Deliveries } from "./deliveries.ts";
+import type { DeliveryQueue } from "./deliveries.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 
 /**
  * Sends the changes in a new snapshot to webhooks that ask for them. They only get numbers, because Snapkeep can't
  * check who can read names of keys behind a webhook.
  */
-export function createSnapshotSummaries(deps: {
+export function createSnapshotSummaryNotifier(deps: {
   store: AlertStore;
-  deliveries: Deliveries;
+  deliveries: DeliveryQueue;
   clusters: Pick<ClusterService, "list">;
   /** The URL of the console. */
   link: string;
@@ -34,7 +34,7 @@ export function createSnapshotSummaries(deps: {
       clusterName: name,
     }));
     const title = `Snapshot of ${createDatacenterLabeler(clusters)(change)}: ${formatChangeCounts(counts)}`;
-    const channels = (await store.channels()).filter(
+    const channels = (await store.listChannels()).filter(
       (channel) =>
         (channel.clusterId === null || channel.clusterId === clusterId) &&
         (channel.datacenter === null || channel.datacenter === datacenter) &&

@@ -1,10 +1,10 @@
 import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.ts";
 import type { WorkerName } from "#core/kernel/worker-names.ts";
-import type { AlertWords, OutcomeRule, Said } from "./condition.ts";
+import type { AlertWording, AlertOutcomeRule, AlertContent } from "./condition.ts";
 import { createLinkAction } from "./condition-words.ts";
 
 /** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
-const tasks: Record<WorkerName, string> = {
+const taskTexts: Record<WorkerName, string> = {
   schedules: "take scheduled snapshots",
   alerts: "keep its alerts up to date",
   health: "check the health of datacenters",
@@ -31,30 +31,30 @@ const tasks: Record<WorkerName, string> = {
   "comparison cleanup": "delete the files of old comparisons",
   watchdog: "notify you if its alerts stop",
 };
-const anyOf = new Intl.ListFormat("en-GB", { type: "disjunction" });
+const orListFormat = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
 
-function extractWorkerNames({ reasons, title, detail }: AlertWords): string[] {
+function extractWorkerNames({ reasons, title, detail }: AlertWording): string[] {
   if (reasons) return reasons.split(",");
-  return Object.entries(releasedTasks)
+  return Object.entries(releasedTaskTexts)
     .filter(([, task]) => `${title} ${detail}`.includes(task))
     .map(([name]) => name);
 }
 
 /** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
-export const hasMoreStalledTasks = (now: AlertWords, sent: AlertWords): boolean =>
+export const hasMoreStalledTasks = (now: AlertWording, sent: AlertWording): boolean =>
   extractWorkerNames(now).some((name) => !extractWorkerNames(sent).includes(name));
 
-function describeStalledWorkers(workers: readonly WorkerState[], ending: string): AlertWords {
-  const stalledTasks = new Set(workers.map(({ name }) => tasks[name]));
-  const [first, ...others] = Object.values(tasks).filter((task) => stalledTasks.has(task));
-  const detail = others.length === 0 ? ending : `It also can't ${anyOf.format(others)}. ${ending}`;
+function describeStalledWorkers(workers: readonly WorkerState[], ending: string): AlertWording {
+  const stalledTasks = new Set(workers.map(({ name }) => taskTexts[name]));
+  const [first, ...others] = Object.values(taskTexts).filter((task) => stalledTasks.has(task));
+  const detail = others.length === 0 ? ending : `It also can't ${orListFormat.format(others)}. ${ending}`;
   return { title: `Snapkeep can't ${first}.`, detail, reasons: workers.map(({ name }) => name).join(",") };
 }
 
 /** One alert for all workers that hang or keep failing, because one fault often stops many. */
-export function findStalledWork(workers: readonly WorkerState[]): { content: Said }[] {
+export function findStalledWork(workers: readonly WorkerState[]): { content: AlertContent }[] {
   const stalled = workers.filter(isStalled);
   if (stalled.length === 0) return [];
   const ending = stalled.some(({ state }) => state === "hangs")
@@ -76,7 +76,7 @@ export function findStalledAlertCheck(workers: readonly WorkerState[]) {
 }
 
 /** A restart forgets which workers had stopped, but the alert still names their tasks. */
-export const judgeStallOutcome: OutcomeRule = (alert, { ask }) => {
+export const judgeStallOutcome: AlertOutcomeRule = (alert, { ask }) => {
   const unproven = ask.supervisor
     .listWorkerStates()
     .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
@@ -87,7 +87,7 @@ export const judgeStallOutcome: OutcomeRule = (alert, { ask }) => {
 };
 
 /** Up to 1.4, stored alerts and messages named their workers only by these words. Never change them. */
-const releasedTasks: Partial<Record<WorkerName, string>> = {
+const releasedTaskTexts: Partial<Record<WorkerName, string>> = {
   schedules: "take scheduled snapshots",
   alerts: "keep its alerts up to date",
   health: "check the health of datacenters",

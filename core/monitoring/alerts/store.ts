@@ -18,7 +18,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
   const readSilences = async (tx: Tx) => storedSilences.readOr(await readSetting(tx, silencesKey), []);
 
   /** A silence ends with its cluster, unless an alert about that cluster is still open. */
-  async function silences(tx: Tx = prisma): Promise<Silence[]> {
+  async function listSilences(tx: Tx = prisma): Promise<Silence[]> {
     const stored = await readSilences(tx);
     if (stored.length === 0) return stored;
     const clusters = await tx.cluster.findMany({ select: { id: true } });
@@ -34,10 +34,10 @@ export function createAlertStore({ prisma, transaction }: Database) {
 
   return {
     transaction,
-    openAlerts: (tx: Tx = prisma) =>
+    listOpenAlerts: (tx: Tx = prisma) =>
       tx.alarm.findMany({ where: { endedAt: null }, orderBy: { since: "desc" } }),
     /** Old notices aren't useful: elections, restarted servers. */
-    endedAlerts: () =>
+    listEndedAlerts: () =>
       prisma.alarm.findMany({
         where: { endedAt: { not: null }, severity: { not: "notice" } },
         orderBy: { endedAt: "desc" },
@@ -47,7 +47,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
     updateAlert: (id: string, data: Prisma.AlarmUncheckedUpdateInput, tx: Tx) =>
       tx.alarm.update({ where: { id }, data }),
     /** The latest alert of each condition. If several have the same time, open ones come first. */
-    async latestAlerts() {
+    async listLatestAlertPerCondition() {
       const latest = await prisma.alarm.groupBy({ by: ["condition"], _max: { since: true } });
       return prisma.alarm.findMany({
         where: { OR: latest.map(({ condition, _max }) => ({ condition, since: _max.since ?? new Date(0) })) },
@@ -73,16 +73,16 @@ export function createAlertStore({ prisma, transaction }: Database) {
       );
     },
 
-    silences,
+    listSilences,
     putSilences: (silences: readonly Silence[], tx: Tx) =>
       writeSetting(tx, silencesKey, JSON.stringify(silences)),
     /** Writes the silences only if they differ from the stored ones. */
-    async keepSilences(silences: readonly Silence[], tx: Tx): Promise<void> {
+    async putSilencesIfChanged(silences: readonly Silence[], tx: Tx): Promise<void> {
       const text = JSON.stringify(silences);
       if (text !== JSON.stringify(await readSilences(tx))) await writeSetting(tx, silencesKey, text);
     },
 
-    channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortByName),
+    listChannels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),
     putChannel: (row: ChannelRecord, tx: Tx) =>
       tx.channel.upsert({ where: { id: row.id }, create: row, update: row }),
@@ -94,12 +94,12 @@ export function createAlertStore({ prisma, transaction }: Database) {
       tx.delivery.update({ where: { id }, data }),
     removeDelivery: (id: string, tx: Tx) => tx.delivery.delete({ where: { id } }),
     /** The messages of one channel or all, oldest first. */
-    waiting: (channelId?: string, tx: Tx = prisma) =>
+    listWaitingDeliveries: (channelId?: string, tx: Tx = prisma) =>
       tx.delivery.findMany({
         where: { state: "waiting", ...(channelId === undefined ? {} : { channelId }) },
         orderBy: { at: "asc" },
       }),
-    deliveriesSince: (channelId: string, since: Date, tx: Tx) =>
+    listDeliveriesSince: (channelId: string, since: Date, tx: Tx) =>
       tx.delivery.findMany({ where: { channelId, at: { gte: since } } }),
     findDelivery: (id: string) => prisma.delivery.findUnique({ where: { id } }),
     /** The messages sent at these times. */
@@ -118,9 +118,9 @@ export function createAlertStore({ prisma, transaction }: Database) {
     /** Ends the pauses between the attempts of a channel's messages. */
     retryNow: (channelId: string, tx: Tx = prisma) =>
       tx.delivery.updateMany({ where: { channelId, state: "waiting" }, data: { nextTryAt: null } }),
-    lastDelivery: (channelId: string) =>
+    findLastDelivery: (channelId: string) =>
       prisma.delivery.findFirst({ where: { channelId }, orderBy: [{ at: "desc" }, { id: "desc" }] }),
-    deliveries: (before: TimeCursor | null, limit: number) =>
+    listDeliveries: (before: TimeCursor | null, limit: number) =>
       prisma.delivery.findMany({
         where: toCursorFilter("at", before),
         orderBy: [{ at: "desc" }, { id: "desc" }],

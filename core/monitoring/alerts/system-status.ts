@@ -12,7 +12,7 @@ import { type ClusterService, type HealthMonitor, readCertificate } from "#core/
 const sizesCompared = 11;
 
 /** A datacenter's data for alerts and metrics. Times in ISO 8601. */
-export type DatacenterStatus = {
+export type MonitoredDatacenter = {
   clusterId: string;
   clusterName: string;
   datacenter: string;
@@ -62,8 +62,8 @@ export type SnapkeepStatus = {
   recordsFault: string | null;
   /** Archives that the history doesn't list; null: not known yet. */
   unlisted: number | null;
-  certificates: readonly Ending[];
-  tokens: readonly Ending[];
+  certificates: readonly CredentialExpiry[];
+  tokens: readonly CredentialExpiry[];
   /** Clusters that have never responded, so that their datacenters are unknown. */
   unreached: readonly UnreachedCluster[];
   /** Only destinations with a problem: on hold, with the reason, not responding, or without a new copy for a day. */
@@ -92,12 +92,12 @@ export type SnapkeepStatus = {
 /** `validUntil`: an ISO time, `never`, or `unknown`. */
 type Validity = { validUntil: string; lifetimeMs?: number };
 /** When a token or certificate of a cluster expires. */
-export type Ending = { clusterId: string; clusterName: string } & Validity;
+export type CredentialExpiry = { clusterId: string; clusterName: string } & Validity;
 
-export type SystemStatus = { datacenters: DatacenterStatus[]; own: SnapkeepStatus };
+export type SystemStatus = { datacenters: MonitoredDatacenter[]; own: SnapkeepStatus };
 
 /** Collects the data for alerts and metrics: the current state of each datacenter that Consul or the history knows. */
-export function createStatusReader(deps: {
+export function createSystemStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
   snapshots: Pick<SnapshotService, "lastProven" | "latest" | "findLatestUploadTime" | "unlisted">;
@@ -173,7 +173,7 @@ export function createStatusReader(deps: {
       copyStore.late(yesterday),
       copyStore.unlocked(tomorrow),
     ]);
-    const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<DatacenterStatus> => {
+    const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<MonitoredDatacenter> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = datacenterHealth;
       const {
         state,
@@ -263,18 +263,18 @@ export function createStatusReader(deps: {
   let changes = 0;
   let cachedStatus: SystemStatus | null = null;
   /** Reads all data again. */
-  async function fresh(): Promise<SystemStatus> {
+  async function readFresh(): Promise<SystemStatus> {
     const before = changes;
     const facts = await gatherStatus();
     if (changes === before) cachedStatus = facts;
     return facts;
   }
   return {
-    fresh,
+    readFresh,
     /** Returns the last result if nothing has changed since. With a hundred datacenters, reading takes a second. */
-    recent: async (): Promise<SystemStatus> => cachedStatus ?? fresh(),
+    readCached: async (): Promise<SystemStatus> => cachedStatus ?? readFresh(),
     /** Call it when the underlying data has changed. */
-    changed(): void {
+    invalidate(): void {
       changes += 1;
       cachedStatus = null;
     },

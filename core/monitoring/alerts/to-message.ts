@@ -2,21 +2,21 @@ import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import type { Message } from "#core/monitoring/channels/index.ts";
+import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { alertAction } from "./contract.ts";
 import { findCommonScope, formatLabelledTitle } from "./names.ts";
 import type { AlertRecord } from "./store.ts";
 
-export const storedAction = defineStoredJson("the action of an alert", alertAction);
+export const storedAlertAction = defineStoredJson("the action of an alert", alertAction);
 
 /** @param alertsUrl the page with all alerts. */
-export function toMessage(
-  kind: Message["kind"],
+export function buildAlertMessage(
+  kind: ChannelMessage["kind"],
   alerts: readonly AlertRecord[],
   alertsUrl: string,
   formatLabel: DatacenterLabeler,
-): Message {
+): ChannelMessage {
   return {
     id: newDeliveryId(),
     kind,
@@ -50,6 +50,6 @@ function buildMessageLink(alerts: readonly AlertRecord[], alertsUrl: string): st
 }
 
 function parseActionHref({ actionJson }: AlertRecord): string | null {
-  const action = storedAction.readOr(actionJson, null);
+  const action = storedAlertAction.readOr(actionJson, null);
   return action?.kind === "link" ? action.href : null;
 }

@@ -18,7 +18,9 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
       .filter((row) => !parseOpenRepairs(row)?.hasOtherServers)
       .map(toScopeKey),
   ]);
-  const open = new Map((await ask.alertStore.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
+  const open = new Map(
+    (await ask.alertStore.listOpenAlerts()).map(({ key, since }) => [key, since.getTime()]),
+  );
   const rejected = judgeEachDatacenter(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
     if (restored.has(toScopeKey(dc))) return "as before";

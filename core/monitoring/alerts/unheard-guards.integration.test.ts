@@ -55,8 +55,8 @@ it.each([
   async (received, afterMs, kinds) => {
     const fixture = await createAlertFixture(await newFixture());
     await inTurn(save({ repeatHours: 24 }), loss)(fixture);
-    const [channel = expect.unreachable()] = await fixture.store.channels();
-    const alerts = { open: await fixture.store.openAlerts(), ended: [] };
+    const [channel = expect.unreachable()] = await fixture.store.listChannels();
+    const alerts = { open: await fixture.store.listOpenAlerts(), ended: [] };
     const now = new Date(fixture.clock.nowMs() + afterMs);
     const messages = selectPendingMessages(channel, alerts, () => ({ received, awaited: "warning" }), now);
     expect(messages.map(({ kind }) => kind)).toEqual(kinds);

@@ -28,12 +28,12 @@ it.each([
   await writeSetting(db.prisma, "alerts.silences", text);
   const store = createAlertStore(db);
   const unreadable = watchUnreadableValues({ clock, log: createLogger("silent") });
-  const silences = await store.silences().finally(unreadable.stop);
-  await store.keepSilences(silences, db.prisma);
+  const silences = await store.listSilences().finally(unreadable.stop);
+  await store.putSilencesIfChanged(silences, db.prisma);
 
   expect(silences).toEqual(counts ? [silence] : []);
   expect(await readSetting(db.prisma, "alerts.silences")).toBe(text);
-  expect(unreadable.names()).toEqual(counts ? [] : ["the silences"]);
+  expect(unreadable.listNames()).toEqual(counts ? [] : ["the silences"]);
   pass(dayMs);
-  expect(unreadable.names()).toEqual([]);
+  expect(unreadable.listNames()).toEqual([]);
 });

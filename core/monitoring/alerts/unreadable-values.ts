@@ -7,12 +7,12 @@ import { onUnreadable } from "#core/kernel/stored-json.ts";
 export function watchUnreadableValues({ clock, log }: { clock: Clock; log: Logger }) {
   const lastReadMs = new Map<string, number>();
   /** Many values are only read now and then, so each counts for a day. */
-  const names = (): string[] =>
+  const listNames = (): string[] =>
     [...lastReadMs].filter(([, atMs]) => clock.monotonicMs() - atMs < dayMs).map(([name]) => name);
 
   const stop = onUnreadable(({ name, fault }) => {
-    if (!names().includes(name)) log.error({ value: name, fault }, "stored value could not be read");
+    if (!listNames().includes(name)) log.error({ value: name, fault }, "stored value could not be read");
     lastReadMs.set(name, clock.monotonicMs());
   });
-  return { names, stop };
+  return { listNames, stop };
 }

@@ -1,14 +1,14 @@
 import { toJson } from "#core/engine/db/index.ts";
 import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
-import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
+import { type ChannelConfig, channelSecretFields } from "#core/monitoring/channels/contract.ts";
 import { formatAlertsTitle } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
-import { readMessage } from "./ended.ts";
+import { parseStoredMessage } from "./ended.ts";
 import { toCauseKey } from "./names.ts";
 import { parseChosenAlerts } from "./pending-messages.ts";
 import type { Silence } from "./silence.ts";
 import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
-import { storedAction } from "./to-message.ts";
+import { storedAlertAction } from "./to-message.ts";
 
 const lostText =
   "damaged, or encrypted with an instance key that is lost. Edit the channel and enter its settings again";
@@ -22,7 +22,7 @@ type ChannelFacts = {
 };
 
 /** A channel for its page, without secrets. */
-export function toChannel(
+export function toChannelView(
   { sealedConfig: _, onlyJson, createdAt: __, ...rest }: ChannelRecord,
   { config, fixed, last }: ChannelFacts,
 ): ChannelView {
@@ -48,7 +48,7 @@ function toVisibleSettings(config: ChannelConfig | null): Pick<ChannelView, "sec
   if (config === null) return { settings: {}, secrets: [] };
   const { kind, ...fields } = config;
   const hasLoginInUrl = "url" in config && extractBasicAuthHeader(new URL(config.url)) !== null;
-  const hidden: readonly string[] = [...secretFields[kind], ...(hasLoginInUrl ? ["url"] : [])];
+  const hidden: readonly string[] = [...channelSecretFields[kind], ...(hasLoginInUrl ? ["url"] : [])];
   const filledFields = Object.entries(fields).filter(([, value]) => value !== undefined && value !== "");
   return {
     settings: Object.fromEntries(
@@ -58,29 +58,29 @@ function toVisibleSettings(config: ChannelConfig | null): Pick<ChannelView, "sec
   };
 }
 
-export function toLast(row: DeliveryRecord | null): ChannelView["last"] {
+export function toLastDeliveryView(row: DeliveryRecord | null): ChannelView["last"] {
   if (row === null) return null;
-  const { at, state, text } = toDelivery(row);
+  const { at, state, text } = toDeliveryView(row);
   return { at, state, text };
 }
 
 /** When a condition was found last, and where. */
-export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlertRecord) => ({
+export const toLatestAlertView = ({ since, endedAt, clusterName, datacenter }: AlertRecord) => ({
   since: since.toISOString(),
   endedAt: endedAt?.toISOString() ?? null,
   clusterName,
   datacenter,
 });
 
-export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
-  const { alarms: alerts = [], arrived = [] } = readMessage(row) ?? {};
+export function toDeliveryView(row: DeliveryRecord): DeliveryPage["rows"][number] {
+  const { alarms: alerts = [], arrived = [] } = parseStoredMessage(row) ?? {};
   return toJson(delivery, {
     ...row,
     title: formatAlertsTitle([...arrived, ...alerts]),
   });
 }
 
-export function toAlert(
+export function toAlertView(
   { key, toldJson: _, reasons: _reasons, actionJson, ...alert }: AlertRecord,
   notifications: AlertView["told"] = [],
   silence?: Silence,
@@ -88,7 +88,7 @@ export function toAlert(
   return {
     ...alert,
     cause: toCauseKey(key),
-    action: alert.endedAt === null ? storedAction.readOr(actionJson, null) : null,
+    action: alert.endedAt === null ? storedAlertAction.readOr(actionJson, null) : null,
     since: alert.since.toISOString(),
     endedAt: alert.endedAt?.toISOString() ?? null,
     told: notifications,

@@ -5,7 +5,7 @@ import { prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createAlertService } from "./service.ts";
 import { createSilenceInput } from "./silence-contract.ts";
-import { createSilences } from "./silences.ts";
+import { createSilenceService } from "./silences.ts";
 import { createAlertStore } from "./store.ts";
 
 const newFixture = prepareHistoryFixtures();
@@ -20,9 +20,9 @@ async function openFixture() {
   const facts = async (): Promise<object> => ({ datacenters: [status] });
   const supervisor: object = { states: () => [] };
   const deps = { store, clock, facts, supervisor } as Parameters<typeof createAlertService>[0];
-  const silences = createSilences(deps);
+  const silences = createSilenceService(deps);
   await store.putSilences(
-    [silences.draft(input, await silences.resolveScopes(input, null), "ada")],
+    [silences.buildDraft(input, await silences.resolveScopes(input, null), "ada")],
     db.prisma,
   );
   return { silences, alerts: createAlertService(deps) };

@@ -6,33 +6,33 @@ import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ConditionContext } from "./condition.ts";
-import type { Deliveries } from "./deliveries.ts";
+import type { DeliveryQueue } from "./deliveries.ts";
 import { findConditions } from "./find-conditions.ts";
-import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
-import { judgeOpenAlerts, noteAlerts } from "./note-alerts.ts";
-import { type Alerts, type Sendable, selectPendingMessages } from "./pending-messages.ts";
+import { type Heartbeats, isHeartbeatKind } from "./heartbeats.ts";
+import { judgeOpenAlerts, saveAlertChanges } from "./note-alerts.ts";
+import { type CheckedAlerts, type SendableAlert, selectPendingMessages } from "./pending-messages.ts";
 import { readReceipts, withLatestMessage } from "./receipts.ts";
 import { createSilenceFinder, getSilenceState } from "./silence.ts";
 import { findStalledAlertCheck } from "./stalled-work.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
-import { toMessage } from "./to-message.ts";
+import { buildAlertMessage } from "./to-message.ts";
 import { listUndeliveredLossAlerts } from "./unheard.ts";
 
 const checkEveryMs = 60_000;
 /** Changes come in groups. During the backups of a hundred datacenters, the checks may only use a tenth of the time. */
-const newsRestMs = 1_000;
-const restsPerLook = 10;
+const changeDelayMinMs = 1_000;
+const pausePerCheckDuration = 10;
 const failure = "alerts could not be checked";
 const keptMs = 400 * 24 * 3_600_000;
 
 export type WatchDeps = {
   store: AlertStore;
-  deliveries: { write: (...args: Parameters<Deliveries["write"]>) => Promise<unknown> } & Pick<
-    Deliveries,
+  deliveries: { write: (...args: Parameters<DeliveryQueue["write"]>) => Promise<unknown> } & Pick<
+    DeliveryQueue,
     "idle" | "send" | "stop"
   >;
-  heartbeats: Pick<Heartbeats, "beat" | "idle">;
+  heartbeats: Pick<Heartbeats, "startAllPings" | "idle">;
   facts: () => Promise<SystemStatus>;
   ask: ConditionContext["ask"];
   /** The URL of the alerts page. */
@@ -45,7 +45,7 @@ export type WatchDeps = {
  * Checks for problems every minute and after every change. Writes the alerts and the messages for each channel in one
  * transaction. Pages show the saved alerts, so that they always match the messages.
  */
-export function createWatch(deps: WatchDeps) {
+export function createAlertChecker(deps: WatchDeps) {
   const { store, deliveries, clock, log } = deps;
   const turns = createTurns();
   let changeTimer: NodeJS.Timeout | null = null;
@@ -74,7 +74,11 @@ export function createWatch(deps: WatchDeps) {
     const outcomes = await judgeOpenAlerts(deps, foundConditions, context);
     formatLabel = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
     await store.transaction(async (tx) => {
-      await queueForAllChannels(await noteAlerts(deps, { ...foundConditions, outcomes, now }, tx), now, tx);
+      await queueForAllChannels(
+        await saveAlertChanges(deps, { ...foundConditions, outcomes, now }, tx),
+        now,
+        tx,
+      );
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
@@ -84,7 +88,7 @@ export function createWatch(deps: WatchDeps) {
 
   async function runRound(): Promise<void> {
     const { datacenters } = await check();
-    await deps.heartbeats.beat(datacenters);
+    await deps.heartbeats.startAllPings(datacenters);
     await store.removeAlertsBefore(getExpiryCutoff(clock, keptMs));
     await store.removeDeliveriesBefore(getExpiryCutoff(clock, keptMs));
   }
@@ -95,38 +99,43 @@ export function createWatch(deps: WatchDeps) {
     if (stalled === null) return;
     const now = new Date(clock.nowMs());
     await store.transaction(async (tx) => {
-      const { open } = await noteAlerts(deps, { conditions: [stalled], outcomes: new Map(), now }, tx);
+      const { open } = await saveAlertChanges(deps, { conditions: [stalled], outcomes: new Map(), now }, tx);
       await queueForAllChannels({ open: open.filter(({ key }) => key === stalled.key), ended: [] }, now, tx);
     });
     await deliveries.send();
   }
 
-  async function queueForAllChannels({ open, ended }: Alerts, now: Date, tx: Tx): Promise<void> {
+  async function queueForAllChannels({ open, ended }: CheckedAlerts, now: Date, tx: Tx): Promise<void> {
     // The end of an alert is never held back: a channel that got its start would keep the incident open.
     const alerts = { open: await listUnsilencedAlerts(open, tx), ended };
-    for (const channel of await store.channels(tx)) await queueChannelMessages(channel, alerts, now, tx);
+    for (const channel of await store.listChannels(tx)) await queueChannelMessages(channel, alerts, now, tx);
   }
 
   /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
-  async function listUnsilencedAlerts(open: readonly Sendable[], tx: Tx): Promise<Sendable[]> {
-    const current = (await store.silences(tx)).filter(
+  async function listUnsilencedAlerts(open: readonly SendableAlert[], tx: Tx): Promise<SendableAlert[]> {
+    const current = (await store.listSilences(tx)).filter(
       (silence) => getSilenceState(silence, clock) !== "ended",
     );
-    await store.keepSilences(current, tx);
+    await store.putSilencesIfChanged(current, tx);
     const findSilence = createSilenceFinder(current, clock);
     return open.filter((alert) => findSilence(alert) === undefined);
   }
 
   async function queueChannelMessages(
     channel: ChannelRecord,
-    alerts: Alerts,
+    alerts: CheckedAlerts,
     now: Date,
     tx: Tx,
   ): Promise<void> {
-    if (!channel.enabled || isHeartbeat(channel.kind)) return;
+    if (!channel.enabled || isHeartbeatKind(channel.kind)) return;
     const getReceipt = await readReceipts(store, { channel, open: alerts.open, now }, tx);
     for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, getReceipt, now)) {
-      await deliveries.write(channel, toMessage(kind, messageAlerts, deps.link, formatLabel), now, tx);
+      await deliveries.write(
+        channel,
+        buildAlertMessage(kind, messageAlerts, deps.link, formatLabel),
+        now,
+        tx,
+      );
       const sent = new Map(messageAlerts.map(({ id, severity }) => [id, severity]));
       for (const alert of alerts.open.filter(({ id }) => sent.has(id))) {
         const { received } = getReceipt(alert);
@@ -160,7 +169,7 @@ export function createWatch(deps: WatchDeps) {
           changeTimer = null;
           check().catch((error: unknown) => log.warn({ err: error }, failure));
         },
-        Math.max(newsRestMs, restsPerLook * tookMs),
+        Math.max(changeDelayMinMs, pausePerCheckDuration * tookMs),
       );
       changeTimer.unref();
     },

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ChannelConfig } from "./contract.ts";
 import { channelConfig } from "./contract.ts";
-import { type Message, send } from "./index.ts";
+import { type ChannelMessage, sendToChannel } from "./index.ts";
 
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 const open = createTargetPolicy(true);
@@ -17,7 +17,12 @@ const alert = {
   detail: "RPO: 1 h.",
   since: "2026-12-19T02:00:00.000Z",
 };
-const message: Message = { id: "nd-1", kind: "raised", link: "https://snapkeep.test", alarms: [alert] };
+const message: ChannelMessage = {
+  id: "nd-1",
+  kind: "raised",
+  link: "https://snapkeep.test",
+  alarms: [alert],
+};
 
 type Got = { path: string; headers: IncomingMessage["headers"]; text: string };
 let server: Server;
@@ -56,8 +61,8 @@ const buildConfig = (kind: ChannelConfig["kind"]) => {
   if (found === undefined) throw new Error(`There is no ${kind}.`);
   return found;
 };
-const bodyOf = async (kind: ChannelConfig["kind"], change: Partial<Message> = {}) => {
-  await send(buildConfig(kind), { ...message, ...change }, open);
+const bodyOf = async (kind: ChannelConfig["kind"], change: Partial<ChannelMessage> = {}) => {
+  await sendToChannel(buildConfig(kind), { ...message, ...change }, open);
   return got.map(({ text }) => JSON.parse(text));
 };
 
@@ -73,10 +78,10 @@ describe("every channel", () => {
       const config = withLogin(kind, "ops%40acme:p%2Fä@ss:100%");
       const pair = "ops@acme:p/ä@ss:100%";
       const encoded = Buffer.from(pair).toString("base64");
-      await send(config, message, open);
+      await sendToChannel(config, message, open);
       expect(got).toMatchObject([{ headers: { authorization: `Basic ${encoded}` } }]);
       [status, refusal] = [401, `no ${pair} in ${encoded}`];
-      await expect(send(config, message, open)).rejects.toThrow(
+      await expect(sendToChannel(config, message, open)).rejects.toThrow(
         "401: no [redacted]:[redacted] in [redacted].",
       );
     },
@@ -85,10 +90,10 @@ describe("every channel", () => {
   it.each(["slack", "teams", "pagerduty", "ntfy", "webhook", "heartbeat"] as const)(
     "%s counts as delivered only if the server confirms it, and shows the server's message",
     async (kind) => {
-      await send(buildConfig(kind), message, open);
+      await sendToChannel(buildConfig(kind), message, open);
       expect(got).toHaveLength(1);
       status = 400;
-      await expect(send(buildConfig(kind), message, open)).rejects.toThrow(
+      await expect(sendToChannel(buildConfig(kind), message, open)).rejects.toThrow(
         /it responded with 400: invalid key\./,
       );
     },
@@ -97,7 +102,9 @@ describe("every channel", () => {
   it.each(["slack", "teams", "pagerduty", "ntfy", "webhook", "heartbeat"] as const)(
     "%s goes to no address that the policy refuses",
     async (kind) => {
-      await expect(send(buildConfig(kind), message, createTargetPolicy(false))).rejects.toThrow(/loopback/);
+      await expect(sendToChannel(buildConfig(kind), message, createTargetPolicy(false))).rejects.toThrow(
+        /loopback/,
+      );
       expect(got).toEqual([]);
     },
   );
@@ -155,12 +162,12 @@ it.each([
   ["/backups?auth=QmFzaWM", "/?auth=QmFzaWM"],
   ["/ntfy/backups//?auth=a/b#top", "/ntfy/?auth=a/b"],
 ])("ntfy sends a message for %s to %s", async (topicPath, path) => {
-  await send({ kind: "ntfy", url: `${origin}${topicPath}` }, message, open);
+  await sendToChannel({ kind: "ntfy", url: `${origin}${topicPath}` }, message, open);
   expect(got).toMatchObject([{ path, text: expect.stringContaining('"topic":"backups"') }]);
 });
 
 it("ntfy's token replaces the password of its URL", async () => {
-  await send(withLogin("ntfy", "ops:secret", { token: "tk_1" }), message, open);
+  await sendToChannel(withLogin("ntfy", "ops:secret", { token: "tk_1" }), message, open);
   expect(got).toMatchObject([{ headers: { authorization: "Bearer tk_1" } }]);
 });
 
@@ -177,7 +184,7 @@ it.each(["slack", "teams", "ntfy", "pagerduty", "webhook"] as const)(
 );
 
 it("a webhook can be checked with its secret", async () => {
-  await send(buildConfig("webhook"), message, open);
+  await sendToChannel(buildConfig("webhook"), message, open);
   const [{ headers, text } = { headers: {}, text: "" }] = got;
   const body = new Webhook(secret).verify(text, headers as Record<string, string>);
   expect(body).toMatchObject({ type: "alarm.raised", data: { alarms: [alert] } });
@@ -221,16 +228,20 @@ describe("e-mail", () => {
     });
 
   it("arrives as plain text with the alert as its subject", async () => {
-    await send(config(), { ...message, alarms: [{ ...alert, title: "dc1 has no good snapshot." }] }, open);
+    await sendToChannel(
+      config(),
+      { ...message, alarms: [{ ...alert, title: "dc1 has no good snapshot." }] },
+      open,
+    );
     expect(mails[0]).toMatch(/^Subject: Critical: dc1 has no good snapshot\.\r$/m);
     expect(mails[0]).toContain("RPO: 1 h.");
   });
 
   it("isn't sent unencrypted if TLS is required, nor to a refused address", async () => {
-    await expect(send(config({ encryption: "starttls" }), message, open)).rejects.toThrow(
+    await expect(sendToChannel(config({ encryption: "starttls" }), message, open)).rejects.toThrow(
       /did not accept the email/,
     );
-    await expect(send(config(), message, createTargetPolicy(false))).rejects.toThrow(/loopback/);
+    await expect(sendToChannel(config(), message, createTargetPolicy(false))).rejects.toThrow(/loopback/);
     expect(mails).toEqual([]);
   });
 

@@ -17,8 +17,8 @@ import {
   formatLinkLines,
   formatMessageHeadline,
   formatMessageLines,
-  type Message,
-  type Try,
+  type ChannelMessage,
+  type SendAttempt,
 } from "./message.ts";
 import { openSmtpSocket } from "./smtp-socket.ts";
 
@@ -26,7 +26,7 @@ import { openSmtpSocket } from "./smtp-socket.ts";
  * RFC 5321, 4.5.3.2: five minutes for the greeting, ten for the response to a message. With shorter timeouts, Snapkeep
  * would send a mail again that the server was about to accept.
  */
-const patience = {
+const smtpTimeouts = {
   greetingTimeout: 5 * minuteMs,
   connectionTimeout: 7 * minuteMs,
   socketTimeout: 10 * minuteMs,
@@ -60,12 +60,12 @@ export type EmailConfig = {
  */
 export async function sendEmail(
   config: EmailConfig,
-  message: Message,
+  message: ChannelMessage,
   targets: TargetPolicy,
-  { signal }: Pick<Try, "signal">,
+  { signal }: Pick<SendAttempt, "signal">,
 ): Promise<string | null> {
   const domain = extractSenderDomain(config.from);
-  const greeting = !isFullName(os.hostname()) && isFullName(domain) ? domain : null;
+  const greeting = !isFullyQualifiedName(os.hostname()) && isFullyQualifiedName(domain) ? domain : null;
   const first = await trySendEmail(config, message, { targets, signal, greeting });
   if (first.isSent) return first.refusedText;
   if (greeting === null || !first.mayRefuseGreeting) throw first.failure;
@@ -73,7 +73,7 @@ export async function sendEmail(
   // that they can't resolve.
   const second = await trySendEmail(config, message, { targets, signal, greeting: null });
   if (second.isSent) return second.refusedText;
-  throw withFirstRefusal(second.failure, first.failure, greeting);
+  throw appendFirstRefusal(second.failure, first.failure, greeting);
 }
 
 type Attempt =
@@ -83,7 +83,7 @@ type Attempt =
 /** @param options.greeting null: the hostname, or `[127.0.0.1]` if that has no dot. */
 async function trySendEmail(
   config: EmailConfig,
-  message: Message,
+  message: ChannelMessage,
   {
     targets,
     signal,
@@ -110,7 +110,7 @@ async function trySendEmail(
     ignoreTLS: encryption === "none",
     tls: encryption === "none" ? {} : { secureContext: loadSecureContext({ ca }) },
     ...(username ? { auth: { user: username, pass: password ?? "" } } : {}),
-    ...patience,
+    ...smtpTimeouts,
     ...(mayAwaitTls && { greetingTimeout: tlsPort.greetingTimeout }),
     disableFileAccess: true,
     disableUrlAccess: true,
@@ -145,7 +145,7 @@ async function trySendEmail(
 }
 
 /** Either refusal can be the one that the user has to fix. */
-function withFirstRefusal(second: AppError, first: AppError, greeting: string): AppError {
+function appendFirstRefusal(second: AppError, first: AppError, greeting: string): AppError {
   if (!first.said || first.said === second.said) return second;
   const { code, userMessage, cause } = second;
   const said = `${second.said ?? ""} (first attempt, greeting as ${greeting}: ${first.said})`.trim();
@@ -160,7 +160,7 @@ function extractSenderDomain(from: string): string {
 }
 
 /** A container's hostname isn't one. Nodemailer then greets as `[127.0.0.1]`, which Google's relay reportedly refuses. */
-const isFullName = (name: string): boolean => name.includes(".") && !/^localhost\./i.test(name);
+const isFullyQualifiedName = (name: string): boolean => name.includes(".") && !/^localhost\./i.test(name);
 
 const createNoGreetingError = ({ host, port }: EmailConfig): AppError =>
   createConflictError(
@@ -192,7 +192,7 @@ function createSmtpError(config: EmailConfig, cause: unknown, ca: string | undef
     );
   noteOtherCa(fault, ca);
   const why = responseCode === undefined ? explainConnectionFault(fault) : null;
-  const isOver = responseCode !== undefined || settled.has(code ?? "");
+  const isOver = responseCode !== undefined || codesBeforeSending.has(code ?? "");
   const userMessage = `${host} did not accept the email${why === null ? "" : `: ${why}`}.`;
   return createForeignError(
     { code: isOver ? "conflict" : "outcome_unknown", userMessage },
@@ -201,7 +201,7 @@ function createSmtpError(config: EmailConfig, cause: unknown, ca: string | undef
 }
 
 /** Errors before the mail itself is sent: TLS, sign-in, recipients. */
-const settled: ReadonlySet<string> = new Set(["ETLS", "EAUTH", "EENVELOPE"]);
+const codesBeforeSending: ReadonlySet<string> = new Set(["ETLS", "EAUTH", "EENVELOPE"]);
 
 const ignore = (): void => undefined;
 const startOfData = 354;

@@ -2,14 +2,14 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ChannelConfig } from "./contract.ts";
 import { sendEmail } from "./email.ts";
 import { sendHeartbeat } from "./heartbeat.ts";
-import type { Message, Try } from "./message.ts";
+import type { ChannelMessage, SendAttempt } from "./message.ts";
 import { sendToNtfy } from "./ntfy.ts";
 import { sendToPagerDuty } from "./pagerduty.ts";
 import { sendToSlack } from "./slack.ts";
 import { sendToTeams } from "./teams.ts";
 import { sendToWebhook } from "./webhook.ts";
 
-export { type AlertText, formatAlertsTitle, type Message } from "./message.ts";
+export { type AlertText, formatAlertsTitle, type ChannelMessage } from "./message.ts";
 export { postJson, sendHttp } from "./send-http.ts";
 export { describeSmtpHostFault } from "./smtp-socket.ts";
 
@@ -18,22 +18,22 @@ export { describeSmtpHostFault } from "./smtp-socket.ts";
  * @returns the recipients that were refused although the message was accepted, or null.
  * @throws AppError with the server's own words; `outcome_unknown` if the message may have arrived.
  */
-export async function send(
+export async function sendToChannel(
   config: ChannelConfig,
-  message: Message,
+  message: ChannelMessage,
   targets: TargetPolicy,
-  attempt: Try = { arrived: () => undefined },
+  attempt: SendAttempt = { arrived: () => undefined },
 ): Promise<string | null> {
   if (config.kind === "email") return sendEmail(config, message, targets, attempt);
-  await tellByHttp(config, message, targets, attempt);
+  await sendByHttp(config, message, targets, attempt);
   return null;
 }
 
-function tellByHttp(
+function sendByHttp(
   config: Exclude<ChannelConfig, { kind: "email" }>,
-  message: Message,
+  message: ChannelMessage,
   targets: TargetPolicy,
-  attempt: Try,
+  attempt: SendAttempt,
 ): Promise<void> {
   switch (config.kind) {
     case "slack":

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { formatMessageHeadline, type Message } from "./message.ts";
+import { formatMessageHeadline, type ChannelMessage } from "./message.ts";
 import type { Severity } from "./names.ts";
 
-it.each<[Message["kind"], Severity[], string]>([
+it.each<[ChannelMessage["kind"], Severity[], string]>([
   ["raised", ["warning"], "A warning alert."],
   ["raised", ["critical"], "Critical: A critical alert."],
   ["raised", ["warning", "critical"], "Critical: A critical alert and 1 more"],

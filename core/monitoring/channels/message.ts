@@ -22,7 +22,7 @@ export type AlertText = {
 };
 
 /** A message for one channel. */
-export type Message = {
+export type ChannelMessage = {
   id: string;
   kind: "raised" | "repeated" | "resolved" | "test" | "snapshot" | "restore";
   alarms: readonly AlertText[];
@@ -33,7 +33,7 @@ export type Message = {
 };
 
 /** A single attempt to send a message. */
-export type Try = {
+export type SendAttempt = {
   /** Channels that send alerts one by one call this after each, so that a retry doesn't send it again. */
   arrived: (alert: AlertText) => void;
   /** Aborts a slow attempt. */
@@ -41,14 +41,14 @@ export type Try = {
 };
 
 /** Sends a message. If it throws, the message is sent again. */
-export type Channel<Config> = (
+export type ChannelSender<Config> = (
   config: Config & { caFile?: string | undefined },
-  message: Message,
+  message: ChannelMessage,
   targets: TargetPolicy,
-  attempt: Try,
+  attempt: SendAttempt,
 ) => Promise<void>;
 
-const kinds = {
+const headlinePrefixes = {
   raised: "",
   repeated: "Reminder: ",
   resolved: "Resolved: ",
@@ -57,7 +57,11 @@ const kinds = {
   restore: "",
 } as const;
 /** An alert can become critical with the same title, and would look like a duplicate. */
-const criticalKinds = { ...kinds, raised: "Critical: ", repeated: "Critical (reminder): " } as const;
+const criticalHeadlinePrefixes = {
+  ...headlinePrefixes,
+  raised: "Critical: ",
+  repeated: "Critical (reminder): ",
+} as const;
 const lineCharsMax = 1_000;
 
 /** "prod/dc1 has no leader and 29 more" */
@@ -70,11 +74,11 @@ export function formatAlertsTitle(alerts: readonly Pick<AlertText, "title">[]): 
 }
 
 /** The first line of a message in chat and mail: the title of its worst alert, and the number of the others. */
-export function formatMessageHeadline({ kind, alarms: alerts }: Message): string {
+export function formatMessageHeadline({ kind, alarms: alerts }: ChannelMessage): string {
   if (alerts.length === 0) return "Snapkeep";
   const isCritical = alerts.some(({ severity }) => severity === "critical");
-  return cut(
-    `${(isCritical ? criticalKinds : kinds)[kind]}${formatAlertsTitle(alerts.toSorted(compareBySeverity))}`,
+  return truncateMessageLine(
+    `${(isCritical ? criticalHeadlinePrefixes : headlinePrefixes)[kind]}${formatAlertsTitle(alerts.toSorted(compareBySeverity))}`,
   );
 }
 
@@ -84,7 +88,7 @@ export function formatMessageHeadline({ kind, alarms: alerts }: Message): string
  * @param measureBytes the size of a line.
  */
 export function formatMessageLines(
-  { alarms: alerts, link }: Message,
+  { alarms: alerts, link }: ChannelMessage,
   bytesMax = Number.POSITIVE_INFINITY,
   measureBytes = (line: string): number => Buffer.byteLength(line) + 1,
 ): string[] {
@@ -92,7 +96,7 @@ export function formatMessageLines(
     .toSorted(compareBySeverity)
     .map(({ title, detail }) => (alerts.length === 1 ? detail : `${title} ${detail}`.trim()))
     .filter((line) => line !== "")
-    .map((line) => cut(line));
+    .map((line) => truncateMessageLine(line));
   const formatMoreLine = (count: number) => `and ${count} more: ${link}`;
   const total = alertLines.reduce((sum, line) => sum + measureBytes(line), 0);
   if (total <= bytesMax) return alertLines;
@@ -107,15 +111,15 @@ export function formatMessageLines(
 }
 
 /** The section of the manual about the alert in the headline. */
-export const findManualLink = ({ alarms: alerts }: Message): string | undefined =>
+export const findManualLink = ({ alarms: alerts }: ChannelMessage): string | undefined =>
   alerts.toSorted(compareBySeverity)[0]?.manual;
 
 /** The last lines of a message in plain text. */
-export function formatLinkLines(message: Message): string[] {
+export function formatLinkLines(message: ChannelMessage): string[] {
   const manual = findManualLink(message);
   return manual === undefined ? [message.link] : [message.link, `Docs: ${manual}`];
 }
 
 /** The cut can fall between the two halves of a surrogate pair. */
-export const cut = (line: string, charsMax = lineCharsMax): string =>
+export const truncateMessageLine = (line: string, charsMax = lineCharsMax): string =>
   line.length <= charsMax ? line : `${line.slice(0, charsMax - 1).replace(/\p{Cs}$/u, "")}…`;

@@ -18,7 +18,7 @@ export type Severity = (typeof severities)[number];
 export const compareBySeverity = (first: { severity: Severity }, other: { severity: Severity }): number =>
   severities.indexOf(other.severity) - severities.indexOf(first.severity);
 /** Every severity is worse than none. */
-export const isWorse = (severity: Severity, other: Severity | null): boolean =>
+export const isMoreSevere = (severity: Severity, other: Severity | null): boolean =>
   other === null || severities.indexOf(severity) > severities.indexOf(other);
 export const findWorstSeverity = (candidates: readonly (Severity | null | undefined)[]): Severity | null =>
   severities.findLast((severity) => candidates.includes(severity)) ?? null;
@@ -36,7 +36,7 @@ export const channelFields = {
 } as const satisfies Record<ChannelKind, readonly string[]>;
 
 /** Settings that are encrypted and never shown again. The URL of an incoming webhook or topic is enough to use it. */
-export const secretFields = {
+export const channelSecretFields = {
   email: ["password"],
   slack: ["url"],
   teams: ["url"],

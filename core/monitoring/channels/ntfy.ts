@@ -1,5 +1,5 @@
 import { unescape as decoded } from "node:querystring";
-import { type Channel, findManualLink, formatMessageHeadline, formatMessageLines } from "./message.ts";
+import { type ChannelSender, findManualLink, formatMessageHeadline, formatMessageLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 const priorities = { critical: 5, warning: 4, notice: 3 } as const;
@@ -9,7 +9,7 @@ const messageBytesMax = 2_800;
 /**
  * Sends JSON to the server's root, because headers can't contain every character. `url` is the address of the topic.
  */
-export const sendToNtfy: Channel<{ url: string; token?: string | undefined }> = (
+export const sendToNtfy: ChannelSender<{ url: string; token?: string | undefined }> = (
   { url, token, caFile },
   message,
   targets,

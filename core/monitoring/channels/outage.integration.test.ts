@@ -3,11 +3,11 @@ import type { AddressInfo } from "node:net";
 import { afterEach, expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "./contract.ts";
-import { type Message, send } from "./index.ts";
+import { type ChannelMessage, sendToChannel } from "./index.ts";
 
 const link = "https://snapkeep.test/alerts";
 /** Half of the names consist of three-byte characters. */
-const outage = (count: number): Message => ({
+const outage = (count: number): ChannelMessage => ({
   id: "nd-1",
   kind: "raised",
   link,
@@ -58,7 +58,8 @@ it.each(["ntfy", "teams", "slack"] as const)(
   async (kind) => {
     const { taken, url } = await serverWith(limits[kind]);
     const config: ChannelConfig = channelConfig.parse({ kind, url });
-    for (const count of [30, 300, 3_000]) await send(config, outage(count), createTargetPolicy(true));
+    for (const count of [30, 300, 3_000])
+      await sendToChannel(config, outage(count), createTargetPolicy(true));
     expect(taken).toHaveLength(3);
     const largest = taken[2] ?? "";
     expect(largest).toMatch(/dc2999 in .* and 2999 more/);
@@ -73,7 +74,7 @@ it("ntfy shows an alert without details, and not its own word for an empty messa
   const { taken, url } = await serverWith(limits.ntfy);
   const message = outage(1);
   const alerts = message.alarms.map((alert) => ({ ...alert, detail: "" }));
-  await send(
+  await sendToChannel(
     channelConfig.parse({ kind: "ntfy", url }),
     { ...message, alarms: alerts },
     createTargetPolicy(true),
@@ -89,7 +90,7 @@ it("PagerDuty gets the rest of a large outage with the next try, and nothing twi
   let message = outage(150);
   const arrived = new Set<string>();
   const sendRest = () =>
-    send(config, message, createTargetPolicy(true), { arrived: ({ key }) => arrived.add(key) });
+    sendToChannel(config, message, createTargetPolicy(true), { arrived: ({ key }) => arrived.add(key) });
   await expect(sendRest()).rejects.toThrow(/413: Too many events/);
   message = { ...message, alarms: message.alarms.filter(({ key }) => !arrived.has(key)) };
   count = 0;

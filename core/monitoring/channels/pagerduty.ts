@@ -1,4 +1,4 @@
-import { type Channel, cut } from "./message.ts";
+import { type ChannelSender, truncateMessageLine } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 const summaryMax = 1_024;
@@ -7,7 +7,7 @@ const summaryMax = 1_024;
  * Events API v2: one incident per alert. The same key opens, updates and closes it. PagerDuty accepts about a hundred
  * events per minute, so the rest of a large outage follows in the next attempt.
  */
-export const sendToPagerDuty: Channel<{ url: string; routingKey: string }> = async (
+export const sendToPagerDuty: ChannelSender<{ url: string; routingKey: string }> = async (
   { url, routingKey, caFile },
   { kind, alarms: alerts, link },
   targets,
@@ -25,7 +25,7 @@ export const sendToPagerDuty: Channel<{ url: string; routingKey: string }> = asy
       client_url: alert.link ?? link,
       ...(manual === undefined ? {} : { links: [{ href: manual, text: "Docs" }] }),
       payload: {
-        summary: cut(title, summaryMax),
+        summary: truncateMessageLine(title, summaryMax),
         source: key,
         severity: severity === "notice" ? "info" : severity,
         timestamp: since,

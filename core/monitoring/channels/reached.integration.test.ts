@@ -17,10 +17,10 @@ import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { type ChannelConfig, channelConfig } from "./contract.ts";
-import { type Message, send } from "./index.ts";
+import { type ChannelMessage, sendToChannel } from "./index.ts";
 
 const open = createTargetPolicy(true);
-const message: Message = {
+const message: ChannelMessage = {
   id: "nd-1",
   kind: "raised",
   link: "https://snapkeep.test/alerts",
@@ -69,7 +69,7 @@ const configs = (origin: string): ChannelConfig[] => {
   ].map((config) => channelConfig.parse(config));
 };
 const said = (config: ChannelConfig, targets = open): Promise<string> =>
-  send(config, message, targets).then(
+  sendToChannel(config, message, targets).then(
     () => "sent",
     (error: AppError) => formatFullMessage(error),
   );
@@ -170,10 +170,10 @@ describe("email", () => {
           : done(),
     });
     const password = { username: "snapkeep", password: "S3CRET-word" };
-    expect(await send(to(port, password), message, open)).toMatch(
+    expect(await sendToChannel(to(port, password), message, open)).toMatch(
       /refused gone@example\.com\..*550 No such user for \[redacted\]\.$/,
     );
-    const nobody = send(to(port, { to: "gone@example.com" }), message, open);
+    const nobody = sendToChannel(to(port, { to: "gone@example.com" }), message, open);
     await expect(nobody).rejects.toThrow(/did not accept the email: .*550 No such user/);
   });
 
@@ -192,7 +192,7 @@ describe("email", () => {
         done();
       },
     });
-    await send(to(port, { from }), message, open);
+    await sendToChannel(to(port, { from }), message, open);
     expect(greetings).toEqual([greeting]);
   });
 
@@ -246,8 +246,8 @@ describe("email", () => {
         });
       },
     });
-    await expect(send(to(port), message, open)).rejects.toThrow(/451 Try again/);
-    await send(to(port), message, open);
+    await expect(sendToChannel(to(port), message, open)).rejects.toThrow(/451 Try again/);
+    await sendToChannel(to(port), message, open);
     expect(ids).toEqual(["<nd-1@example.com>", "<nd-1@example.com>"]);
   });
 });

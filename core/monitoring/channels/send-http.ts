@@ -19,7 +19,7 @@ const timeoutMs = 10_000;
 /** Enough for a complete address in the response. A truncated one would not be recognized and redacted. */
 const readCharsMax = 16_384;
 
-type Outgoing = {
+type OutgoingRequest = {
   method?: "GET" | "POST";
   headers?: Record<string, string>;
   body?: string;
@@ -39,7 +39,7 @@ type Outgoing = {
  */
 export async function sendHttp(
   url: string,
-  { method = "POST", headers = {}, body, caFile, secrets = [], isRefusal = () => false }: Outgoing,
+  { method = "POST", headers = {}, body, caFile, secrets = [], isRefusal = () => false }: OutgoingRequest,
   targets: TargetPolicy,
   waitMs = timeoutMs,
 ): Promise<void> {
@@ -70,7 +70,7 @@ export async function sendHttp(
     if (isAppError(error)) throw error;
     noteOtherCa(error, ca);
     const why = explainConnectionFault(error);
-    const code = isNeverConnected(error) || isTls(error) ? "conflict" : "outcome_unknown";
+    const code = isNeverConnected(error) || isTlsFault(error) ? "conflict" : "outcome_unknown";
     const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${formatProxyHint(targets.proxies, url, error)}`;
     const said = why === null ? describeNetworkFault(error) : "";
     throw createForeignError({ code, userMessage }, { said, secrets: hidden, cause: error });
@@ -79,7 +79,7 @@ export async function sendHttp(
   }
 }
 
-type Extra = Pick<Outgoing, "headers" | "caFile" | "secrets" | "isRefusal">;
+type Extra = Pick<OutgoingRequest, "headers" | "caFile" | "secrets" | "isRefusal">;
 
 export const postJson = (
   url: string,
@@ -107,4 +107,4 @@ const createSendError = (host: string, why: string): AppError =>
   new AppError({ code: "conflict", userMessage: `Can't send to ${host}: ${why}.` });
 
 /** Nothing is sent before the certificate is checked. */
-const isTls = (cause: unknown): boolean => diagnoseTlsFault(findInnermostFault(cause)) !== null;
+const isTlsFault = (cause: unknown): boolean => diagnoseTlsFault(findInnermostFault(cause)) !== null;

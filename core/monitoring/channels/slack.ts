@@ -1,4 +1,4 @@
-import { type Channel, formatLinkLines, formatMessageHeadline, formatMessageLines } from "./message.ts";
+import { type ChannelSender, formatLinkLines, formatMessageHeadline, formatMessageLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 /**
@@ -8,7 +8,7 @@ import { postJson } from "./send-http.ts";
 const textBytesMax = 36_000;
 
 /** An incoming webhook. `&`, `<` and `>` are escaped, and Markdown is turned off. */
-export const sendToSlack: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
+export const sendToSlack: ChannelSender<{ url: string }> = ({ url, caFile }, message, targets) => {
   const below = formatMessageLines(
     message,
     textBytesMax,

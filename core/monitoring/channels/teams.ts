@@ -1,11 +1,11 @@
-import { type Channel, findManualLink, formatMessageHeadline, formatMessageLines } from "./message.ts";
+import { type ChannelSender, findManualLink, formatMessageHeadline, formatMessageLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 /** Teams rejects messages of more than 28 KB, and counts two bytes per character if it reads them as UTF-16. */
 const linesBytesMax = 11_000;
 
 /** For a workflow that posts the message as an adaptive card. Its text runs don't support Markdown. */
-export const sendToTeams: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
+export const sendToTeams: ChannelSender<{ url: string }> = ({ url, caFile }, message, targets) => {
   const createTextBlock = (text: string, weight: "Bolder" | "Default") => ({
     type: "RichTextBlock",
     inlines: [{ type: "TextRun", text, weight }],

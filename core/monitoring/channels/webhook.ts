@@ -1,12 +1,12 @@
 import { Webhook } from "standardwebhooks";
-import type { Channel } from "./message.ts";
+import type { ChannelSender } from "./message.ts";
 import { sendHttp } from "./send-http.ts";
 
 /**
  * For all other programs: JSON with a signature according to Standard Webhooks, so that the receiver can verify the
  * sender.
  */
-export const sendToWebhook: Channel<{ url: string; secret: string }> = (
+export const sendToWebhook: ChannelSender<{ url: string; secret: string }> = (
   { url, secret, caFile },
   message,
   targets,

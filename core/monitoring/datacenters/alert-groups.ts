@@ -7,16 +7,16 @@ import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "./contract.ts";
 import { joinSentences } from "./phrase.ts";
-import type { Situation } from "./situation.ts";
-import { describeRejectedToken, replaceToken } from "./token-words.ts";
-import { checkCluster } from "./verdict.ts";
+import type { DatacenterSituation } from "./situation.ts";
+import { describeRejectedToken, replaceTokenAction } from "./token-words.ts";
+import { checkClusterAction } from "./verdict.ts";
 
-type ConnectionState = Pick<Situation, "health" | "denial">;
-type Words = Pick<AlertGroup, "title" | "detail" | "action">;
+type ConnectionState = Pick<DatacenterSituation, "health" | "denial">;
+type GroupText = Pick<AlertGroup, "title" | "detail" | "action">;
 type Members = readonly [AlertView, ...AlertView[]];
 
 /** The title for several datacenters. Any other condition needs a decision for each datacenter, so it isn't grouped. */
-const titles: Partial<Record<ConditionName, (subject: string) => string>> = {
+const groupTitles: Partial<Record<ConditionName, (subject: string) => string>> = {
   unreachable: (subject) => `${subject} are unreachable.`,
   address: (subject) => `An address leads to other servers for ${subject}.`,
   "no-snapshot": (subject) => `${subject} have no good snapshot.`,
@@ -31,7 +31,7 @@ const titles: Partial<Record<ConditionName, (subject: string) => string>> = {
   locks: (subject) => `Object Lock can't be extended for copies of ${subject}.`,
 };
 /** What follows from an outage or a rejected token. */
-const consequences: Partial<Record<ConditionName, string>> = {
+const consequenceTexts: Partial<Record<ConditionName, string>> = {
   failing: "Snapshots are failing.",
   overdue: "Snapshots are overdue.",
   "no-snapshot": "",
@@ -44,7 +44,7 @@ const pageLabels: Partial<Record<ConditionName, string>> = {
   loss: "Show what is missing",
 };
 /** The order among groups of one severity. All others follow. */
-const urgent: readonly ConditionName[] = [
+const urgentConditions: readonly ConditionName[] = [
   "removal",
   "loss",
   "no-leader",
@@ -54,13 +54,13 @@ const urgent: readonly ConditionName[] = [
   "repairs",
 ];
 const rankByUrgency = ({ condition }: AlertView): number =>
-  urgent.includes(condition) ? urgent.indexOf(condition) : urgent.length;
+  urgentConditions.includes(condition) ? urgentConditions.indexOf(condition) : urgentConditions.length;
 
 const isOutage = ({ condition }: AlertView) => condition === "unreachable" || condition === "no-leader";
-const isConsequence = ({ condition }: AlertView) => condition in consequences;
+const isConsequence = ({ condition }: AlertView) => condition in consequenceTexts;
 
 function toOwnCauseKey({ id, condition, clusterId, datacenter, detail }: AlertView): string {
-  if (datacenter === null || !(condition in titles)) return id;
+  if (datacenter === null || !(condition in groupTitles)) return id;
   // A destination serves several clusters, and gives all of them the same error.
   const isOfDestination = (condition === "copies" || condition === "locks") && detail !== "";
   return `${condition} ${isOfDestination ? detail : clusterId}`;
@@ -126,21 +126,21 @@ function listUniqueDatacenters(
   return [...new Map(datacenters.map((dc) => [toScopeKey(dc), dc])).values()];
 }
 
-const describeTokenDenial = (alert: AlertView, denial: string): Words => ({
+const describeTokenDenial = (alert: AlertView, denial: string): GroupText => ({
   title: `${describeRejectedToken(alert)}.`,
   detail: ensureFullStop(denial),
-  action: replaceToken,
+  action: replaceTokenAction,
 });
 
 function describeAlertGroup(
   members: Members,
   datacenters: AlertGroup["datacenters"],
   sizes: ReadonlyMap<string, number>,
-): Words {
+): GroupText {
   const [{ condition, clusterId, clusterName, title, action }] = members;
   const causes = members.filter((alert) => alert.condition === condition);
   const effects = members.map((alert) =>
-    alert.condition === condition ? "" : (consequences[alert.condition] ?? ""),
+    alert.condition === condition ? "" : (consequenceTexts[alert.condition] ?? ""),
   );
   const detail = joinSentences(findSharedDetail(causes), ...new Set(effects));
   const [dc] = datacenters;
@@ -157,9 +157,9 @@ function describeAlertGroup(
     action?.kind === "link" &&
     causes.every((alert) => alert.action?.kind === "link" && alert.action.href === action.href);
   return {
-    title: isWhole ? `Cluster ${clusterName} is unreachable.` : (titles[condition]?.(subject) ?? title),
+    title: isWhole ? `Cluster ${clusterName} is unreachable.` : (groupTitles[condition]?.(subject) ?? title),
     detail,
-    action: isWhole ? checkCluster : isShared ? action : null,
+    action: isWhole ? checkClusterAction : isShared ? action : null,
   };
 }
 

@@ -2,13 +2,13 @@ import { formatLossCounts, type PathChange } from "#core/inspect/changes/contrac
 import type { Unusual } from "#core/inspect/changes/index.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { Phrase, TimelineRow } from "./contract.ts";
-import { say, toNamePhrase } from "./phrase.ts";
+import { buildPhrase, toNamePhrase } from "./phrase.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
 
 /** The snapshot that first shows a change, and the one before it. */
-type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
+type SnapshotPair = { id: string; takenAt: string; beforeId: string | null; href: string | null };
 /** A phrase that says where keys have changed, and the folders and keys that it names. */
-type Location = { phrase: Phrase; keyPaths: readonly PathChange[] };
+type ChangeLocation = { phrase: Phrase; keyPaths: readonly PathChange[] };
 
 const namedMax = 3;
 
@@ -19,25 +19,25 @@ function findInnermostFolder(names: readonly string[]): string {
   return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
 }
 
-function locate(preposition: string, keyPaths: readonly PathChange[]): Location {
+function describeChangeLocation(preposition: string, keyPaths: readonly PathChange[]): ChangeLocation {
   // A summary lists the keys of a small folder one by one.
   const folder = keyPaths.length > 2 ? findInnermostFolder(keyPaths.map(({ text }) => text)) : "";
-  if (folder !== "") return { phrase: say(` ${preposition} `, toNamePhrase(folder)), keyPaths };
+  if (folder !== "") return { phrase: buildPhrase(` ${preposition} `, toNamePhrase(folder)), keyPaths };
   if (keyPaths.length === 0 || keyPaths.some(({ text }) => text === "")) return { phrase: [], keyPaths: [] };
   const shownPaths = keyPaths.slice(0, namedMax);
   const names = shownPaths.flatMap(({ text }, at) =>
-    at === 0 ? toNamePhrase(text) : say(", ", toNamePhrase(text)),
+    at === 0 ? toNamePhrase(text) : buildPhrase(", ", toNamePhrase(text)),
   );
   const more = keyPaths.length > namedMax ? ` and ${keyPaths.length - namedMax} more` : "";
   const joint = keyPaths.every(({ isFolder }) => isFolder) ? ` ${preposition} ` : ": ";
-  return { phrase: say(joint, names, more), keyPaths: shownPaths };
+  return { phrase: buildPhrase(joint, names, more), keyPaths: shownPaths };
 }
 
 /**
  * Picking a row preselects only what the row names, because other teams write in the same hour. For that reason, a single
  * key beside whole folders isn't preselected either.
  */
-function toPreselection({ keyPaths }: Location, { kinds }: Unusual): string {
+function toPreselection({ keyPaths }: ChangeLocation, { kinds }: Unusual): string {
   const folders = keyPaths.filter(({ isFolder }) => isFolder);
   return toWithin(
     folders.length > 0 ? folders : keyPaths,
@@ -49,12 +49,12 @@ function toPreselection({ keyPaths }: Location, { kinds }: Unusual): string {
 export function buildChangeRow(
   kind: "removed" | "added" | "changed",
   change: Unusual,
-  between: Between,
+  between: SnapshotPair,
   verb: string = kind === "removed" ? "deleted" : kind,
 ): TimelineRow {
   const keys = change.kinds.filter((counts) => counts.kind === "kv");
   const others = formatLossCounts(change.kinds.filter((counts) => counts.kind !== "kv"));
-  const location = locate(kind === "removed" ? "from" : "in", change.keyPaths);
+  const location = describeChangeLocation(kind === "removed" ? "from" : "in", change.keyPaths);
   return createTimelineRow({
     id: `${kind}:${between.id}`,
     kind,
@@ -64,8 +64,8 @@ export function buildChangeRow(
     href: between.href,
     title:
       keys.length === 0
-        ? say(`${others} ${verb}`)
-        : say(`${formatLossCounts(keys)} ${verb}`, location.phrase),
+        ? buildPhrase(`${others} ${verb}`)
+        : buildPhrase(`${formatLossCounts(keys)} ${verb}`, location.phrase),
     detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
     focus: { changedIn: between.id, within: toPreselection(location, change) },
   });

@@ -1,30 +1,30 @@
 import { z } from "zod";
 import { snapshotRow } from "#core/backup/snapshots/contract.ts";
-import { fact } from "#core/monitoring/protection/contract.ts";
+import { safeguard } from "#core/monitoring/protection/contract.ts";
 import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
 import { snapshotChoice } from "#core/restore/full/contract.ts";
-import { offerKinds, tones } from "./names.ts";
-import { datacenterAction, verdict } from "./verdict-contract.ts";
+import { offerKinds, statusTones } from "./names.ts";
+import { datacenterAction, datacenterStatusView } from "./verdict-contract.ts";
 import { week } from "./week-contract.ts";
 
-export type { Fact } from "#core/monitoring/protection/contract.ts";
+export type { Safeguard } from "#core/monitoring/protection/contract.ts";
 export * from "./fleet-contract.ts";
 export * from "./names.ts";
 export * from "./timeline-contract.ts";
 export * from "./verdict-contract.ts";
 export * from "./week-contract.ts";
 
-export const datacenterRow = z.object({
+export const datacenterStatusRow = z.object({
   clusterId: z.string(),
   clusterName: z.string(),
   datacenter: z.string(),
-  verdict,
-  facts: z.array(fact),
+  verdict: datacenterStatusView,
+  facts: z.array(safeguard),
   health: datacenterHealth,
   /** Skips a snapshot that Snapkeep took for a loss and that lacks its records. */
   lastGood: snapshotRow.pick({ id: true, takenAt: true, archiveBytes: true }).nullable(),
 });
-export type DatacenterRow = z.infer<typeof datacenterRow>;
+export type DatacenterStatusRow = z.infer<typeof datacenterStatusRow>;
 
 /** A server of a datacenter without a leader. */
 export const serverState = serverAnswer.extend({
@@ -46,8 +46,8 @@ export const outageStep = z.object({
 export type OutageStep = z.infer<typeof outageStep>;
 
 /** The first row of the timeline. */
-export const liveState = z.object({
-  tone: z.enum(tones),
+export const timelineLiveState = z.object({
+  tone: z.enum(statusTones),
   /** "Nothing missing", "30 keys are missing", "Not checked", "1 of 3 servers is responding". */
   title: z.string(),
   /** What was deleted, why it wasn't checked, or how many servers a quorum needs. Otherwise empty. */
@@ -61,10 +61,10 @@ export const liveState = z.object({
   /** Only without a leader, after `datacenters.check`. */
   servers: z.array(serverState),
 });
-export type LiveState = z.infer<typeof liveState>;
+export type TimelineLiveState = z.infer<typeof timelineLiveState>;
 
 /** What shows that a datacenter went back behind a snapshot. */
-export const proof = z.object({
+export const wentBackProof = z.object({
   snapshotId: z.string(),
   raftIndex: z.number(),
   /** The time of the later snapshot, or of the health check. */
@@ -80,28 +80,28 @@ export const proof = z.object({
   /** If going back has lost the writes of several snapshots, each of the older ones names the newest. */
   newestSnapshotId: z.string().optional(),
 });
-export type Proof = z.infer<typeof proof>;
+export type WentBackProof = z.infer<typeof wentBackProof>;
 
 /** A snapshot with writes that the datacenter may have lost. */
 const outageOffer = z.object({
   kind: z.enum(offerKinds),
   snapshotId: z.string(),
   takenAt: z.string(),
-  proof: proof.optional(),
+  proof: wentBackProof.optional(),
 });
 export type OutageOffer = z.infer<typeof outageOffer>;
 
 /** A stale snapshot whose raft index is higher than that of the last good one before its outage. */
-const newerStale = z.object({
+const newerStaleSnapshot = z.object({
   id: z.string(),
   takenAt: z.string(),
   /** false: it is depleted, so Snapkeep doesn't preselect it. */
   isComplete: z.boolean(),
 });
-export type NewerStale = z.infer<typeof newerStale>;
+export type NewerStaleSnapshot = z.infer<typeof newerStaleSnapshot>;
 
-export const datacenterPage = datacenterRow.extend({
-  now: liveState,
+export const datacenterPage = datacenterStatusRow.extend({
+  now: timelineLiveState,
   /** Only without a leader, or if no server responds. */
   steps: z.array(outageStep),
   /** During a loss, the snapshot for its partial restore. Otherwise, the pick of `toRestore`, or else the latest. */
@@ -109,7 +109,7 @@ export const datacenterPage = datacenterRow.extend({
   /** The snapshot for a full restore. null: there is no good one. */
   toRestore: snapshotChoice.nullable(),
   /** For a restore onto new servers. */
-  newerStale: newerStale.nullable(),
+  newerStale: newerStaleSnapshot.nullable(),
   /** Until the snapshot is restored or dismissed, for up to three days. Of several, this is the latest snapshot. */
   offer: outageOffer.nullable(),
 });

@@ -1,16 +1,16 @@
 import { z } from "zod";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
-import { fact } from "#core/monitoring/protection/contract.ts";
+import { safeguard } from "#core/monitoring/protection/contract.ts";
 import { unreachedCluster } from "#core/platform/clusters/contract.ts";
-import { tones } from "./names.ts";
-import { verdict } from "./verdict-contract.ts";
+import { statusTones } from "./names.ts";
+import { datacenterStatusView } from "./verdict-contract.ts";
 
 const datacenterRef = z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string() });
 const alert = alertList.shape.alarms.element;
 
 /** Only what a table shows, because a fleet can have hundreds. The datacenter's own endpoint has the rest. */
 const fleetRow = datacenterRef.extend({
-  verdict: verdict.pick({
+  verdict: datacenterStatusView.pick({
     kind: true,
     tone: true,
     isInTrouble: true,
@@ -18,7 +18,7 @@ const fleetRow = datacenterRef.extend({
     headline: true,
     headlineParts: true,
   }),
-  facts: z.array(fact.pick({ name: true, state: true, title: true, short: true, at: true })),
+  facts: z.array(safeguard.pick({ name: true, state: true, title: true, short: true, at: true })),
   /** When a snapshot last succeeded, as in the list of alerts and the metrics. That can be a safety snapshot. */
   lastGoodAt: z.string().nullable(),
   /** The time of the snapshot that Snapkeep suggests for a restore. */
@@ -38,12 +38,12 @@ const alertGroup = alert
 export type AlertGroup = z.infer<typeof alertGroup>;
 
 /** `limit`: only the worst datacenters, and no `groups`. The summary and the counts are still of all. */
-export const verdictListInput = z.object({ limit: z.coerce.number().int().min(1).optional() });
-export const verdictList = z.object({
+export const fleetOverviewInput = z.object({ limit: z.coerce.number().int().min(1).optional() });
+export const fleetOverview = z.object({
   /** For all datacenters together. */
-  summary: verdict.pick({ tone: true, headline: true, sentence: true }),
+  summary: datacenterStatusView.pick({ tone: true, headline: true, sentence: true }),
   /** How many datacenters have a status of each tone. `bad` ones are in trouble. */
-  counts: z.record(z.enum(tones), z.number()),
+  counts: z.record(z.enum(statusTones), z.number()),
   /** Worst first. */
   datacenters: z.array(fleetRow),
   unreached: z.array(unreachedCluster),
@@ -53,4 +53,4 @@ export const verdictList = z.object({
   openGroups: z.number(),
   silencedAlerts: z.number(),
 });
-export type VerdictList = z.infer<typeof verdictList>;
+export type FleetOverviewData = z.infer<typeof fleetOverview>;

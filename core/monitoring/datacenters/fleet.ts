@@ -4,7 +4,7 @@ import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import { groupAlerts } from "./alert-groups.ts";
-import type { FleetRow, VerdictList } from "./contract.ts";
+import type { FleetRow, FleetOverviewData } from "./contract.ts";
 import type { FullSituation } from "./situations.ts";
 import { compareByStatus, countTones, summarizeFleet } from "./summary.ts";
 import { judgeDatacenterStatus } from "./verdict.ts";
@@ -35,7 +35,7 @@ const countMissingSafeguards = ({ facts }: FleetRow): number =>
   facts.filter(({ state }) => state === "gap").length;
 
 /** Saved alerts follow a snapshot or restore with a delay, in which they would contradict the row of their datacenter. */
-function isOutdated({ condition }: AlertView, situation: FullSituation | undefined): boolean {
+function isAlertOutdated({ condition }: AlertView, situation: FullSituation | undefined): boolean {
   if (!situation?.lastGood) return false;
   if (condition === "loss" || condition === "removal")
     return situation.live.large === null && situation.live.losses.length === 0;
@@ -51,7 +51,7 @@ function isOutdated({ condition }: AlertView, situation: FullSituation | undefin
 export function buildFleetOverview(
   { situations, unreached, alerts, sizes }: Fleet,
   limit?: number,
-): VerdictList {
+): FleetOverviewData {
   const rows = situations
     .map(toFleetRow)
     .sort(
@@ -62,7 +62,7 @@ export function buildFleetOverview(
   const unsilencedAlerts = alerts.filter(({ silence }) => silence === null);
   const situationsByKey = new Map(situations.map((situation) => [toScopeKey(situation.health), situation]));
   const current = unsilencedAlerts.filter(
-    (alert) => !isOutdated(alert, situationsByKey.get(toScopeKey(alert))),
+    (alert) => !isAlertOutdated(alert, situationsByKey.get(toScopeKey(alert))),
   );
   const groups = groupAlerts(current, situations, sizes);
   return {

@@ -2,34 +2,34 @@ import { formatUtcShort, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { TimeZoneConverter } from "#core/kernel/zone.ts";
 import type { TimelineRow } from "./contract.ts";
-import { say } from "./phrase.ts";
+import { buildPhrase } from "./phrase.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
 
 /** Which rows a request is for: those from `fromMs` up to, but without, `untilMs`. */
-export type Position = { fromMs: number; untilMs: number | null; isUnfolded: boolean };
+export type TimelinePosition = { fromMs: number; untilMs: number | null; isUnfolded: boolean };
 
-export const toCursor = ({ fromMs, untilMs, isUnfolded }: Position): string =>
+export const encodeTimelineCursor = ({ fromMs, untilMs, isUnfolded }: TimelinePosition): string =>
   Buffer.from(`${fromMs} ${untilMs} ${Number(isUnfolded)}`).toString("base64url");
 
 /** @returns null if the cursor is missing or invalid. */
-export function readCursor(text: string | undefined): Position | null {
+export function parseTimelineCursor(text: string | undefined): TimelinePosition | null {
   const match = /^(\d{1,14}) (\d{1,14}) ([01])$/.exec(Buffer.from(text ?? "", "base64url").toString());
   return match && { fromMs: Number(match[1]), untilMs: Number(match[2]), isUnfolded: match[3] === "1" };
 }
 
 /** A row, and the time of the oldest entry that it stands for. */
-export type Folded = { row: TimelineRow; oldestMs: number };
+export type FoldedTimelineRow = { row: TimelineRow; oldestMs: number };
 
 /**
  * Folds consecutive routine snapshots of one day into one row. The same goes for failures with the same text.
  * @param rows newest first
  */
-export function fold(
+export function foldRoutineRows(
   rows: readonly TimelineRow[],
   isRoutine: (timelineRow: TimelineRow) => boolean,
   nowMs: number,
   zone: TimeZoneConverter,
-): Folded[] {
+): FoldedTimelineRow[] {
   const toGroupKey = (timelineRow: TimelineRow): string | null =>
     isRoutine(timelineRow)
       ? JSON.stringify([
@@ -54,8 +54,12 @@ export function fold(
       const detail = `${run.length} attempts since ${formatUtcShort(oldest.at, nowMs)}. ${newest.detail}`;
       return { row: { ...newest, detail }, oldestMs };
     }
-    const title = say(`${pluralize(run.length, "snapshot")} with no unusual changes`);
-    const cursor = toCursor({ fromMs: oldestMs, untilMs: Date.parse(newest.at) + 1, isUnfolded: true });
+    const title = buildPhrase(`${pluralize(run.length, "snapshot")} with no unusual changes`);
+    const cursor = encodeTimelineCursor({
+      fromMs: oldestMs,
+      untilMs: Date.parse(newest.at) + 1,
+      isUnfolded: true,
+    });
     // The row's ID comes from its oldest snapshot, so that an unfolded row stays open when a new snapshot joins it.
     return {
       row: createTimelineRow({
@@ -72,7 +76,7 @@ export function fold(
 }
 
 /** The first `limit` rows, and all further ones with the time of the last, because a cursor is only a time. */
-export function takeFirstRows(foldedRows: readonly Folded[], limit: number): Folded[] {
+export function takeFirstRows(foldedRows: readonly FoldedTimelineRow[], limit: number): FoldedTimelineRow[] {
   let end = Math.min(limit, foldedRows.length);
   while (
     end < foldedRows.length &&

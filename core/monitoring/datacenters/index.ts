@@ -1,9 +1,9 @@
-export { findLastGood } from "./last-good.ts";
+export { findLastGoodSnapshot } from "./last-good.ts";
 export { createDatacenterOperations } from "./operations.ts";
-export { withOutageHolds } from "./outages/offers.ts";
-export { createOutages } from "./outages/service.ts";
+export { addOutageHolds } from "./outages/offers.ts";
+export { createOutageService } from "./outages/service.ts";
 export { createOutageStore } from "./outages/store.ts";
-export { joinSentences, say, toNamePhrase, withoutStop } from "./phrase.ts";
+export { joinSentences, buildPhrase, toNamePhrase, stripFullStop } from "./phrase.ts";
 export { stripFolderPrefix } from "./pick-groups.ts";
 export { createDatacenterService } from "./service.ts";
 export { createDatacenterStore } from "./store.ts";

@@ -3,7 +3,7 @@ import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import type { KeyHistory } from "#core/inspect/contents/contract.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
-import type { Presence } from "./key-presence.ts";
+import type { KeyPresence } from "./key-presence.ts";
 import { joinSentences } from "./phrase.ts";
 
 export function describeHistoryLimits(history: KeyHistory, nowMs: number): string {
@@ -24,7 +24,7 @@ export function describeHistoryLimits(history: KeyHistory, nowMs: number): strin
 }
 
 /** If keys are missing, their sentence already says "at least". */
-export function describePresenceLimit(presence: Presence | null): string {
+export function describePresenceLimit(presence: KeyPresence | null): string {
   if (presence === null || presence.missing > 0 || [0, presence.keys].includes(presence.present)) return "";
   return `Only ${formatCount(presence.present)} of its ${pluralize(presence.keys, "key")} were checked.`;
 }

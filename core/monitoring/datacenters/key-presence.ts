@@ -4,14 +4,14 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 const lookedUpMax = 20_000;
 
 /** A snapshot's keys with a name or prefix, and how many of them the deletion check found or missed. */
-export type Presence = { isKey: boolean; keys: number; present: number; missing: number };
+export type KeyPresence = { isKey: boolean; keys: number; present: number; missing: number };
 
 /** @param hasKey whether a key exists now; null: unknown */
 export async function readKeyPresence(
   index: ContentsIndex,
   name: string,
   hasKey: (key: Uint8Array) => boolean | null,
-): Promise<Presence> {
+): Promise<KeyPresence> {
   const prefix = Buffer.from(name);
   if (!name.endsWith("/") && (await index.kv.find(name)) !== null) {
     const exists = hasKey(prefix);
@@ -31,5 +31,5 @@ export async function readKeyPresence(
 }
 
 /** Whether any of them exists now. null: unknown. */
-export const isAnyKeyPresent = ({ keys, present, missing }: Presence): boolean | null =>
+export const isAnyKeyPresent = ({ keys, present, missing }: KeyPresence): boolean | null =>
   present > 0 ? true : missing === keys ? false : null;

@@ -6,10 +6,10 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { formatUtcShort, formatUtcTime } from "#core/kernel/time-words.ts";
 import { formatByteSize, formatCount, pluralize } from "#core/kernel/words.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
-import type { KeyVersions, Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
+import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "./contract.ts";
 import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./key-limits.ts";
-import { isAnyKeyPresent, type Presence, readKeyPresence } from "./key-presence.ts";
-import { joinSentences, say, saySentences, toNamePhrase, toPlainText } from "./phrase.ts";
+import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
+import { joinSentences, buildPhrase, joinSentencePhrases, toNamePhrase, toPlainText } from "./phrase.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
 
 type Deps = {
@@ -52,20 +52,26 @@ function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Ti
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
     ...(before !== null && { focus: { changedIn: step.snapshotId, within: toPreselection(history) } }),
-    title: say(`${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`),
+    title: buildPhrase(
+      `${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`,
+    ),
     detail: details.join(", "),
     href: `/snapshots/${shownId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
   });
 }
 
-function describeCurrentPresence(name: Phrase, presence: Presence | null, existsNow: boolean | null): Phrase {
-  if (existsNow === null) return say("Snapkeep doesn't know whether ", name, " exists now.");
+function describeCurrentPresence(
+  name: Phrase,
+  presence: KeyPresence | null,
+  existsNow: boolean | null,
+): Phrase {
+  if (existsNow === null) return buildPhrase("Snapkeep doesn't know whether ", name, " exists now.");
   if (presence === null || presence.isKey)
-    return say(name, ` ${existsNow ? "exists" : "doesn't exist"} now.`);
+    return buildPhrase(name, ` ${existsNow ? "exists" : "doesn't exist"} now.`);
   const { keys, present, missing } = presence;
-  if (missing === 0) return say(name, " exists now.");
+  if (missing === 0) return buildPhrase(name, " exists now.");
   const least = present + missing < keys ? "At least " : "";
-  return say(
+  return buildPhrase(
     `${least}${formatCount(missing)} of ${pluralize(keys, "key")} in `,
     name,
     ` ${missing === 1 ? "is" : "are"} missing now.`,
@@ -90,7 +96,7 @@ function describeLastHoldingSnapshot(
     : `It was last seen in the ${formatUtcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
 
-function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersions | undefined {
+function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersionList | undefined {
   const { kind, keyId, steps, last, searchedUntil } = history;
   if (kind !== "key" || steps.some(({ keys }) => keys > 1)) return undefined;
   return {
@@ -108,11 +114,11 @@ function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersions | und
 }
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
-export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
+export function createKeyTimelineReader({ contents, changes, losses, clock }: Deps) {
   return async function readKeyTimeline(
     { clusterId, datacenter }: z.output<typeof timelineInput>,
     name: string,
-  ): Promise<Timeline> {
+  ): Promise<TimelinePage> {
     const dc = { clusterId, datacenter };
     const history = await contents.history({ ...dc, name });
     const isUnknown = history.last === null;
@@ -126,7 +132,7 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
     const nowMs = clock.nowMs();
-    const textParts = saySentences(
+    const textParts = joinSentencePhrases(
       describeCurrentPresence(toNamePhrase(name), presence, existsNow),
       describePresenceLimit(presence),
       describeLastHoldingSnapshot(history, nowMs),

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { lossCheckName } from "#core/backup/snapshots/names.ts";
-import { chooseLastGood } from "./last-good.ts";
+import { chooseLastGoodSnapshot } from "./last-good.ts";
 
 const origins = {
   check: { source: "schedule", byName: lossCheckName },
@@ -8,7 +8,7 @@ const origins = {
   namesake: { source: "manual", byName: lossCheckName },
 };
 type Origin = keyof typeof origins;
-type LossSpan = Parameters<typeof chooseLastGood>[1][number];
+type LossSpan = Parameters<typeof chooseLastGoodSnapshot>[1][number];
 
 const loss = (startedMs: number, endedMs: number | null = null): LossSpan => ({
   startedAt: new Date(startedMs),
@@ -41,6 +41,6 @@ it.each<[number, string, Origin[], LossSpan[]]>([
       archiveBytes: null,
     }))
     .reverse();
-  const chosen = latest && (await chooseLastGood(latest, losses, async () => earlier.shift()));
+  const chosen = latest && (await chooseLastGoodSnapshot(latest, losses, async () => earlier.shift()));
   expect(chosen?.id).toBe(String(expected));
 });

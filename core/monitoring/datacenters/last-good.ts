@@ -32,7 +32,7 @@ const filterLossesOpenAtSnapshot = (losses: readonly LossSpan[], { takenAt }: Go
  * @param losses those that channels get, without the ones that were marked as intended
  * @param findPrevious finds the previous good snapshot
  */
-export async function chooseLastGood(
+export async function chooseLastGoodSnapshot(
   latest: GoodSnapshot,
   losses: readonly LossSpan[],
   findPrevious: (snapshot: GoodSnapshot) => Promise<GoodSnapshot | undefined>,
@@ -53,13 +53,13 @@ export async function chooseLastGood(
 }
 
 /** Applies `chooseLastGood` to a datacenter. It only needs queries if Snapkeep took the latest snapshot for a loss. */
-export async function findLastGood(
+export async function findLastGoodSnapshot(
   { snapshots, losses }: LastGoodDeps,
   dc: Datacenter,
   latest: GoodSnapshot,
 ): Promise<GoodSnapshot> {
   if (!isTakenForLoss(latest)) return latest;
-  return chooseLastGood(latest, await losses.listUrgent(dc), async ({ takenAt }) =>
+  return chooseLastGoodSnapshot(latest, await losses.listUrgent(dc), async ({ takenAt }) =>
     (await snapshots.lastGood([dc], new Date(Date.parse(takenAt) - 1))).get(toScopeKey(dc)),
   );
 }

@@ -4,28 +4,36 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import type { LiveKey, liveKeyInput } from "./contract.ts";
+import type { LiveKeyComparison, liveKeyInput } from "./contract.ts";
 import { toStepRowId } from "./key-timeline.ts";
 import { joinSentences } from "./phrase.ts";
 import { type ReadLiveKeyDeps, readLiveKey } from "./read-live-key.ts";
-import { createVersionDigests, toDigest, type VersionDigestDeps } from "./version-digests.ts";
+import { createVersionDigestReader, hashKeyVersion, type VersionDigestDeps } from "./version-digests.ts";
 
 type Deps = ReadLiveKeyDeps &
   VersionDigestDeps & { contents: Pick<ContentsService, "history">; clock: Clock };
-type Match = { version: HistoryStep | null; uncompared: HistoryStep[] };
+type VersionMatch = { version: HistoryStep | null; uncompared: HistoryStep[] };
 
 /** After this time, no further archive is opened. The next request continues, because the checksums stay in memory. */
 const compareBudgetMs = 5_000;
 
-const createUnknownLiveKey = (text: string): LiveKey => ({ state: "unknown", versionId: null, text });
+const createUnknownLiveKey = (text: string): LiveKeyComparison => ({
+  state: "unknown",
+  versionId: null,
+  text,
+});
 
-function describeMatch({ version, uncompared }: Match, nowMs: number): string {
+function describeMatch({ version, uncompared }: VersionMatch, nowMs: number): string {
   if (version !== null) return `Consul has the version from ${formatUtcShort(version.takenAt, nowMs)}.`;
   if (uncompared.length === 0) return "No listed version has the same value and flags.";
   return `Snapkeep could not compare it with ${pluralize(uncompared.length, "version")} of the same size.`;
 }
 
-function toLiveKey({ steps: [newest], searchedUntil }: KeyHistory, match: Match, nowMs: number): LiveKey {
+function toLiveKey(
+  { steps: [newest], searchedUntil }: KeyHistory,
+  match: VersionMatch,
+  nowMs: number,
+): LiveKeyComparison {
   const snapshot = `the ${formatUtcShort(searchedUntil, nowMs)} snapshot`;
   const versionId = match.version && toStepRowId(match.version);
   const matchText = describeMatch(match, nowMs);
@@ -39,16 +47,16 @@ function toLiveKey({ steps: [newest], searchedUntil }: KeyHistory, match: Match,
 }
 
 /** Compares a key in Consul with its versions by value, because a restore gives an old value a new index. */
-export function createLiveKey(deps: Deps) {
+export function createLiveKeyComparer(deps: Deps) {
   const { contents, clock } = deps;
-  const readDigest = createVersionDigests(deps);
+  const readDigest = createVersionDigestReader(deps);
 
   async function findVersion(
     { steps, last }: KeyHistory,
     name: string,
     { value, flags }: { value: Buffer; flags: string },
-  ): Promise<Match> {
-    const liveDigest = toDigest(value, flags);
+  ): Promise<VersionMatch> {
+    const liveDigest = hashKeyVersion(value, flags);
     const endsMs = clock.monotonicMs() + compareBudgetMs;
     const uncompared: HistoryStep[] = [];
     for (const [position, step] of steps.entries()) {
@@ -69,7 +77,7 @@ export function createLiveKey(deps: Deps) {
     return names?.every((namespace) => namespace === "" || namespace === "default") ?? false;
   }
 
-  return async function compareLiveKey(input: z.output<typeof liveKeyInput>): Promise<LiveKey> {
+  return async function compareLiveKey(input: z.output<typeof liveKeyInput>): Promise<LiveKeyComparison> {
     const { key: name, ...dc } = input;
     const history = await contents.history({ ...dc, name });
     if (history.kind !== "key" || history.last === null)

@@ -10,18 +10,18 @@ import {
   formatAgentAdvice,
   listRestoreActions,
 } from "./loss-words.ts";
-import { say } from "./phrase.ts";
-import { findLeadingLoss, listRecentLosses, type Situation } from "./situation.ts";
-import { formatStatusTime, type Rule, type RuleResult } from "./verdict-rule.ts";
+import { buildPhrase } from "./phrase.ts";
+import { findLeadingLoss, listRecentLosses, type DatacenterSituation } from "./situation.ts";
+import { formatStatusTime, type StatusRule, type StatusRuleResult } from "./verdict-rule.ts";
 
-function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: Situation): string {
+function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: DatacenterSituation): string {
   if (earlierSnapshot === undefined) return "The last snapshot with these records was deleted or is damaged.";
   const { parts, takenAt } = earlierSnapshot;
   const share = parts.reduce((sum, part) => sum + part.count, 0) < count ? "some of them" : "them";
   return `The last snapshot with these records was deleted or is damaged, but the ${formatStatusTime(takenAt, situation)} snapshot has ${share}, possibly with older values.`;
 }
 
-function buildLossStatus(loss: Loss, situation: Situation): Omit<RuleResult, "tone"> {
+function buildLossStatus(loss: Loss, situation: DatacenterSituation): Omit<StatusRuleResult, "tone"> {
   const what = formatLossCounts(loss.parts);
   const seenMs = situation.nowMs - Date.parse(loss.firstSeenAt);
   const others = listRecentLosses(situation).filter((other) => other !== loss);
@@ -31,7 +31,7 @@ function buildLossStatus(loss: Loss, situation: Situation): Omit<RuleResult, "to
   const subject = isOneKind && count > 2 ? `All ${what} are` : `The missing data (${what}) is`;
   return {
     label: `Lost ${what}`,
-    headline: say(`${situation.name} lost `, buildLossPhrase(loss)),
+    headline: buildPhrase(`${situation.name} lost `, buildLossPhrase(loss)),
     statements: [
       formatAgentAdvice(loss),
       loss.isRestorable
@@ -48,11 +48,14 @@ function buildLossStatus(loss: Loss, situation: Situation): Omit<RuleResult, "to
   };
 }
 
-function buildLostCountsStatus(large: LargeLoss, situation: Situation): Omit<RuleResult, "tone"> {
+function buildLostCountsStatus(
+  large: LargeLoss,
+  situation: DatacenterSituation,
+): Omit<StatusRuleResult, "tone"> {
   const { snapshot } = large;
   return {
     label: `Lost ${large.words}`,
-    headline: say(`${situation.name} lost ${large.words}`),
+    headline: buildPhrase(`${situation.name} lost ${large.words}`),
     statements: [
       snapshot === null
         ? "No remaining snapshot has these records."
@@ -66,7 +69,7 @@ function buildLostCountsStatus(large: LargeLoss, situation: Situation): Omit<Rul
 }
 
 /** A large loss changes the status at once. Only its alert waits until the loss is confirmed. */
-export const judgeLargeLoss: Rule = (situation) => {
+export const judgeLargeLoss: StatusRule = (situation) => {
   if (situation.live.large === null) return null;
   const loss = findLeadingLoss(situation.live);
   return {
@@ -77,7 +80,7 @@ export const judgeLargeLoss: Rule = (situation) => {
   };
 };
 
-export const judgeOtherLoss: Rule = (situation) => {
+export const judgeOtherLoss: StatusRule = (situation) => {
   const loss = findLeadingLoss(situation.live);
   return loss === undefined
     ? null
@@ -85,10 +88,13 @@ export const judgeOtherLoss: Rule = (situation) => {
 };
 
 /** A notice changes neither the tone nor the headline, and stays out of a status about a loss or worse. */
-export function withNotice(ruleResult: RuleResult, situation: Situation): RuleResult {
+export function addLossNotice(
+  ruleResult: StatusRuleResult,
+  situation: DatacenterSituation,
+): StatusRuleResult {
   const notice = situation.live.losses.find(({ leads }) => leads);
   if (notice?.severity !== "notice" || ruleResult.tone === "bad") return ruleResult;
-  const text = say(
+  const text = buildPhrase(
     `At ${formatStatusTime(notice.firstSeenAt, situation)}, Snapkeep detected the deletion of `,
     buildLossPhrase(notice),
     formatAgentAdvice(notice) === "" ? "." : ", but a restore won't help for what agents have registered.",

@@ -3,7 +3,7 @@ import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { plannedKeysMax } from "#core/restore/partial/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
-import { say, toNamePhrase } from "./phrase.ts";
+import { buildPhrase, toNamePhrase } from "./phrase.ts";
 
 /**
  * `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. Only keys without a
@@ -13,17 +13,17 @@ export function buildLossPhrase({ parts, folder }: NonNullable<Loss["original"]>
   const keys = parts.filter(({ kind }) => kind === "kv");
   const others = parts.filter(({ kind }) => kind !== "kv").map((part) => formatLossCounts([part]));
   const [largest] = keys;
-  if (largest === undefined) return say(formatLossCounts(parts));
+  if (largest === undefined) return buildPhrase(formatLossCounts(parts));
   const name = largest.place?.text ?? "";
   const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
   if (name === "" || otherKeys >= largest.count || (folder && otherKeys > 0))
-    return say(
+    return buildPhrase(
       formatLossCounts(keys),
-      folder ? say(" in ", toNamePhrase(folder)) : "",
+      folder ? buildPhrase(" in ", toNamePhrase(folder)) : "",
       formatListTail(others),
     );
-  if (otherKeys > 0) return say(`${formatLossCounts(parts)} (mostly in `, toNamePhrase(name), ")");
-  return say(
+  if (otherKeys > 0) return buildPhrase(`${formatLossCounts(parts)} (mostly in `, toNamePhrase(name), ")");
+  return buildPhrase(
     largest.count === largest.of ? "" : `${formatLossCounts([largest])} in `,
     toNamePhrase(name),
     formatListTail(others),

@@ -1,7 +1,7 @@
 // Lists and limits, without zod, because the browser imports this file.
 
 /** The first one that applies is the status. `unknown`: Consul hasn't been asked yet, or the deletion check fails. */
-export const verdictKinds = [
+export const datacenterStatusKinds = [
   "unreachable",
   "no_leader",
   "removal",
@@ -13,11 +13,11 @@ export const verdictKinds = [
   "unknown",
   "protected",
 ] as const;
-export type VerdictKind = (typeof verdictKinds)[number];
+export type DatacenterStatusKind = (typeof datacenterStatusKinds)[number];
 
 /** Only the status `protected` is good. */
-export const tones = ["good", "neutral", "warning", "bad"] as const;
-export type Tone = (typeof tones)[number];
+export const statusTones = ["good", "neutral", "warning", "bad"] as const;
+export type DatacenterTone = (typeof statusTones)[number];
 
 /** Why a datacenter may lack writes: all its servers are new, or it is or may be behind a snapshot. */
 export const offerKinds = ["new_servers", "behind", "maybe_behind"] as const;
@@ -35,4 +35,4 @@ export const timelineRowsMax = 200;
 export const groupNamesMax = 100;
 
 /** How many datacenters in trouble the navigation lists. More would push its links out of a 720 px window. */
-export const troubleListed = 4;
+export const troubledDatacentersListedMax = 4;

@@ -7,22 +7,22 @@ import { formatShortList } from "#core/kernel/words.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { NeededSnapshots } from "./contract.ts";
 import { pickOfferedSnapshot } from "./loss-words.ts";
-import type { Outages } from "./outages/service.ts";
+import type { OutageService } from "./outages/service.ts";
 import { joinSentences } from "./phrase.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "readScope">;
   losses: Pick<Losses, "of">;
-  outages: Pick<Outages, "listKeptSnapshotIds">;
+  outages: Pick<OutageService, "listKeptSnapshotIds">;
   /** Why a critical loss refuses the deletion of a snapshot, or null. */
   whyLossNeeds: (snapshotId: string) => Promise<string | null>;
 };
 
-const describeHeldRecords = ({ parts, earlierSnapshot, folder }: Loss): string =>
+const describeLostRecords = ({ parts, earlierSnapshot, folder }: Loss): string =>
   `${formatLossCounts(earlierSnapshot?.parts ?? parts)}${folder === null ? "" : ` (${folder})`}`;
 
 /** Says which snapshots an open loss or an offer needs, whether or not retention is on. */
-export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds }: Deps) {
+export function createNeededSnapshotLister({ snapshots, losses, outages, whyLossNeeds }: Deps) {
   /** @returns the reasons for a snapshot, or an empty text. */
   async function readReasons(dc: Datacenter): Promise<(snapshotId: string) => string> {
     // Snapshots outlive their cluster.
@@ -35,7 +35,7 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
       return joinSentences(
         snapshotLosses.length === 0
           ? ""
-          : `This is the last snapshot with ${formatShortList(snapshotLosses.map(describeHeldRecords))} that ${dc.datacenter} is missing.`,
+          : `This is the last snapshot with ${formatShortList(snapshotLosses.map(describeLostRecords))} that ${dc.datacenter} is missing.`,
         offeredIds.has(snapshotId) ? `It has writes that ${dc.datacenter} may have lost.` : "",
       );
     };

@@ -4,19 +4,22 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
-import type { LiveState } from "./contract.ts";
+import type { TimelineLiveState } from "./contract.ts";
 import { buildLossPhrase } from "./loss-words.ts";
 import { joinSentences, toPlainText } from "./phrase.ts";
 import { groupVotersByState, type Quorum, toServerStates } from "./quorum.ts";
-import { findLeadingLoss, listRecentLosses, type Situation } from "./situation.ts";
+import { findLeadingLoss, listRecentLosses, type DatacenterSituation } from "./situation.ts";
 
-type Words = Pick<LiveState, "tone" | "title" | "detail">;
+type LiveStateText = Pick<TimelineLiveState, "tone" | "title" | "detail">;
 
 /**
  * The first row of the timeline: what Consul has now, and its health.
  * @param serverBuild names the edition, which the version in `health` never does. null: unknown.
  */
-export function buildLiveState(situation: Situation, serverBuild: string | null = null): LiveState {
+export function buildLiveState(
+  situation: DatacenterSituation,
+  serverBuild: string | null = null,
+): TimelineLiveState {
   const { health, quorum, live } = situation;
   const recent = listRecentLosses(situation).length;
   const losses = { recent, older: live.losses.length - recent };
@@ -46,7 +49,7 @@ export function buildLiveState(situation: Situation, serverBuild: string | null 
   return { ...common, ...describeQuorum(quorum), servers, checkedAt: quorum?.askedAt ?? health.checkedAt };
 }
 
-function describeQuorum(quorum: Quorum | null): Words {
+function describeQuorum(quorum: Quorum | null): LiveStateText {
   const { allVoters, responding, inGossip, needed } = groupVotersByState(quorum ?? { peers: [] });
   if (allVoters.length === 0) return { tone: "bad", title: "No leader", detail: "" };
   // Through a client agent, Snapkeep can't ask a single server.
@@ -56,7 +59,7 @@ function describeQuorum(quorum: Quorum | null): Words {
   return { tone: "bad", title, detail: `Quorum needs ${needed} of ${allVoters.length} servers.` };
 }
 
-function describeRecentLosses(recent: readonly Loss[], { live }: Situation): Words {
+function describeRecentLosses(recent: readonly Loss[], { live }: DatacenterSituation): LiveStateText {
   const { check, large } = live;
   // Other losses aren't added to the one that leads, so that the count is that of the headline.
   const counted = recent[0]?.leads ? recent.slice(0, 1) : recent;
@@ -81,7 +84,7 @@ function describeRecentLosses(recent: readonly Loss[], { live }: Situation): Wor
   };
 }
 
-function describeDeletionCheck(situation: Situation): Words {
+function describeDeletionCheck(situation: DatacenterSituation): LiveStateText {
   const { check, losses, large } = situation.live;
   const recent = listRecentLosses(situation);
   if (recent.length > 0) return describeRecentLosses(recent, situation);

@@ -1,32 +1,32 @@
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import type { DatacenterAction, OfferKind, VerdictKind } from "./contract.ts";
-import { keepsSnapshots } from "./outages/offers.ts";
-import { say } from "./phrase.ts";
-import { findRebuildPreferringStale, isForNewServers, restoreOntoLabel } from "./rebuilt.ts";
-import { findLeadingLoss, type Situation } from "./situation.ts";
-import { type Draft, formatStatusTime } from "./verdict-rule.ts";
+import type { DatacenterAction, OfferKind, DatacenterStatusKind } from "./contract.ts";
+import { shouldKeepProofSnapshots } from "./outages/offers.ts";
+import { buildPhrase } from "./phrase.ts";
+import { findRebuildPreferringStale, isOfferForNewServers, restoreOntoNewServersLabel } from "./rebuilt.ts";
+import { findLeadingLoss, type DatacenterSituation } from "./situation.ts";
+import { type StatusDraft, formatStatusTime } from "./verdict-rule.ts";
 
-const danger = "old values and revoked tokens may be back";
-const reasons: Record<OfferKind, string[]> = {
+const dangerText = "old values and revoked tokens may be back";
+const offerReasonTexts: Record<OfferKind, string[]> = {
   new_servers: ["All its servers are new, and this stale snapshot has the most recent data of the old ones."],
-  behind: [`The servers that came back were behind, so ${danger}.`],
+  behind: [`The servers that came back were behind, so ${dangerText}.`],
   maybe_behind: [
-    `It came back without most of its servers, so ${danger}.`,
+    `It came back without most of its servers, so ${dangerText}.`,
     "If you used peers.json, config entries may be missing, too.",
   ],
 };
-const milderKinds: readonly VerdictKind[] = ["gap", "unknown", "protected"];
+const milderKinds: readonly DatacenterStatusKind[] = ["gap", "unknown", "protected"];
 
 /**
  * Adds the snapshot with writes that the datacenter may have lost. Applications can write again by now, and a full restore would discard
  * that, so the main button leads to the differences.
  */
-export function withOffer(verdict: Draft, situation: Situation): Draft {
+export function addLostWritesOffer(verdict: StatusDraft, situation: DatacenterSituation): StatusDraft {
   const { offer, nextOffer, health, live, name, newerStale } = situation;
   if (offer === undefined || findRestoreObstacle(health) !== null) return verdict;
   const { kind, snapshotId, takenAt, proof } = offer;
   // While the new servers are empty, their own status offers the snapshot.
-  if (isForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return verdict;
+  if (isOfferForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return verdict;
   const snapshot = `the ${formatStatusTime(takenAt, situation)} snapshot`;
   // The timeline's entry has the proof and its possible causes.
   const { headline, label, statements } =
@@ -34,7 +34,7 @@ export function withOffer(verdict: Draft, situation: Situation): Draft {
       ? {
           headline: `${name} may be missing writes that ${snapshot} has`,
           label: "Writes may be missing",
-          statements: reasons[kind],
+          statements: offerReasonTexts[kind],
         }
       : {
           headline: `${name} went back in time`,
@@ -48,11 +48,11 @@ export function withOffer(verdict: Draft, situation: Situation): Draft {
   const order =
     nextOffer &&
     `Old values and revoked tokens may be back, so review ${snapshot} first, and dismiss it to get to another, older snapshot.`;
-  const fullLabel = newerStale?.id === snapshotId ? restoreOntoLabel : "Restore everything…";
+  const fullLabel = newerStale?.id === snapshotId ? restoreOntoNewServersLabel : "Restore everything…";
   const actions: DatacenterAction[] = [
     { kind: "link", label: "Review lost writes…", href: `/comparisons?a=${snapshotId}&b=live&view=lost` },
     ...(proof?.showsAccident ? [] : [{ kind: "restoreAll", label: fullLabel, snapshotId } as const]),
-    { kind: "dismiss", label: "Dismiss…", snapshotId, isKept: keepsSnapshots(proof) },
+    { kind: "dismiss", label: "Dismiss…", snapshotId, isKept: shouldKeepProofSnapshots(proof) },
   ];
   // The buttons of such a loss would bring back the deleted records, but not the changed ones.
   const beforeLoss = live.large?.snapshot ?? findLeadingLoss(live)?.snapshot;
@@ -64,7 +64,7 @@ export function withOffer(verdict: Draft, situation: Situation): Draft {
       ...verdict,
       otherProblems: [
         ...otherProblems,
-        `${name} ${proof === undefined ? "may have lost writes" : "went back in time"}, so ${danger}`,
+        `${name} ${proof === undefined ? "may have lost writes" : "went back in time"}, so ${dangerText}`,
         ...(nextOffer ? ["an older snapshot follows once you dismiss the offered one"] : []),
       ],
       actions: [
@@ -76,7 +76,7 @@ export function withOffer(verdict: Draft, situation: Situation): Draft {
     };
   return {
     ...(isLossOfOutage ? verdict : { kind: "warning", tone: "warning", label }),
-    headline: say(headline),
+    headline: buildPhrase(headline),
     statements: order ? [order] : statements,
     otherProblems: isLossOfOutage ? [verdict.headline, ...otherProblems] : [],
     actions,

@@ -16,44 +16,44 @@ import type { ClusterService, HealthMonitor } from "#core/platform/clusters/inde
 import {
   cardList,
   datacenterPage,
-  liveKey,
+  liveKeyComparison,
   liveKeyInput,
   neededSnapshots,
   neededSnapshotsInput,
   pickedSnapshot,
-  pickInput,
-  timeline,
+  pickedSnapshotInput,
+  timelinePage,
   timelineInput,
-  verdictKinds,
-  verdictList,
-  verdictListInput,
+  datacenterStatusKinds,
+  fleetOverview,
+  fleetOverviewInput,
   weekInput,
 } from "./contract.ts";
-import type { Outages } from "./outages/service.ts";
+import type { OutageService } from "./outages/service.ts";
 import type { DatacenterService } from "./service.ts";
 
 type Deps = {
   datacenters: DatacenterService;
-  outages: Pick<Outages, "dismiss">;
+  outages: Pick<OutageService, "dismissOffer">;
   clusters: Pick<ClusterService, "get">;
   health: Pick<HealthMonitor, "datacenters">;
   alerts: Pick<AlertService, "list">;
 };
 
 /** The results contain names of keys, so they need the same permission as the contents of a snapshot. */
-const reading = { permission: "snapshot.read", audit: "none" } as const;
+const readDefaults = { permission: "snapshot.read", audit: "none" } as const;
 const path = "/clusters/{clusterId}/datacenters/{datacenter}";
-const verdict = z.enum(verdictKinds);
+const statusKind = z.enum(datacenterStatusKinds);
 const toViewer = (caller: Caller) => (caller.kind === "system" ? null : caller);
 
 export const createDatacenterOperations = (deps: Deps) => ({
   ...createPageOperations(deps),
-  ...listOperations(deps),
+  ...createListOperations(deps),
 });
 
 function createPageOperations({ datacenters, outages, clusters }: Deps) {
   const datacenterDefaults = {
-    ...reading,
+    ...readDefaults,
     seenWith: "snapshot.read",
     auditAction: "datacenter.read",
     target: (_: unknown, dc: Datacenter) => loadDatacenterTarget(clusters, dc),
@@ -88,7 +88,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       auditAction: "snapshot.dismiss",
       detail: ({ snapshotId }) => `Snapshot ${snapshotId}`,
       run: async ({ tx }, { snapshotId, ...dc }) => {
-        await outages.dismiss(dc, snapshotId, tx);
+        await outages.dismissOffer(dc, snapshotId, tx);
         return dc;
       },
     }),
@@ -96,41 +96,41 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       api: [`GET ${path}/timeline`, "List what happened in a datacenter or to one of its keys, newest first"],
       uses: "contents",
       input: timelineInput,
-      output: timeline,
+      output: timelinePage,
       ...datacenterDefaults,
-      run: ({ caller }, input) => datacenters.timeline(toViewer(caller), input),
+      run: ({ caller }, input) => datacenters.readTimeline(toViewer(caller), input),
     }),
     "datacenters.liveKey": defineOperation({
       api: [`GET ${path}/live-key`, "Compare a key in Consul with its versions, without returning a value"],
       uses: "contents",
       input: liveKeyInput,
-      output: liveKey,
+      output: liveKeyComparison,
       ...datacenterDefaults,
-      run: (_, input) => datacenters.liveKey(input),
+      run: (_, input) => datacenters.compareLiveKey(input),
     }),
     "datacenters.neededSnapshots": defineOperation({
       api: ["GET /needed-snapshots", "List which of the given snapshots an open loss or an offer needs"],
       input: neededSnapshotsInput,
       output: neededSnapshots,
-      ...reading,
+      ...readDefaults,
       auditAction: "snapshot.list",
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
       run: ({ reach }, { snapshotId }) =>
-        datacenters.neededSnapshots(snapshotId.match(/[\w-]+/g) ?? [], reach),
+        datacenters.listNeededSnapshots(snapshotId.match(/[\w-]+/g) ?? [], reach),
     }),
     "datacenters.pick": defineOperation({
       api: [`GET ${path}/snapshots/{snapshotId}`, "Get what a restore of a snapshot would add and revert"],
       uses: "contents",
-      input: pickInput,
+      input: pickedSnapshotInput,
       output: pickedSnapshot,
       ...datacenterDefaults,
-      run: (_, input) => datacenters.pick(input),
+      run: (_, input) => datacenters.readPickedSnapshot(input),
     }),
   };
 }
 
 /** Every list of datacenters is here, because each has their statuses. */
-function listOperations({ datacenters, health, alerts }: Deps) {
+function createListOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
   async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
     const list = await health.datacenters();
@@ -141,7 +141,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
     };
   }
   async function addStatusKinds<One extends Datacenter>(caller: Caller, datacenterRows: readonly One[]) {
-    const getStatusKind = await datacenters.kinds(toViewer(caller));
+    const getStatusKind = await datacenters.readStatusKinds(toViewer(caller));
     return datacenterRows.map((datacenterRow) => ({
       ...datacenterRow,
       verdict: getStatusKind(datacenterRow),
@@ -153,10 +153,10 @@ function listOperations({ datacenters, health, alerts }: Deps) {
         "GET /verdicts",
         "List the status and the protection of each datacenter, and the alerts by cause",
       ],
-      input: verdictListInput,
+      input: fleetOverviewInput,
       sharesRun: true,
-      output: verdictList,
-      ...reading,
+      output: fleetOverview,
+      ...readDefaults,
       target,
       auditAction: "datacenter.read",
       run: ({ caller }, { limit }) => datacenters.list(toViewer(caller), limit),
@@ -169,15 +169,17 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       input: weekInput,
       sharesRun: true,
       output: cardList,
-      ...reading,
+      ...readDefaults,
       target,
       auditAction: "datacenter.read",
-      run: ({ caller }, { timeZone }) => datacenters.cards(toViewer(caller), timeZone),
+      run: ({ caller }, { timeZone }) => datacenters.listCards(toViewer(caller), timeZone),
     }),
     "clusters.datacenters": defineOperation({
       api: ["GET /datacenters", "List datacenters and their health"],
-      output: datacenterList.extend({ datacenters: z.array(datacenterHealth.extend({ verdict })) }),
-      ...reading,
+      output: datacenterList.extend({
+        datacenters: z.array(datacenterHealth.extend({ verdict: statusKind })),
+      }),
+      ...readDefaults,
       target,
       auditAction: "cluster.datacenters",
       permission: "cluster.read",
@@ -189,7 +191,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
     "clusters.health": defineOperation({
       api: ["GET /datacenters/health", "List datacenters and their health, without working out their status"],
       output: datacenterList,
-      ...reading,
+      ...readDefaults,
       target,
       auditAction: "cluster.datacenters",
       permission: "cluster.read",
@@ -199,7 +201,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       api: ["GET /alerts/active", "List active alerts with what helps, without the status of datacenters"],
       output: alertList,
       sharesRun: true,
-      ...reading,
+      ...readDefaults,
       auditAction: "alert.list",
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: ({ caller }) => alerts.list(toViewer(caller)),
@@ -207,10 +209,10 @@ function listOperations({ datacenters, health, alerts }: Deps) {
     "alerts.list": defineOperation({
       api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
       output: alertList.extend({
-        datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict })),
+        datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict: statusKind })),
       }),
       sharesRun: true,
-      ...reading,
+      ...readDefaults,
       auditAction: "alert.list",
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: async ({ caller }) => {

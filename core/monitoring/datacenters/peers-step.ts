@@ -1,8 +1,19 @@
 import { formatAndList, formatCount } from "#core/kernel/words.ts";
 import type { OutageStep } from "./contract.ts";
-import { judgeSurvivors, mayDropEntries, pickMostAdvancedSnapshot, withEarlier } from "./outages/standing.ts";
+import {
+  judgeSurvivors,
+  mayDropConfigEntries,
+  pickMostAdvancedSnapshot,
+  mergeWithEarlierSighting,
+} from "./outages/standing.ts";
 import { joinSentences } from "./phrase.ts";
-import { groupVotersByState, hasOnlyRestarted, listSurvivors, type Quorum, toPeerNames } from "./quorum.ts";
+import {
+  groupVotersByState,
+  hasOnlyRestartedServers,
+  listSurvivors,
+  type Quorum,
+  toPeerNames,
+} from "./quorum.ts";
 import type { OutageSituation } from "./situation.ts";
 import { formatStatusTime } from "./verdict-rule.ts";
 
@@ -13,7 +24,11 @@ export function buildPeersStep(situation: OutageSituation): OutageStep {
   const { title, text, code } = buildPeersInstructions(situation.quorum);
   const { warning, action, isBehind } = buildBehindWarning(situation);
   // Restoring from the stale snapshot of a server that is behind would bring its old values back.
-  const paragraphs = [joinSentences(partitionText, warning), isBehind ? "" : dropWarning(situation), text];
+  const paragraphs = [
+    joinSentences(partitionText, warning),
+    isBehind ? "" : buildDroppedEntriesWarning(situation),
+    text,
+  ];
   return { name: "peers", title, text: paragraphs.filter((part) => part !== "").join("\n"), code, action };
 }
 
@@ -24,7 +39,7 @@ function explainNoPeersFile(quorum: Quorum | null): string | null {
   if (quorum.hasOnlyEmpty)
     return "The servers that respond have no raft peers, as with an empty data folder. Only a server with its old data can use peers.json.";
   if (allVoters.length === 0)
-    return hasOnlyRestarted(quorum)
+    return hasOnlyRestartedServers(quorum)
       ? "A restarted server doesn't return its raft configuration."
       : joinSentences(
           "No server returned its raft configuration.",
@@ -72,7 +87,7 @@ function buildBehindWarning(situation: OutageSituation): {
   if (!outage || !newest) return { warning: "", action: null };
   const survivors = quorum === null ? [] : listSurvivors(quorum);
   const standing = judgeSurvivors(
-    survivors.map((survivor) => withEarlier(survivor, outage.survivors)),
+    survivors.map((survivor) => mergeWithEarlierSighting(survivor, outage.survivors)),
     outage,
   );
   if (standing === "current") return { warning: "", action: null };
@@ -87,8 +102,10 @@ function buildBehindWarning(situation: OutageSituation): {
   };
 }
 
-function dropWarning({ health, quorum }: OutageSituation): string {
-  if (!mayDropEntries(health.consulVersion)) return "";
-  const saved = hasOnlyRestarted(quorum) ? "an archive from the copied data folder" : "the stale snapshot";
+function buildDroppedEntriesWarning({ health, quorum }: OutageSituation): string {
+  if (!mayDropConfigEntries(health.consulVersion)) return "";
+  const saved = hasOnlyRestartedServers(quorum)
+    ? "an archive from the copied data folder"
+    : "the stale snapshot";
   return `Since Consul 1.22, this step can drop config entries and sidecars of the service mesh. So get ${saved} first, compare it with the datacenter afterwards, and restore what was dropped.`;
 }

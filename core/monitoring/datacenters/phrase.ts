@@ -7,17 +7,17 @@ const nameCharsMax = 80;
 export const toNamePhrase = (text: string): Phrase => [{ text: cleanText(text, nameCharsMax), isName: true }];
 
 /** Joins texts and phrases. */
-export const say = (...parts: readonly (string | Phrase)[]): Phrase =>
+export const buildPhrase = (...parts: readonly (string | Phrase)[]): Phrase =>
   parts.flatMap((part) =>
     typeof part !== "string" ? part : part === "" ? [] : [{ text: part, isName: false }],
   );
 
 export const toPlainText = (phrase: Phrase): string => phrase.map(({ text }) => text).join("");
 
-export const withoutStop = (text: string): string => text.replace(/\.$/, "");
+export const stripFullStop = (text: string): string => text.replace(/\.$/, "");
 export const joinSentences = (...texts: readonly string[]): string =>
   texts.filter((text) => text !== "").join(" ");
 
 /** Like `joinSentences`, but names stay parts of their own. */
-export const saySentences = (...parts: readonly (string | Phrase)[]): Phrase =>
-  parts.filter((part) => part.length > 0).flatMap((part, at) => say(at === 0 ? "" : " ", part));
+export const joinSentencePhrases = (...parts: readonly (string | Phrase)[]): Phrase =>
+  parts.filter((part) => part.length > 0).flatMap((part, at) => buildPhrase(at === 0 ? "" : " ", part));

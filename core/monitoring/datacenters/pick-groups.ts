@@ -8,7 +8,7 @@ import { createRoutine } from "#core/inspect/changes/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "./contract.ts";
-import { say, toNamePhrase } from "./phrase.ts";
+import { buildPhrase, toNamePhrase } from "./phrase.ts";
 
 export const stripFolderPrefix = (folder: string, names: readonly string[]): string[] =>
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
@@ -37,7 +37,7 @@ function buildMissingGroup(part: ComingBack["parts"][number], pickedId: string |
     title:
       text !== ""
         ? toNamePhrase(text)
-        : say(keyPath === null ? formatShortList(formatRecordNames(part), 2) : "Keys in all folders"),
+        : buildPhrase(keyPath === null ? formatShortList(formatRecordNames(part), 2) : "Keys in all folders"),
     count,
     countText,
     selections,
@@ -107,7 +107,7 @@ function mergeIntoGroup(id: string, title: string, parts: readonly MissingPart[]
   );
   const group = {
     id: `missing:${id}`,
-    title: say(title),
+    title: buildPhrase(title),
     names,
     ...(parts.some((part) => part.descriptions !== undefined) && { descriptions }),
     isPreselected: false,

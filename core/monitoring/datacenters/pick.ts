@@ -10,23 +10,23 @@ import { createNotFoundError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { formatElapsedTime } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
+import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickedSnapshotInput } from "./contract.ts";
 import { readKeyPresence } from "./key-presence.ts";
-import type { Outages } from "./outages/service.ts";
-import { joinSentences, say, toNamePhrase } from "./phrase.ts";
+import type { OutageService } from "./outages/service.ts";
+import { joinSentences, buildPhrase, toNamePhrase } from "./phrase.ts";
 import { buildMissingGroups, createRecurringPartTest } from "./pick-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
   contents: Pick<ContentsService, "openWhole">;
   losses: Pick<Losses, "comingBack" | "hasKey" | "history">;
-  outages: Pick<Outages, "showsAccident">;
+  outages: Pick<OutageService, "showsAccident">;
   clock: Clock;
 };
 type ChangedData = ChangedKeys & { configEntries: string[] };
-type PickInput = z.output<typeof pickInput>;
-type Pointed = Datacenter & Pick<PickInput, "rowId">;
-type Lists = Pick<PickedSnapshot, "comesBack" | "note"> & {
+type PickInput = z.output<typeof pickedSnapshotInput>;
+type PickedRow = Datacenter & Pick<PickInput, "rowId">;
+type PickLists = Pick<PickedSnapshot, "comesBack" | "note"> & {
   /** What was written between this snapshot and the latest one. */
   changed?: ChangedData | null;
   /** The searched key or folder, if some of it still exists. */
@@ -34,16 +34,16 @@ type Lists = Pick<PickedSnapshot, "comesBack" | "note"> & {
 };
 
 const foldersMax = 20;
-const pairsKept = 16;
+const cachedPairsMax = 16;
 const accidentText =
   "This snapshot lacks records that were deleted and came back later. A full restore would delete them again.";
-const unreadable: Lists = {
+const unreadableLists: PickLists = {
   comesBack: [],
   note: "Could not read the key names in this snapshot. Open Details to see its contents.",
 };
 
 /** What a restore of one snapshot would change. Reads only indexes and the stored deletion check. */
-export function createPick({ snapshots, contents, losses, outages, clock }: Deps) {
+export function createPickedSnapshotReader({ snapshots, contents, losses, outages, clock }: Deps) {
   const changesByPair = new Map<string, ChangedData>();
   const openIndexOrNull = (id: string) => contents.openWhole(id, null).catch(() => null);
 
@@ -58,18 +58,18 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     const configEntries: string[] = [];
     await compareRecords("config-entry", before, after, (identity) => configEntries.push(identity));
     const changedData = { ...counts, configEntries, keyPaths: keyPaths.slice(0, foldersMax) };
-    if (changesByPair.size >= pairsKept) changesByPair.clear();
+    if (changesByPair.size >= cachedPairsMax) changesByPair.clear();
     changesByPair.set(`${id} ${latestId}`, changedData);
     return changedData;
   }
 
   async function loadPickLists(
-    { rowId, ...dc }: Pointed,
+    { rowId, ...dc }: PickedRow,
     takenAt: string,
     missingRecords: ComingBack | null,
     changed: ChangedData | null,
-  ): Promise<Lists> {
-    if (missingRecords === null) return unreadable;
+  ): Promise<PickLists> {
+    if (missingRecords === null) return unreadableLists;
     const nowMs = clock.nowMs();
     const hasOthers = missingRecords.parts.some(({ lossId }) => lossId === null);
     const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
@@ -90,9 +90,9 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
-  async function loadKeyPickLists({ rowId, ...dc }: Pointed, id: string, name: string): Promise<Lists> {
+  async function loadKeyPickLists({ rowId, ...dc }: PickedRow, id: string, name: string): Promise<PickLists> {
     const index = await openIndexOrNull(id);
-    if (index === null) return unreadable;
+    if (index === null) return unreadableLists;
     const {
       isKey,
       keys: count,
@@ -119,7 +119,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     const onlyMissing: PickGroup = {
       ...whole,
       id: "key:missing",
-      title: say("Missing keys in ", toNamePhrase(name)),
+      title: buildPhrase("Missing keys in ", toNamePhrase(name)),
       count: missing,
       countText: `${present + missing < count ? "at least " : ""}${pluralize(missing, "key")}`,
       selections,
@@ -131,7 +131,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
   return async function readPickedSnapshot(
     input: PickInput,
     latest: { id: string; takenAt: string } | null,
-  ): Promise<PickedSnapshot & Lists> {
+  ): Promise<PickedSnapshot & PickLists> {
     const { clusterId, datacenter, snapshotId: id, key = "", rowId } = input;
     const snapshot = await snapshots.get(id);
     if (toScopeKey(snapshot) !== toScopeKey(input)) throw createNotFoundError("snapshot");

@@ -3,7 +3,7 @@ import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import type { ServerState } from "./contract.ts";
 import type { Survivor } from "./outages/standing.ts";
 
-export type Peer = ServerState & {
+export type QuorumPeer = ServerState & {
   /** Empty if it is unknown. */
   id: string;
   isVoter: boolean;
@@ -17,7 +17,7 @@ export type RaftServer = { ID: string; Node: string; Address: string; Voter: boo
 /** The servers of a datacenter without a leader. */
 export type Quorum = {
   /** Empty if no server tells its raft configuration. */
-  peers: readonly Peer[];
+  peers: readonly QuorumPeer[];
   /** Servers respond, but none of them has any raft peers. */
   hasOnlyEmpty?: boolean;
   /** The responses of the cluster's addresses. */
@@ -33,9 +33,9 @@ export function buildPeers(
   raft: readonly RaftServer[],
   answers: readonly ServerAnswer[],
   members: readonly { id: string; isAlive: boolean }[],
-): Peer[] {
+): QuorumPeer[] {
   const failed = answers.filter((answer) => !answer.answers && answer.httpAddress !== null);
-  const peers = raft.map(({ ID: id, Node, Address, Voter: isVoter }): Peer => {
+  const peers = raft.map(({ ID: id, Node, Address, Voter: isVoter }): QuorumPeer => {
     const raftFields = { id, isVoter, name: Node === "(unknown)" ? Address : Node, serverAddress: Address };
     const ownAnswer = answers.find((answer) => answer.answers && answer.serverAddress === Address);
     if (ownAnswer !== undefined) return { ...ownAnswer, ...raftFields, state: "responds" };
@@ -44,7 +44,7 @@ export function buildPeers(
     );
     const [failedAnswer] = onHost.length === 1 ? onHost : [];
     const isAlive = members.findLast((member) => member.id === id)?.isAlive;
-    const base = { ...unasked, ...failedAnswer, ...raftFields };
+    const base = { ...noAnswer, ...failedAnswer, ...raftFields };
     if (isAlive === false)
       return { ...base, state: "silent", answerText: failedAnswer?.answerText ?? "failed or left in gossip" };
     if (isAlive === undefined) return { ...base, state: "unknown", seemsDown: onHost.length > 0 };
@@ -55,7 +55,7 @@ export function buildPeers(
   return peers.sort((a, b) => compareNames(a.name, b.name));
 }
 
-const unasked = {
+const noAnswer = {
   httpAddress: null,
   answers: false,
   answerText: "no response, and not in the gossip pool",
@@ -77,12 +77,12 @@ export const toServerStates = ({ peers, answers }: Quorum): ServerState[] =>
         state: answer.answers ? "responds" : answer.httpAddress === null ? "unknown" : "silent",
       }));
 
-export const toPeerNames = (peers: readonly Peer[]): string[] => peers.map(({ name }) => name);
+export const toPeerNames = (peers: readonly QuorumPeer[]): string[] => peers.map(({ name }) => name);
 
 /** The voters by their state, and how many of them elect a leader. */
 export function groupVotersByState({ peers }: Pick<Quorum, "peers">) {
   const voters = peers.filter(({ isVoter }) => isVoter);
-  const filterByState = (state: Peer["state"]) =>
+  const filterByState = (state: QuorumPeer["state"]) =>
     voters.filter((peer) => peer.state === state && !peer.isOnlyInGossip);
   const responding = filterByState("responds");
   const silent = filterByState("silent");
@@ -101,7 +101,7 @@ export function groupVotersByState({ peers }: Pick<Quorum, "peers">) {
 }
 
 /** Whether every server that responds was restarted, so that none gives a snapshot. */
-export function hasOnlyRestarted(quorum: Quorum | null): boolean {
+export function hasOnlyRestartedServers(quorum: Quorum | null): boolean {
   const running = quorum?.answers.filter(({ answers }) => answers) ?? [];
   return running.length > 0 && running.every(({ isRestarted }) => isRestarted);
 }

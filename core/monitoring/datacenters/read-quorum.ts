@@ -34,7 +34,7 @@ export async function readQuorum(client: ConsulClient, datacenter: string, nowMs
     ...answers.map(({ status }) => status?.server).filter((server) => server != null),
   ];
   return {
-    peers: buildPeers(configured ?? fromStatus(best.status, namedServers), answers, members),
+    peers: buildPeers(configured ?? toRaftServers(best.status, namedServers), answers, members),
     answers,
     askedAt,
   };
@@ -68,7 +68,7 @@ async function readServerMembers(
 }
 
 /** A restarted server only lists raft addresses. If nothing says which of them has responded, they are of no use. */
-function fromStatus(
+function toRaftServers(
   { peers }: ServerStatus,
   namedServers: readonly Omit<ServerMember, "isAlive">[],
 ): RaftServer[] {

@@ -1,21 +1,21 @@
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { createMarkIntendedAction } from "./loss-words.ts";
-import { say } from "./phrase.ts";
+import { buildPhrase } from "./phrase.ts";
 import {
-  connectAndRestore,
+  buildRestoreOntoNewServersAction,
   describeNewerStale,
   findRebuildPreferringStale,
-  restoreOntoLabel,
+  restoreOntoNewServersLabel,
 } from "./rebuilt.ts";
-import type { Situation } from "./situation.ts";
-import { describeRejectedToken, replaceToken } from "./token-words.ts";
-import type { RuleResult } from "./verdict-rule.ts";
+import type { DatacenterSituation } from "./situation.ts";
+import { describeRejectedToken, replaceTokenAction } from "./token-words.ts";
+import type { StatusRuleResult } from "./verdict-rule.ts";
 import { splitSentences } from "./verdict-text.ts";
 
 /** What the page says about a rebuilt datacenter, or null for any other. */
-export function buildRebuiltStatus(situation: Situation): RuleResult | null {
+export function buildRebuiltStatus(situation: DatacenterSituation): StatusRuleResult | null {
   const rebuild = findRebuildPreferringStale(situation);
-  const restore = connectAndRestore(situation);
+  const restore = buildRestoreOntoNewServersAction(situation);
   if (rebuild === null || restore === null) return null;
   const { name, health, toRestore, nowMs } = situation;
   const mustChoose = toRestore?.pick === "none" && !situation.newerStale?.isComplete;
@@ -26,14 +26,14 @@ export function buildRebuiltStatus(situation: Situation): RuleResult | null {
     return {
       tone: "bad",
       label: "ACL token rejected",
-      headline: say(`Snapkeep can't read ${name}: ${describeRejectedToken(health)}`),
+      headline: buildPhrase(`Snapkeep can't read ${name}: ${describeRejectedToken(health)}`),
       error: health.tokenProblem ?? null,
       statements: [
         `If the servers were rebuilt, restore ${mustChoose ? "a snapshot" : `the ${snapshot}`} onto them, and otherwise replace the token.`,
         describeNewerStale(situation),
         ...splitSentences(reason),
       ],
-      actions: [restore, replaceToken],
+      actions: [restore, replaceTokenAction],
     };
   // Without new IDs, these can also be the old servers with an older disk, whose keys were then deleted.
   const { label, subject, source } =
@@ -51,12 +51,12 @@ export function buildRebuiltStatus(situation: Situation): RuleResult | null {
   return {
     tone: "bad",
     label,
-    headline: say(`${name} ${subject} missing ${rebuild.lacking.words}`),
+    headline: buildPhrase(`${name} ${subject} missing ${rebuild.lacking.words}`),
     statements: situation.newerStale?.isComplete
       ? [describeNewerStale(situation)]
       : [mustChoose ? reason : source, describeNewerStale(situation)],
     actions: [
-      { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
+      { kind: "restoreAll", label: restoreOntoNewServersLabel, snapshotId },
       createMarkIntendedAction(rebuild.lacking.loss),
     ],
   };

@@ -4,37 +4,37 @@ import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
 import { pickNewerStaleSnapshot } from "./outages/standing.ts";
-import type { Situation } from "./situation.ts";
+import type { DatacenterSituation } from "./situation.ts";
 import { formatStatusTime } from "./verdict-rule.ts";
 
 type SnapshotMoment = { snapshotId: string; takenAt: string };
 
 /** A datacenter that has, or may have, new servers without its data. */
-export type Rebuild = {
+export type ServerRebuild = {
   snapshot: SnapshotMoment;
   /** What the servers lack. null: they reject the token, as the old ones would after it was deleted. */
   lacking: { words: string; loss: Loss | LargeLoss } | null;
 };
 
-export const restoreOntoLabel = "Restore onto new servers…";
+export const restoreOntoNewServersLabel = "Restore onto new servers…";
 
 /** A server can be rebuilt with its old ID. So a leader without keys that is below a snapshot counts as new, too. */
-function findEmptyLeaderTime({ offer, live, health, isBackBelow }: Situation): string | undefined {
+function findEmptyLeaderTime({ offer, live, health, isBackBelow }: DatacenterSituation): string | undefined {
   if (live.check.keys !== 0) return undefined;
   const proof = offer?.proof;
   if (proof && proof.laterIndex < proof.raftIndex) return proof.foundAt;
   return isBackBelow ? health.recoveredAt : undefined;
 }
 
-export const isForNewServers = (situation: Situation): boolean =>
+export const isOfferForNewServers = (situation: DatacenterSituation): boolean =>
   situation.offer?.kind === "new_servers" || findEmptyLeaderTime(situation) !== undefined;
 
 /** The stale snapshot that new servers should get, before its check for missing data. */
-export function findStaleCandidate(situation: Situation): { id: string; takenAt: string } | null {
+export function findStaleCandidate(situation: DatacenterSituation): { id: string; takenAt: string } | null {
   const { outage, offer, toRestore } = situation;
   // A proof is about a good snapshot. If another one is offered, that is a newer stale one.
   const offered =
-    offer && isForNewServers(situation) && offer.snapshotId !== offer.proof?.snapshotId
+    offer && isOfferForNewServers(situation) && offer.snapshotId !== offer.proof?.snapshotId
       ? { id: offer.snapshotId, takenAt: offer.takenAt }
       : null;
   const stale = (outage && pickNewerStaleSnapshot(outage)) ?? offered;
@@ -44,7 +44,7 @@ export function findStaleCandidate(situation: Situation): { id: string; takenAt:
 }
 
 /** Says why a restore onto new servers uses the stale snapshot, or why it doesn't. Empty if there is none. */
-export function describeNewerStale(situation: Pick<Situation, "newerStale" | "nowMs">): string {
+export function describeNewerStale(situation: Pick<DatacenterSituation, "newerStale" | "nowMs">): string {
   if (situation.newerStale === undefined) return "";
   const snapshot = `The stale snapshot from ${formatStatusTime(situation.newerStale.takenAt, situation)}`;
   return situation.newerStale.isComplete
@@ -53,13 +53,19 @@ export function describeNewerStale(situation: Pick<Situation, "newerStale" | "no
 }
 
 /** Opens the form of a restore, which first asks how to reach the servers. null: there is nothing to restore. */
-export function connectAndRestore({ toRestore, newerStale, health }: Situation): DatacenterAction | null {
+export function buildRestoreOntoNewServersAction({
+  toRestore,
+  newerStale,
+  health,
+}: DatacenterSituation): DatacenterAction | null {
   const good = toRestore && (toRestore.pick === "none" ? health : getSuggestedSnapshot(toRestore).id);
   const from = newerStale?.isComplete ? newerStale.id : good;
-  return from === null ? null : { kind: "link", label: restoreOntoLabel, href: newRestoreHref(from, true) };
+  return from === null
+    ? null
+    : { kind: "link", label: restoreOntoNewServersLabel, href: newRestoreHref(from, true) };
 }
 
-export function findRebuildPreferringStale(situation: Situation): Rebuild | null {
+export function findRebuildPreferringStale(situation: DatacenterSituation): ServerRebuild | null {
   const rebuild = findRebuild(situation);
   const stale = situation.newerStale;
   return rebuild !== null && stale?.isComplete
@@ -67,7 +73,7 @@ export function findRebuildPreferringStale(situation: Situation): Rebuild | null
     : rebuild;
 }
 
-function findRebuild(situation: Situation): Rebuild | null {
+function findRebuild(situation: DatacenterSituation): ServerRebuild | null {
   const { health, alerts, toRestore } = situation;
   if (health.state !== "ok" || health.movedAddress !== undefined || toRestore === null) return null;
   const { id, takenAt } = getSuggestedSnapshot(toRestore);
@@ -93,8 +99,8 @@ function findRebuild(situation: Situation): Rebuild | null {
 /** Finds data that only the old servers had. A small datacenter can lose all its keys without a large loss. */
 function findDataOfOldServers(
   newServersSince: string | undefined,
-  { large, losses, check }: Situation["live"],
-): Rebuild | null {
+  { large, losses, check }: DatacenterSituation["live"],
+): ServerRebuild | null {
   const isOfOldServers = ({ takenAt }: SnapshotMoment) => takenAt < (newServersSince ?? "");
   if (large?.snapshot && isOfOldServers(large.snapshot))
     return { snapshot: large.snapshot, lacking: { words: large.words, loss: large } };

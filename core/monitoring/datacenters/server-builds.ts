@@ -11,7 +11,7 @@ const askEveryMs = 10 * minuteMs;
 type Deps = { clusters: Pick<ClusterService, "client">; clock: Clock; log: Logger };
 
 /** The servers' version with their edition, for the datacenters whose page was opened. */
-export function createServerBuilds({ clusters, clock, log }: Deps) {
+export function createServerBuildCache({ clusters, clock, log }: Deps) {
   const builds = new Map<string, string>();
   const nextAskMs = new Map<string, number>();
 
@@ -23,7 +23,7 @@ export function createServerBuilds({ clusters, clock, log }: Deps) {
 
   return {
     /** null: unknown. */
-    of: (dc: Datacenter): string | null => builds.get(toScopeKey(dc)) ?? null,
+    getCachedBuild: (dc: Datacenter): string | null => builds.get(toScopeKey(dc)) ?? null,
 
     /** Asks in the background, so that no page waits for it. */
     refresh(dc: Datacenter): void {

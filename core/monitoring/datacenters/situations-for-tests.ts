@@ -1,11 +1,11 @@
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { createLatestOnlyChoice } from "#core/restore/full/choice/index.ts";
-import type { Situation } from "./situation.ts";
+import type { DatacenterSituation } from "./situation.ts";
 
 export const toTestTime = (time: string) => `2026-07-23T${time}:00.000Z`;
-export const snapshot = { snapshotId: "s-1", takenAt: toTestTime("02:32") };
-export const fine: Situation = {
+export const sampleSnapshot = { snapshotId: "s-1", takenAt: toTestTime("02:32") };
+export const protectedSituation: DatacenterSituation = {
   name: "dc1",
   health: {
     clusterId: "c-1",
@@ -38,17 +38,17 @@ export const fine: Situation = {
   nowMs: Date.parse(toTestTime("03:14")),
 };
 
-export const folder = { keyId: "", text: "payments/routes/", isUtf8: true, isFolder: true };
-export const keys: MissingPart = {
+export const sampleFolder = { keyId: "", text: "payments/routes/", isUtf8: true, isFolder: true };
+export const missingKeysPart: MissingPart = {
   kind: "kv",
-  place: folder,
+  place: sampleFolder,
   count: 30,
   of: 30,
   names: [],
-  selections: [{ prefix: folder.text, onlyMissing: true }],
+  selections: [{ prefix: sampleFolder.text, onlyMissing: true }],
 };
-export const policy: MissingPart = {
-  ...keys,
+export const missingPolicyPart: MissingPart = {
+  ...missingKeysPart,
   kind: "acl-policy",
   place: null,
   count: 1,
@@ -59,8 +59,8 @@ export const createTestLoss = (...parts: MissingPart[]): Loss => ({
   clusterId: "c-1",
   datacenter: "dc1",
   parts,
-  folder: folder.text,
-  snapshot,
+  folder: sampleFolder.text,
+  snapshot: sampleSnapshot,
   firstSeenAt: toTestTime("03:11"),
   count: parts.reduce((sum, { count }) => sum + count, 0),
   selections: parts.flatMap((part) => part.selections),
@@ -70,7 +70,7 @@ export const createTestLoss = (...parts: MissingPart[]): Loss => ({
   severity: "warning",
   isRestorable: true,
 });
-export const large = { id: "m-1", words: "180 of 180 keys", snapshot };
+export const sampleLargeLoss = { id: "m-1", words: "180 of 180 keys", snapshot: sampleSnapshot };
 export const createTestAlert = (condition: string, severity: string, title: string) =>
   ({
     clusterName: "prod",
@@ -81,21 +81,30 @@ export const createTestAlert = (condition: string, severity: string, title: stri
     detail: "",
     action: null,
   }) as AlertView;
-export const withLiveState = (change: Partial<Situation["live"]>, situation = fine): Situation => ({
+export const withLiveState = (
+  change: Partial<DatacenterSituation["live"]>,
+  situation = protectedSituation,
+): DatacenterSituation => ({
   ...situation,
   live: { ...situation.live, ...change },
 });
-export const denied = { ...fine, denial: "ACL not found" };
-export const withCheckState = (state: Situation["live"]["check"]["state"]) =>
-  withLiveState({ check: { ...fine.live.check, state } });
+export const deniedSituation = { ...protectedSituation, denial: "ACL not found" };
+export const withCheckState = (state: DatacenterSituation["live"]["check"]["state"]) =>
+  withLiveState({ check: { ...protectedSituation.live.check, state } });
 
-export const withHealth = (change: Partial<Situation["health"]>, situation = fine): Situation => ({
+export const withHealth = (
+  change: Partial<DatacenterSituation["health"]>,
+  situation = protectedSituation,
+): DatacenterSituation => ({
   ...situation,
   health: { ...situation.health, ...change },
 });
-export const replaced = withHealth({ newServersSince: toTestTime("03:10") });
-export const rejected = withHealth({ tokenProblem: "ACL not found" }, { ...fine, denial: "ACL not found" });
-export const createWentBackSituation = (laterIndex: number, keyCount: number): Situation => {
+export const newServersSituation = withHealth({ newServersSince: toTestTime("03:10") });
+export const rejectedTokenSituation = withHealth(
+  { tokenProblem: "ACL not found" },
+  { ...protectedSituation, denial: "ACL not found" },
+);
+export const createWentBackSituation = (laterIndex: number, keyCount: number): DatacenterSituation => {
   const proof = {
     snapshotId: "s-1",
     raftIndex: 80,
@@ -105,11 +114,11 @@ export const createWentBackSituation = (laterIndex: number, keyCount: number): S
     isRecurring: false,
   };
   return {
-    ...withLiveState({ large, check: { ...fine.live.check, keys: keyCount } }),
-    offer: { kind: "behind", ...snapshot, proof },
+    ...withLiveState({ large: sampleLargeLoss, check: { ...protectedSituation.live.check, keys: keyCount } }),
+    offer: { kind: "behind", ...sampleSnapshot, proof },
   };
 };
-export const withAlerts = (situation: Situation, ...alerts: AlertView[]): Situation => ({
+export const withAlerts = (situation: DatacenterSituation, ...alerts: AlertView[]): DatacenterSituation => ({
   ...situation,
   alerts,
 });

@@ -8,25 +8,25 @@ import type { CallerRoles } from "#core/kernel/operation.ts";
 import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
-import type { Fact } from "#core/monitoring/protection/contract.ts";
+import type { Safeguard } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import { createLatestOnlyChoice, getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
-import type { DatacenterRow } from "./contract.ts";
-import { findLastGood, type LastGoodDeps } from "./last-good.ts";
-import type { Outages } from "./outages/service.ts";
+import type { DatacenterStatusRow } from "./contract.ts";
+import { findLastGoodSnapshot, type LastGoodDeps } from "./last-good.ts";
+import type { OutageService } from "./outages/service.ts";
 import { findStaleCandidate } from "./rebuilt.ts";
-import type { Situation } from "./situation.ts";
+import type { DatacenterSituation } from "./situation.ts";
 
-export type FullSituation = Omit<Situation, "facts"> & {
-  facts: Fact[];
+export type FullSituation = Omit<DatacenterSituation, "facts"> & {
+  facts: Safeguard[];
   lastVerifiedAt: string | null;
   /** `lastGood` hasn't been searched for losses yet, so `live` doesn't know what it lacks. */
   awaitsSearch: boolean;
   /** The `lastGood` of the API, which can be earlier than the one that the status is based on. */
-  lastGoodForPrograms: DatacenterRow["lastGood"];
+  lastGoodForPrograms: DatacenterStatusRow["lastGood"];
 };
 
 export type SituationDeps = LastGoodDeps & {
@@ -34,16 +34,16 @@ export type SituationDeps = LastGoodDeps & {
     SnapshotService,
     "get" | "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
   >;
-  outages: Pick<Outages, "check" | "read">;
+  outages: Pick<OutageService, "check" | "loadOutageStates">;
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of" | "searchedUntil">;
-  alerts: Pick<AlertService, "open">;
+  alerts: Pick<AlertService, "listOpen">;
   protection: Pick<ProtectionService, "readSafeguards">;
   findToRestore: FindToRestore;
   clock: Clock;
 };
 
-const notChecked: Situation["live"] = {
+const notChecked: DatacenterSituation["live"] = {
   check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
   losses: [],
   large: null,
@@ -63,7 +63,7 @@ const toDatacenter = ({ health: { clusterId, datacenter } }: FullSituation): Dat
 });
 
 /** Collects what is stored about datacenters. In a list, only those that may lack records add queries. */
-export function createSituations(deps: SituationDeps) {
+export function createSituationReader(deps: SituationDeps) {
   const { losses, clock } = deps;
 
   /** @param viewer null: Snapkeep itself, which can see everything */
@@ -99,7 +99,7 @@ export function createSituations(deps: SituationDeps) {
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
       only === undefined ? losses.all("notice") : losses.of(only).then((report) => [report]),
-      deps.alerts.open(viewer).then(mergeAlertsByCause),
+      deps.alerts.listOpen(viewer).then(mergeAlertsByCause),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter, objectiveMinutes }) => {
       const key = toScopeKey({ clusterId, datacenter });
@@ -137,13 +137,13 @@ export function createSituations(deps: SituationDeps) {
         quorum: null,
       };
     });
-    const readOutageState = await deps.outages.read(only);
+    const readOutageState = await deps.outages.loadOutageStates(only);
     for (const situation of situations) {
       Object.assign(situation, await readOutageState(situation.health));
       const dc = toDatacenter(situation);
       const latest = good.get(toScopeKey(dc));
       if (latest === undefined) continue;
-      const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
+      const { id, takenAt, archiveBytes } = await findLastGoodSnapshot(deps, dc, latest);
       situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
     }
     const sizes = new Map(
@@ -177,29 +177,31 @@ export function createSituations(deps: SituationDeps) {
   }
 
   /** The search for losses leaves out found copies, so its all-clear says nothing about their records. */
-  async function isUnsearched(id: string, { check, losses }: Situation["live"]): Promise<boolean> {
+  async function isUnsearched(id: string, { check, losses }: DatacenterSituation["live"]): Promise<boolean> {
     if (check.state !== "checked" || losses.length > 0) return false;
     return (await deps.snapshots.get(id).catch(nullIfExpected))?.isFoundCopy === true;
   }
 
   return {
-    async all(viewer: CallerRoles | null) {
+    async readFleet(viewer: CallerRoles | null) {
       const fleet = await readSituations(viewer);
       for (const situation of fleet.situations.filter(mayLackRecords)) await chooseToRestore(situation);
       return fleet;
     },
     /** For a caller that suggests no snapshot. Its `toRestore` is always the latest, so it waits for no index. */
-    allWithoutChoice: async (viewer: CallerRoles | null) => (await readSituations(viewer)).situations,
+    listWithoutSnapshotChoice: async (viewer: CallerRoles | null) =>
+      (await readSituations(viewer)).situations,
     /** @throws AppError `not_found` */
-    async of(viewer: CallerRoles | null, dc: Datacenter): Promise<FullSituation> {
+    async readDatacenter(viewer: CallerRoles | null, dc: Datacenter): Promise<FullSituation> {
       const situation = (await readSituations(viewer, dc)).situations[0] as FullSituation;
       await chooseToRestore(situation);
       return situation;
     },
-    visible: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).seen,
-    labels: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).formatLabel,
-    lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(toScopeKey(dc)) ?? null,
-    suggested: async (dc: Datacenter) =>
+    listVisibleDatacenters: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).seen,
+    loadLabeler: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).formatLabel,
+    findLatestGoodSnapshot: async (dc: Datacenter) =>
+      (await deps.snapshots.lastGood([dc])).get(toScopeKey(dc)) ?? null,
+    findSuggestedSnapshot: async (dc: Datacenter) =>
       (await deps.snapshots.lastSuggested([dc])).get(toScopeKey(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. */
     async askServers(dc: Datacenter): Promise<void> {

@@ -1,13 +1,13 @@
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
-import type { Situation } from "./situation.ts";
-import { type Draft, formatStatusTime } from "./verdict-rule.ts";
+import type { DatacenterSituation } from "./situation.ts";
+import { type StatusDraft, formatStatusTime } from "./verdict-rule.ts";
 
 /**
  * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest
  * snapshot is depleted, a status's full restore uses the complete one, or asks.
  */
-export function withSnapshotToRestore(verdict: Draft, situation: Situation): Draft {
+export function preferCompleteSnapshot(verdict: StatusDraft, situation: DatacenterSituation): StatusDraft {
   const { toRestore, health } = situation;
   const full = verdict.actions.find((action) => action.kind === "restoreAll");
   if (full === undefined || !toRestore?.complete || full.snapshotId === situation.newerStale?.id)

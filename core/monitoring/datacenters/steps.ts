@@ -5,15 +5,19 @@ import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
 import { buildPeersStep } from "./peers-step.ts";
 import { joinSentences } from "./phrase.ts";
-import { groupVotersByState, hasOnlyRestarted, toPeerNames } from "./quorum.ts";
+import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "./quorum.ts";
 import { describeNewerStale } from "./rebuilt.ts";
 import type { OutageSituation } from "./situation.ts";
 import { formatStatusTime } from "./verdict-rule.ts";
 
 type Voters = ReturnType<typeof groupVotersByState>;
 
-export const takeStale: DatacenterAction = { kind: "take", label: "Take stale snapshot…", mode: "stale" };
-const plain = { code: null, action: null };
+export const takeStaleSnapshotAction: DatacenterAction = {
+  kind: "take",
+  label: "Take stale snapshot…",
+  mode: "stale",
+};
+const noCodeOrAction = { code: null, action: null };
 /** Go's error text if a certificate between an agent and the servers has expired. */
 const expiredCertificate = /certificate has expired|expired certificate/i;
 
@@ -31,29 +35,29 @@ export function buildOutageSteps(
   const first = problems.some(
     (problem) => isCertificateExpiryMessage(problem) || expiredCertificate.test(problem),
   )
-    ? [renewCertificate]
+    ? [renewCertificateStep]
     : [];
-  const last = newServersStep(situation, restore);
-  if (health.state === "unreachable" && health.isListed) return [...first, startAny, last];
+  const last = buildNewServersStep(situation, restore);
+  if (health.state === "unreachable" && health.isListed) return [...first, startServersStep, last];
   if (health.state !== "no_leader") return [];
   const voters = groupVotersByState(quorum ?? { peers: [] });
-  const save = hasOnlyRestarted(quorum) ? copyFolders : buildStaleStep(voters, situation);
+  const save = hasOnlyRestartedServers(quorum) ? copyFoldersStep : buildStaleStep(voters, situation);
   const repairs =
     voters.responding.length >= voters.needed
-      ? [waitStep(voters)]
-      : [startStep(voters), buildPeersStep(situation)];
+      ? [buildWaitStep(voters)]
+      : [buildStartStep(voters), buildPeersStep(situation)];
   return [...first, save, ...repairs, last];
 }
 
-const renewCertificate: OutageStep = {
-  ...plain,
+const renewCertificateStep: OutageStep = {
+  ...noCodeOrAction,
   name: "certificate",
   title: "Renew the expired certificate",
   text: "The servers may be running with all their data. If it is an agent's certificate, replace its files and run consul reload, which needs no restart. If it is Snapkeep's client certificate, set a new one for the cluster.",
 };
 
-const copyFolders: OutageStep = {
-  ...plain,
+const copyFoldersStep: OutageStep = {
+  ...noCodeOrAction,
   name: "copy",
   title: "Copy the data folders of the remaining servers",
   text: "A restarted server has its data, but gives no snapshot until there is a leader. Copy its data folder before you change anything. The copy may have writes that no snapshot has, and you can create an archive from it.",
@@ -64,7 +68,7 @@ const copyFolders: OutageStep = {
   },
 };
 
-const startAny: OutageStep = {
+const startServersStep: OutageStep = {
   name: "start",
   title: "Start the servers that are down",
   text: "Keep their data folders. If they are running, check the network and the cluster's addresses.",
@@ -92,7 +96,7 @@ function buildStaleStep({ responding }: Voters, situation: OutageSituation): Out
   const saved = findSavedStaleSnapshot(situation);
   if (saved !== undefined)
     return {
-      ...plain,
+      ...noCodeOrAction,
       name: "stale",
       title: "A stale snapshot is saved",
       text: `The ${formatStatusTime(saved.takenAt, situation)} snapshot was taken during this outage, so go on with the next step.`,
@@ -101,25 +105,25 @@ function buildStaleStep({ responding }: Voters, situation: OutageSituation): Out
   const who = sources.length === 0 ? "a server" : formatOrList(toPeerNames(sources));
   const text = `Take a stale snapshot first, to save the current data of ${who}. After a restart, a server gives no snapshot until there is a leader.`;
   return {
-    ...plain,
+    ...noCodeOrAction,
     name: "stale",
     title: "Don't restart the remaining servers yet",
     text,
-    action: takeStale,
+    action: takeStaleSnapshotAction,
   };
 }
 
-function waitStep({ responding }: Voters): OutageStep {
+function buildWaitStep({ responding }: Voters): OutageStep {
   const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${formatAndList(toPeerNames(responding))}, and check their disks and the network between them.`;
-  return { ...plain, name: "wait", title: "Wait for the election", text };
+  return { ...noCodeOrAction, name: "wait", title: "Wait for the election", text };
 }
 
-function startStep({ allVoters, responding, inGossip, silent, unknown, needed }: Voters): OutageStep {
-  if (allVoters.length === 0) return startAny;
+function buildStartStep({ allVoters, responding, inGossip, silent, unknown, needed }: Voters): OutageStep {
+  if (allVoters.length === 0) return startServersStep;
   const missing = needed - responding.length - inGossip.length;
   if (missing <= 0) {
     const text = `Check ${formatAndList(toPeerNames([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;
-    return { ...startAny, text };
+    return { ...startServersStep, text };
   }
   const down = toPeerNames([...silent, ...unknown]);
   const which =
@@ -129,10 +133,10 @@ function startStep({ allVoters, responding, inGossip, silent, unknown, needed }:
         ? formatOrList(down)
         : `${missing} of ${formatAndList(down)}`;
   const text = `Quorum needs ${pluralize(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
-  return { ...startAny, title: `Start ${which}`, text };
+  return { ...startServersStep, title: `Start ${which}`, text };
 }
 
-function newServersStep(situation: OutageSituation, restore: DatacenterAction | null): OutageStep {
+function buildNewServersStep(situation: OutageSituation, restore: DatacenterAction | null): OutageStep {
   const { clusterId, consulVersion } = situation.health;
   const consul = consulVersion === null ? "the same version of Consul" : `Consul ${consulVersion}`;
   const connect =

@@ -7,19 +7,22 @@ import { createWeekStore } from "./week-store.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
 /** A period. Its end isn't included, and null means that it has none. */
-export type Period = { from: Date; until: Date | null };
+export type TimelinePeriod = { from: Date; until: Date | null };
 type ListedRow<List extends (...args: never[]) => Promise<unknown[]>> = Awaited<ReturnType<List>>[number];
-export type SnapshotEntry = ListedRow<DatacenterStore["snapshots"]>;
-export type AlertEntry = ListedRow<DatacenterStore["alerts"]>;
-export type DrillEntry = ListedRow<DatacenterStore["drills"]>;
-export type RestoreEntry = ListedRow<DatacenterStore["restores"]>;
-export type PartialRestoreEntry = ListedRow<DatacenterStore["partialRestores"]>;
+export type SnapshotEntry = ListedRow<DatacenterStore["listSnapshots"]>;
+export type AlertEntry = ListedRow<DatacenterStore["listAlerts"]>;
+export type DrillEntry = ListedRow<DatacenterStore["listDrills"]>;
+export type RestoreEntry = ListedRow<DatacenterStore["listRestores"]>;
+export type PartialRestoreEntry = ListedRow<DatacenterStore["listPartialRestores"]>;
 export type UndoEntry = ListedRow<DatacenterStore["listUndos"]>;
 
-const listed = {
+const listedStates = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
 };
-const toTimeFilter = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {} : { lt: until }) });
+const toTimeFilter = ({ from, until }: TimelinePeriod) => ({
+  gte: from,
+  ...(until === null ? {} : { lt: until }),
+});
 
 /** Reads what other features have stored about datacenters. Lists are newest first. */
 export function createDatacenterStore(db: Database) {
@@ -28,9 +31,9 @@ export function createDatacenterStore(db: Database) {
   const restoreStore = createRestoreStore(db);
   return {
     ...createWeekStore(db),
-    snapshots: (dc: Datacenter, period: Period, take: number) =>
+    listSnapshots: (dc: Datacenter, period: TimelinePeriod, take: number) =>
       prisma.snapshot.findMany({
-        where: { ...pickScope(dc), ...listed, takenAt: toTimeFilter(period) },
+        where: { ...pickScope(dc), ...listedStates, takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
         select: {
@@ -51,7 +54,7 @@ export function createDatacenterStore(db: Database) {
           failureText: true,
         },
       }),
-    countSnapshots: (dc: Datacenter, period: Period) =>
+    countSnapshots: (dc: Datacenter, period: TimelinePeriod) =>
       prisma.snapshot.count({
         where: {
           ...pickScope(dc),
@@ -59,20 +62,20 @@ export function createDatacenterStore(db: Database) {
           takenAt: toTimeFilter(period),
         },
       }),
-    changes: (dc: Datacenter, period: Period, take: number) =>
+    listChangeSummaries: (dc: Datacenter, period: TimelinePeriod, take: number) =>
       prisma.snapshotChange.findMany({
         where: { ...pickScope(dc), takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
       }),
     /** The first summary from a time on. */
-    nextChange: (dc: Datacenter, from: Date) =>
+    findNextChangeSummary: (dc: Datacenter, from: Date) =>
       prisma.snapshotChange.findFirst({
         where: { ...pickScope(dc), takenAt: { gte: from } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
       }),
     /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
-    alerts: ({ clusterId, datacenter }: Datacenter, period: Period, take: number) =>
+    listAlerts: ({ clusterId, datacenter }: Datacenter, period: TimelinePeriod, take: number) =>
       prisma.alarm.findMany({
         where: {
           clusterId,
@@ -86,7 +89,7 @@ export function createDatacenterStore(db: Database) {
         orderBy: { since: "desc" },
         take,
       }),
-    drills: (dc: Datacenter, period: Period, take: number) =>
+    listDrills: (dc: Datacenter, period: TimelinePeriod, take: number) =>
       prisma.drill.findMany({
         where: { ...pickScope(dc), state: { not: "cancelled" }, startedAt: toTimeFilter(period) },
         orderBy: { startedAt: "desc" },
@@ -94,7 +97,7 @@ export function createDatacenterStore(db: Database) {
         select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
       }),
     /** By the time when they began to write, which is after their approval and their safety snapshot. */
-    async restores(dc: Datacenter, period: Period, take: number) {
+    async listRestores(dc: Datacenter, period: TimelinePeriod, take: number) {
       const restores = await prisma.restore.findMany({
         where: {
           ...pickScope(dc),
@@ -121,7 +124,7 @@ export function createDatacenterStore(db: Database) {
       return restores.map((restore) => ({ ...restore, isRolledBack: rolledBack.has(restore.id) }));
     },
     /** Without plans that were never applied. */
-    async partialRestores(dc: Datacenter, period: Period, take: number) {
+    async listPartialRestores(dc: Datacenter, period: TimelinePeriod, take: number) {
       const rows = await prisma.recovery.findMany({
         where: { ...pickScope(dc), appliedAt: toTimeFilter(period) },
         orderBy: { appliedAt: "desc" },
@@ -140,7 +143,7 @@ export function createDatacenterStore(db: Database) {
       return rows.map((row) => ({ ...row, approval: findApproval(row.id) }));
     },
     /** The undos of partial restores. A row only has the time of its last one. */
-    async listUndos(dc: Datacenter, period: Period, take: number) {
+    async listUndos(dc: Datacenter, period: TimelinePeriod, take: number) {
       const rows = await prisma.recovery.findMany({
         where: {
           ...pickScope(dc),

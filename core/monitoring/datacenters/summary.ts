@@ -1,14 +1,20 @@
 import { formatAndList, formatCount, formatShortList } from "#core/kernel/words.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
-import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
+import {
+  type DatacenterStatusView,
+  type DatacenterTone,
+  statusTones,
+  type FleetOverviewData,
+  datacenterStatusKinds,
+} from "./contract.ts";
 import { joinSentences } from "./phrase.ts";
 
-type Counts = VerdictList["counts"];
-type Ranked = Pick<DatacenterVerdict, "tone" | "kind">;
+type Counts = FleetOverviewData["counts"];
+type Ranked = Pick<DatacenterStatusView, "tone" | "kind">;
 
 export const compareByStatus = (a: Ranked, b: Ranked): number =>
-  tones.indexOf(b.tone) - tones.indexOf(a.tone) ||
-  verdictKinds.indexOf(a.kind) - verdictKinds.indexOf(b.kind);
+  statusTones.indexOf(b.tone) - statusTones.indexOf(a.tone) ||
+  datacenterStatusKinds.indexOf(a.kind) - datacenterStatusKinds.indexOf(b.kind);
 
 export function countTones(verdicts: readonly Ranked[]): Counts {
   const counts = { good: 0, neutral: 0, warning: 0, bad: 0 };
@@ -16,17 +22,17 @@ export function countTones(verdicts: readonly Ranked[]): Counts {
   return counts;
 }
 
-const predicates: Record<Tone, readonly [one: string, more: string]> = {
+const tonePredicateTexts: Record<DatacenterTone, readonly [one: string, more: string]> = {
   bad: ["is in trouble", "are in trouble"],
   warning: ["has warnings", "have warnings"],
   neutral: ["hasn't been checked yet", "haven't been checked yet"],
   good: ["is protected", "are protected"],
 };
 
-const formatTonePredicate = (tone: Tone, counts: Counts): string =>
-  predicates[tone][counts[tone] === 1 ? 0 : 1];
+const formatTonePredicate = (tone: DatacenterTone, counts: Counts): string =>
+  tonePredicateTexts[tone][counts[tone] === 1 ? 0 : 1];
 
-function describeOtherDatacenters(others: readonly Tone[], counts: Counts): string {
+function describeOtherDatacenters(others: readonly DatacenterTone[], counts: Counts): string {
   const [first] = others;
   if (first === undefined) return "";
   const shares = others.map((tone) => `${formatCount(counts[tone])} ${formatTonePredicate(tone, counts)}`);
@@ -38,9 +44,9 @@ function describeOtherDatacenters(others: readonly Tone[], counts: Counts): stri
 export function summarizeFleet(
   counts: Counts,
   unreached: readonly UnreachedCluster[],
-): VerdictList["summary"] {
-  const [worst, ...others] = tones.toReversed().filter((tone) => counts[tone] > 0);
-  const total = tones.reduce((sum, tone) => sum + counts[tone], 0);
+): FleetOverviewData["summary"] {
+  const [worst, ...others] = statusTones.toReversed().filter((tone) => counts[tone] > 0);
+  const total = statusTones.reduce((sum, tone) => sum + counts[tone], 0);
   const rest = describeOtherDatacenters(others, counts);
   const never =
     unreached.length === 0

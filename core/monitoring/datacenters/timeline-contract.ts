@@ -5,7 +5,7 @@ import { historyStep } from "#core/inspect/contents/contract.ts";
 import { datacenterRef } from "#core/platform/clusters/contract.ts";
 import { differenceFocus } from "#core/restore/differences/contract.ts";
 import { selection } from "#core/restore/partial/contract.ts";
-import { timelineRowsMax, tones } from "./names.ts";
+import { timelineRowsMax, statusTones } from "./names.ts";
 import { datacenterAction, phrase } from "./verdict-contract.ts";
 
 export const timelineInput = datacenterRef.extend({
@@ -47,7 +47,7 @@ export const timelineRow = z.object({
   at: z.string(),
   /** False: it happened at an unknown time before `at`, or the row stands for several times. */
   hasTime: z.boolean(),
-  tone: z.enum(tones),
+  tone: z.enum(statusTones),
   title: phrase,
   detail: z.string(),
   /** The page with the details. */
@@ -90,12 +90,12 @@ const keyVersions = z.object({
   /** What the rows don't cover. */
   note: z.string(),
 });
-export type KeyVersions = z.infer<typeof keyVersions>;
+export type KeyVersionList = z.infer<typeof keyVersions>;
 
 export const liveKeyInput = datacenterRef.extend({ key: z.string().min(1).max(2_000) });
 
 /** How a key in Consul compares with its versions. It never has the value. */
-export const liveKey = z.object({
+export const liveKeyComparison = z.object({
   /**
    * `unchanged`, `changed`: its value and flags, compared with the newest version. `added`: it exists, but the latest
    * snapshot doesn't have it. `missing`: it doesn't exist. `unknown`: Snapkeep can't tell.
@@ -105,9 +105,9 @@ export const liveKey = z.object({
   versionId: z.string().nullable(),
   text: z.string(),
 });
-export type LiveKey = z.infer<typeof liveKey>;
+export type LiveKeyComparison = z.infer<typeof liveKeyComparison>;
 
-export const timeline = z.object({
+export const timelinePage = z.object({
   /** Newest first. */
   rows: z.array(timelineRow),
   /** More rows of the same period. */
@@ -134,9 +134,9 @@ export const timeline = z.object({
     })
     .nullable(),
 });
-export type Timeline = z.infer<typeof timeline>;
+export type TimelinePage = z.infer<typeof timelinePage>;
 
-export const pickInput = datacenterRef.extend({
+export const pickedSnapshotInput = datacenterRef.extend({
   snapshotId: z.string().min(1).max(60),
   /** Only this key or folder, which is then preselected. */
   key: z.string().max(2_000).optional(),

@@ -23,7 +23,7 @@ it.each([
   for (const list of ["snapshots", "changes", "alerts", "drills", "restores", "partialRestores"] as const)
     expect(await store[list](dc1, period, 10), list).toHaveLength(Number(isShown));
   expect(await store.countSnapshots(dc1, period)).toBe(Number(isShown));
-  expect((await store.nextChange(dc1, period.from)) !== null).toBe(isShown);
+  expect((await store.findNextChangeSummary(dc1, period.from)) !== null).toBe(isShown);
 });
 
 it("a timeline neither shows nor counts what was cancelled", async () => {
@@ -32,7 +32,7 @@ it("a timeline neither shows nor counts what was cancelled", async () => {
   await fixture.addDrill({ state: "cancelled" });
 
   const store = createDatacenterStore(fixture.db);
-  expect(await store.snapshots(dc1, period, 10)).toEqual([]);
+  expect(await store.listSnapshots(dc1, period, 10)).toEqual([]);
   expect(await store.countSnapshots(dc1, period)).toBe(0);
-  expect(await store.drills(dc1, period, 10)).toEqual([]);
+  expect(await store.listDrills(dc1, period, 10)).toEqual([]);
 });

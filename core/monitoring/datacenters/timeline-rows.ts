@@ -14,7 +14,7 @@ import {
   getLatestDeletionMs,
   pickOfferedSnapshot,
 } from "./loss-words.ts";
-import { joinSentences, say, toNamePhrase, withoutStop } from "./phrase.ts";
+import { joinSentences, buildPhrase, toNamePhrase, stripFullStop } from "./phrase.ts";
 import type {
   AlertEntry,
   DrillEntry,
@@ -24,10 +24,10 @@ import type {
   UndoEntry,
 } from "./store.ts";
 
-type Given = Pick<TimelineRow, "id" | "kind" | "title"> &
+type TimelineRowFields = Pick<TimelineRow, "id" | "kind" | "title"> &
   Partial<Omit<TimelineRow, "at">> & { at: Date | string };
 
-export const createTimelineRow = (fields: Given): TimelineRow => ({
+export const createTimelineRow = (fields: TimelineRowFields): TimelineRow => ({
   hasTime: true,
   tone: "neutral",
   detail: "",
@@ -58,18 +58,18 @@ function formatNote(note: string): string {
 }
 
 /** The snapshot that the status is based on. `hasNewer`: a stale or uploaded snapshot is newer. */
-export type Latest = { id: string; hasNewer: boolean };
+export type LatestGoodMarker = { id: string; hasNewer: boolean };
 
 export function buildSnapshotRow(
   snapshot: SnapshotEntry,
   keys: number | null,
-  latest: Latest | null,
+  latest: LatestGoodMarker | null,
 ): TimelineRow {
   const isLatest = snapshot.id === latest?.id;
   const { id, state, mode, leader, knownLeader, maxStaleMs, source } = snapshot;
   const common = { id, at: snapshot.takenAt, href: `/snapshots/${id}` };
   if (state === "failed" || state === "corrupt") {
-    const title = say(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
+    const title = buildPhrase(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
     return createTimelineRow({ ...common, kind: "failed", title, detail: snapshot.failureText ?? "" });
   }
   const good = latest?.hasNewer && !isFoundCopy(snapshot) ? "good " : "";
@@ -80,7 +80,7 @@ export function buildSnapshotRow(
     ...common,
     kind: "snapshot",
     snapshotId: state === "taking" ? null : id,
-    title: say(
+    title: buildPhrase(
       isLatest
         ? `Latest ${good}${formatSnapshotTitle(snapshot).toLowerCase()}`
         : formatSnapshotTitle(snapshot),
@@ -117,7 +117,10 @@ export function buildLossRow(loss: Loss): TimelineRow {
   return createTimelineRow({
     id: loss.id,
     kind: "loss",
-    title: say(buildLossPhrase(loss.original ?? loss), isSingular(loss) ? " was deleted" : " were deleted"),
+    title: buildPhrase(
+      buildLossPhrase(loss.original ?? loss),
+      isSingular(loss) ? " was deleted" : " were deleted",
+    ),
     snapshotId: pickOfferedSnapshot(loss)?.snapshotId ?? null,
     action: createMarkIntendedAction(loss),
     at: new Date(getLatestDeletionMs(loss)),
@@ -140,7 +143,7 @@ export function buildEndedLossRow(loss: Loss): TimelineRow {
     kind: "removed",
     tone: "neutral",
     action: null,
-    title: say(open.title, isSingular(loss) ? ", and exists again" : ", and exist again"),
+    title: buildPhrase(open.title, isSingular(loss) ? ", and exists again" : ", and exist again"),
     detail: describeLossSize(loss),
   };
 }
@@ -153,7 +156,7 @@ export const buildUncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }
     at: takenAt,
     hasTime: false,
     tone: "warning",
-    title: say("This period wasn't checked for deletions"),
+    title: buildPhrase("This period wasn't checked for deletions"),
     detail: "The earlier snapshot wasn't available. To see what is missing, compare it with now.",
   });
 
@@ -164,7 +167,7 @@ export function buildAlertRow(alert: AlertEntry, label: string, nowMs: number): 
     kind: "alert",
     at: alert.since,
     href: "/alerts",
-    title: say(insertDatacenterLabel(withoutStop(alert.title), alert, label)),
+    title: buildPhrase(insertDatacenterLabel(stripFullStop(alert.title), alert, label)),
     tone: alert.endedAt === null ? open[alert.severity] : "neutral",
     detail:
       alert.endedAt === null ? "" : `Alert resolved at ${formatUtcShort(alert.endedAt.getTime(), nowMs)}`,
@@ -184,13 +187,13 @@ export function buildDrillRow({ id, state, startedAt, byName, trigger }: DrillEn
     id,
     kind: "drill",
     at: startedAt,
-    title: say(`Restore drill ${words[state]}`),
+    title: buildPhrase(`Restore drill ${words[state]}`),
     detail,
     href: `/drills/${id}`,
   });
 }
 
-const restoreWords: Record<RestoreEntry["state"], string> = {
+const restoreStateTexts: Record<RestoreEntry["state"], string> = {
   waiting: "is waiting for approval",
   running: "is in progress",
   interrupted: "was interrupted",
@@ -211,21 +214,21 @@ export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineR
     kind: "restore",
     at: restore.firstByteSentAt ?? restore.startedAt,
     href: `/restores/${restore.id}`,
-    title: say(
-      `${restore.returnOf === null ? "Restore" : "Rollback"}${to} ${restore.isRolledBack ? "was rolled back" : restoreWords[restore.state]}`,
+    title: buildPhrase(
+      `${restore.returnOf === null ? "Restore" : "Rollback"}${to} ${restore.isRolledBack ? "was rolled back" : restoreStateTexts[restore.state]}`,
     ),
     detail: `Requested by ${restore.byName}${restore.approvedByName === null ? "" : `, approved by ${restore.approvedByName}`}${restore.reason === "" ? "" : `: ${restore.reason}`}`,
   });
 }
 
-const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
+const partialRestoreStateTexts: Partial<Record<PartialRestoreEntry["state"], string>> = {
   applying: "in progress",
   partial: "some records were skipped",
   failed: "failed",
   interrupted: "interrupted",
 };
 /** These are part of the title. Beside the restore's reason, that would read as the reason for the undo. */
-const undoneWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
+const undoStateTexts: Partial<Record<PartialRestoreEntry["state"], string>> = {
   undoing: " (being undone)",
   undone: " (undone later)",
   "undone-partial": " (partly undone later)",
@@ -238,7 +241,10 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
   const { applied, delete: deleted } = parseFacts(partialRestore).counts;
   const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
   // A plan skips what already matches, and the counts don't say which selection that was.
-  const what = say(selected.length > 1 ? " from " : ": ", toNamePhrase(formatShortList(selected, namedMax)));
+  const what = buildPhrase(
+    selected.length > 1 ? " from " : ": ",
+    toNamePhrase(formatShortList(selected, namedMax)),
+  );
   return createTimelineRow({
     id: partialRestore.id,
     kind: "partialRestore",
@@ -246,17 +252,17 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
     href: `/recoveries/${partialRestore.id}`,
     title:
       partialRestore.state === "applied" && deleted === 0
-        ? say(`${byName} restored ${pluralize(applied, noun)}`, what)
-        : say(`Partial restore by ${byName}${undoneWords[partialRestore.state] ?? ""}`, what),
+        ? buildPhrase(`${byName} restored ${pluralize(applied, noun)}`, what)
+        : buildPhrase(`Partial restore by ${byName}${undoStateTexts[partialRestore.state] ?? ""}`, what),
     detail: joinWithCommas(
-      partialWords[partialRestore.state] ?? "",
+      partialRestoreStateTexts[partialRestore.state] ?? "",
       partialRestore.approval !== null && `approved by ${partialRestore.approval.approvedBy}`,
       partialRestore.reason,
     ),
   });
 }
 
-export function toUndoRow(undo: UndoEntry): TimelineRow {
+export function buildUndoRow(undo: UndoEntry): TimelineRow {
   const what = toNamePhrase(formatShortList(formatSelectionNames(parseSelections(undo)), namedMax));
   const isComplete = undo.isLast && undo.state === "undone";
   const byName = undo.byName ?? "Someone";
@@ -265,7 +271,7 @@ export function toUndoRow(undo: UndoEntry): TimelineRow {
     kind: "partialRestore",
     at: undo.at,
     href: `/recoveries/${undo.id}`,
-    title: say(`${byName} ${isComplete ? "undid" : "started to undo"} the restore of `, what),
+    title: buildPhrase(`${byName} ${isComplete ? "undid" : "started to undo"} the restore of `, what),
     detail: undo.reason ?? "",
   });
 }

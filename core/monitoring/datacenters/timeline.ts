@@ -12,11 +12,17 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { createTimeZoneConverter, normalizeTimeZone, type TimeZoneConverter } from "#core/kernel/zone.ts";
 import { buildChangeRow } from "./change-row.ts";
-import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
-import { fold, type Position, readCursor, takeFirstRows, toCursor } from "./fold.ts";
-import type { Outages } from "./outages/service.ts";
+import type { TimelinePage, TimelineRow, timelineInput } from "./contract.ts";
+import {
+  foldRoutineRows,
+  type TimelinePosition,
+  parseTimelineCursor,
+  takeFirstRows,
+  encodeTimelineCursor,
+} from "./fold.ts";
+import type { OutageService } from "./outages/service.ts";
 import { buildLostWritesRow } from "./outages/timeline-row.ts";
-import type { DatacenterStore, Period, SnapshotEntry } from "./store.ts";
+import type { DatacenterStore, TimelinePeriod, SnapshotEntry } from "./store.ts";
 import {
   buildAlertRow,
   buildDrillRow,
@@ -26,8 +32,8 @@ import {
   buildRestoreRow,
   buildSnapshotRow,
   buildUncheckedRow,
-  type Latest,
-  toUndoRow,
+  type LatestGoodMarker,
+  buildUndoRow,
 } from "./timeline-rows.ts";
 
 /** How many snapshots one request reads: six weeks of hourly ones. */
@@ -37,7 +43,7 @@ const noSnapshots: ReadonlySet<string> = new Set();
 type Deps = {
   store: DatacenterStore;
   losses: Pick<Losses, "backBeforeSnapshot" | "history" | "of">;
-  outages: Pick<Outages, "withFindings">;
+  outages: Pick<OutageService, "listWithPossibleDataLoss">;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
   clock: Clock;
 };
@@ -83,17 +89,17 @@ function buildChangeRows(change: SnapshotChange, routine: Routine, losses: reado
 }
 
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
-export function createTimeline({ store, losses, outages, goodAmong, clock }: Deps) {
+export function createTimelineReader({ store, losses, outages, goodAmong, clock }: Deps) {
   /** The snapshots and summaries of a period, which is shortened if it has too many. */
-  async function scanPeriod(dc: Datacenter, wanted: Period) {
-    const snapshots = await store.snapshots(dc, wanted, scannedMax);
-    const records = await store.changes(dc, wanted, scannedMax);
+  async function scanPeriod(dc: Datacenter, wanted: TimelinePeriod) {
+    const snapshots = await store.listSnapshots(dc, wanted, scannedMax);
+    const records = await store.listChangeSummaries(dc, wanted, scannedMax);
     const ends = [snapshots, records].map(
       (scannedRows) => scannedRows[scannedMax - 1]?.takenAt.getTime() ?? 0,
     );
     const from = new Date(Math.max(wanted.from.getTime(), ...ends));
     // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
-    const next = wanted.until === null ? null : await store.nextChange(dc, wanted.until);
+    const next = wanted.until === null ? null : await store.findNextChangeSummary(dc, wanted.until);
     const earlier = records
       .filter(({ beforeAt }) => beforeAt !== null && beforeAt < from)
       .map(({ beforeId }) => beforeId)
@@ -114,22 +120,22 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
   async function loadEventRows(
     dc: Datacenter,
     label: string,
-    period: Period,
+    period: TimelinePeriod,
     take: number,
   ): Promise<TimelineRow[]> {
     const nowMs = clock.nowMs();
     return [
-      ...(await store.alerts(dc, period, take)).map((alert) => buildAlertRow(alert, label, nowMs)),
+      ...(await store.listAlerts(dc, period, take)).map((alert) => buildAlertRow(alert, label, nowMs)),
       ...(await losses.backBeforeSnapshot(dc, period, take)).map(buildEndedLossRow),
-      ...(await store.drills(dc, period, take)).map(buildDrillRow),
-      ...(await store.restores(dc, period, take)).map((restore) => buildRestoreRow(restore, nowMs)),
-      ...(await store.partialRestores(dc, period, take)).map(buildPartialRestoreRow),
-      ...(await store.listUndos(dc, period, take)).map(toUndoRow),
+      ...(await store.listDrills(dc, period, take)).map(buildDrillRow),
+      ...(await store.listRestores(dc, period, take)).map((restore) => buildRestoreRow(restore, nowMs)),
+      ...(await store.listPartialRestores(dc, period, take)).map(buildPartialRestoreRow),
+      ...(await store.listUndos(dc, period, take)).map(buildUndoRow),
     ];
   }
 
   async function loadLostWritesRows(dc: Datacenter): Promise<TimelineRow[]> {
-    const lossOutages = await outages.withFindings(dc);
+    const lossOutages = await outages.listWithPossibleDataLoss(dc);
     if (lossOutages.length === 0) return [];
     const keptIds = await goodAmong(
       lossOutages.map(({ snapshotId }) => snapshotId).filter((id) => id !== null),
@@ -142,9 +148,9 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
 
   async function loadTimelineRows(
     dc: Datacenter,
-    at: Position,
+    at: TimelinePosition,
     limit: number,
-    now: { latest: Latest | null; losses: Loss[]; zone: TimeZoneConverter; label: string },
+    now: { latest: LatestGoodMarker | null; losses: Loss[]; zone: TimeZoneConverter; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
     const { period, snapshots, changes, next, uncompared } = await scanPeriod(dc, wanted);
@@ -158,7 +164,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       buildSnapshotRow(snapshot, keys.get(snapshot.id) ?? null, now.latest),
     );
     if (at.isUnfolded)
-      return { period, foldedRows: fold(snapshotRows, () => false, clock.nowMs(), now.zone) };
+      return { period, foldedRows: foldRoutineRows(snapshotRows, () => false, clock.nowMs(), now.zone) };
 
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
     const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
@@ -201,7 +207,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
         .filter((snapshot) => isAutomatic(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id))
         .map(({ id }) => id),
     );
-    return { period, foldedRows: fold(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
+    return { period, foldedRows: foldRoutineRows(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
   }
 
   /** @param latest the latest good snapshot, or a later copy that was found */
@@ -209,7 +215,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     input: z.output<typeof timelineInput>,
     latest: { id: string; takenAt: string } | null,
     label: string,
-  ): Promise<Timeline> {
+  ): Promise<TimelinePage> {
     const { cursor, limit } = input;
     const since = parseSince(input.since, clock.nowMs());
     const openLosses = (await losses.of(input)).losses;
@@ -226,7 +232,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       0,
       Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),
     );
-    const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
+    const at = parseTimelineCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
     const zone = createTimeZoneConverter(normalizeTimeZone(input.timeZone));
     const { period, foldedRows } = await loadTimelineRows(input, at, limit, {
       latest: latest && { id: latest.id, hasNewer: await hasNewerSnapshot(input, latest.takenAt) },
@@ -242,11 +248,15 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const hasEarlier =
       !hasMore &&
       !at.isUnfolded &&
-      (await store.snapshots(input, before, 1)).length + (await store.changes(input, before, 1)).length > 0;
+      (await store.listSnapshots(input, before, 1)).length +
+        (await store.listChangeSummaries(input, before, 1)).length >
+        0;
     return {
       rows: page.map(({ row }) => row),
-      nextCursor: hasMore ? toCursor({ ...at, untilMs }) : null,
-      earlierCursor: hasEarlier ? toCursor({ fromMs: 0, untilMs: at.fromMs, isUnfolded: false }) : null,
+      nextCursor: hasMore ? encodeTimelineCursor({ ...at, untilMs }) : null,
+      earlierCursor: hasEarlier
+        ? encodeTimelineCursor({ fromMs: 0, untilMs: at.fromMs, isUnfolded: false })
+        : null,
       snapshots: await store.countSnapshots(input, { from: since, until: null }),
       key: null,
     };

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { selection } from "#core/restore/partial/contract.ts";
-import { tones, verdictKinds } from "./names.ts";
+import { statusTones, datacenterStatusKinds } from "./names.ts";
 
 /** A text in parts. `isName`: a key, folder or record, which pages show as code. Times in texts are UTC. */
 export const phrase = z.array(z.object({ text: z.string(), isName: z.boolean() }));
@@ -28,9 +28,9 @@ export const datacenterAction = z.discriminatedUnion("kind", [
 ]);
 export type DatacenterAction = z.infer<typeof datacenterAction>;
 
-export const verdict = z.object({
-  kind: z.enum(verdictKinds),
-  tone: z.enum(tones),
+export const datacenterStatusView = z.object({
+  kind: z.enum(datacenterStatusKinds),
+  tone: z.enum(statusTones),
   /** True for the first five kinds, and for a critical loss or alert. */
   isInTrouble: z.boolean(),
   /** For lists: "No leader", "Lost 30 keys and 1 ACL policy". */
@@ -45,4 +45,4 @@ export const verdict = z.object({
   /** The main one first. */
   actions: z.array(datacenterAction),
 });
-export type DatacenterVerdict = z.infer<typeof verdict>;
+export type DatacenterStatusView = z.infer<typeof datacenterStatusView>;

@@ -1,18 +1,18 @@
 import { formatUtcShort } from "#core/kernel/time-words.ts";
-import type { DatacenterAction, Phrase, Tone, VerdictKind } from "./contract.ts";
-import type { Situation } from "./situation.ts";
+import type { DatacenterAction, Phrase, DatacenterTone, DatacenterStatusKind } from "./contract.ts";
+import type { DatacenterSituation } from "./situation.ts";
 import type { StatusText } from "./verdict-text.ts";
 
-export type RuleResult = StatusText & {
-  tone: Tone;
+export type StatusRuleResult = StatusText & {
+  tone: DatacenterTone;
   label: string;
   headline: Phrase;
   actions: DatacenterAction[];
 };
 /** Returns null if it doesn't apply. */
-export type Rule = (situation: Situation) => RuleResult | null;
+export type StatusRule = (situation: DatacenterSituation) => StatusRuleResult | null;
 /** A status before its sentences are chosen. */
-export type Draft = RuleResult & { kind: VerdictKind };
+export type StatusDraft = StatusRuleResult & { kind: DatacenterStatusKind };
 
-export const formatStatusTime = (at: string, { nowMs }: Pick<Situation, "nowMs">): string =>
+export const formatStatusTime = (at: string, { nowMs }: Pick<DatacenterSituation, "nowMs">): string =>
   `${formatUtcShort(at, nowMs)} UTC`;

@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
 import type { Loss } from "#core/inspect/changes/contract.ts";
-import { offerKinds, verdictKinds } from "./names.ts";
-import type { Situation } from "./situation.ts";
+import { offerKinds, datacenterStatusKinds } from "./names.ts";
+import type { DatacenterSituation } from "./situation.ts";
 import {
   createTestAlert,
   createTestLoss,
   createWentBackSituation,
-  fine,
-  keys,
-  large,
-  policy,
-  rejected,
-  replaced,
-  snapshot,
+  protectedSituation,
+  missingKeysPart,
+  sampleLargeLoss,
+  missingPolicyPart,
+  rejectedTokenSituation,
+  newServersSituation,
+  sampleSnapshot,
   toTestTime,
   withAlerts,
   withCheckState,
@@ -23,13 +23,13 @@ import { judgeDatacenterStatus } from "./verdict.ts";
 
 const error = "Consul responded with 500. It said: rpc error making call.";
 const services = {
-  ...policy,
+  ...missingPolicyPart,
   kind: "service",
   count: 20,
   selections: [],
   isOfAgents: true,
 } satisfies Loss["parts"][0];
-const loss = createTestLoss(keys, policy);
+const loss = createTestLoss(missingKeysPart, missingPolicyPart);
 /** The offered snapshot doesn't have its records. */
 const later = (change: Partial<Loss>): Loss => ({
   ...loss,
@@ -51,45 +51,49 @@ const depleted = {
 const newerStale = { id: "s-stale", takenAt: toTestTime("03:00"), isComplete: false };
 const problem =
   "The ACL token isn't allowed to read all keys, so a deletion only shows in the next snapshot. Give the token the policy from the docs. Or turn the check off.";
-const outageAfter = (change: Partial<Loss>, state: "unreachable" | "no_leader" = "unreachable"): Situation =>
-  withLiveState({ losses: [{ ...loss, ...change }] }, withHealth({ state }));
+const outageAfter = (
+  change: Partial<Loss>,
+  state: "unreachable" | "no_leader" = "unreachable",
+): DatacenterSituation => withLiveState({ losses: [{ ...loss, ...change }] }, withHealth({ state }));
 
 // biome-ignore format: a table
-const statuses: [string, Situation, mustSay: string][] = [
-  ["protected", fine, "RPO"],
+const statuses: [string, DatacenterSituation, mustSay: string][] = [
+  ["protected", protectedSituation, "RPO"],
   ["a notice", withLiveState({ losses: [{ ...loss, severity: "notice" }] }), "payments/routes/"],
   ["a notice about agents", withLiveState({ losses: [{ ...createTestLoss(services), severity: "notice" }] }), "a restore won't help"],
   ["not checked yet", withCheckState("waiting"), "RPO"],
-  ["partly checked", withLiveState({ check: { ...fine.live.check, state: "partial", problem } }), "isn't allowed"],
+  ["partly checked", withLiveState({ check: { ...protectedSituation.live.check, state: "partial", problem } }), "isn't allowed"],
   ["an unknown state", withHealth({ state: "unknown", problem: error }), error],
-  ["a gap", { ...fine, facts: [{ name: "copy", state: "gap", at: null }] }, "RPO"],
-  ["a long alert", withAlerts(fine, wordy), "was restored from a backup"],
-  ["two alerts and a notice", withLiveState({ losses: [later({ severity: "notice" })] }, withAlerts(fine, wordy, wordy)), "1 more alert is open"],
-  ["a denied snapshot", { ...fine, denial: error }, error],
+  ["a gap", { ...protectedSituation, facts: [{ name: "copy", state: "gap", at: null }] }, "RPO"],
+  ["a long alert", withAlerts(protectedSituation, wordy), "was restored from a backup"],
+  ["two alerts and a notice", withLiveState({ losses: [later({ severity: "notice" })] }, withAlerts(protectedSituation, wordy, wordy)), "1 more alert is open"],
+  ["a denied snapshot", { ...protectedSituation, denial: error }, error],
   ["a loss", withLiveState({ losses: [loss] }), "02:32 UTC snapshot"],
-  ["two losses", withLiveState({ losses: [loss, createTestLoss(policy)] }), "1 more loss"],
+  ["two losses", withLiveState({ losses: [loss, createTestLoss(missingPolicyPart)] }), "1 more loss"],
   ["a loss without a snapshot", withLiveState({ losses: [later({ isRestorable: false }), loss] }), "was deleted or is damaged"],
-  ["a loss of agents", withLiveState({ losses: [later({ parts: [keys, services] }), loss] }), "a restore won't help"],
-  ["overdue with a loss", withLiveState({ losses: [loss] }, { ...fine, denial: error, nowMs: Date.parse(toTestTime("09:00")) }), "lost 30 keys"],
-  ["no snapshot", { ...fine, lastGood: null }, "uploaded or imported"],
-  ["a large loss", withLiveState({ large }, { ...fine, toRestore: depleted }), "last complete snapshot"],
-  ["new servers", withLiveState({ large }, { ...replaced, newerStale }), "depleted"],
-  ["an unknown token", { ...withHealth({ tokenProblem: error }, rejected), toRestore: depleted, newerStale }, "replace the token"],
+  ["a loss of agents", withLiveState({ losses: [later({ parts: [missingKeysPart, services] }), loss] }), "a restore won't help"],
+  ["overdue with a loss", withLiveState({ losses: [loss] }, { ...protectedSituation, denial: error, nowMs: Date.parse(toTestTime("09:00")) }), "lost 30 keys"],
+  ["no snapshot", { ...protectedSituation, lastGood: null }, "uploaded or imported"],
+  ["a large loss", withLiveState({ large: sampleLargeLoss }, { ...protectedSituation, toRestore: depleted }), "last complete snapshot"],
+  ["new servers", withLiveState({ large: sampleLargeLoss }, { ...newServersSituation, newerStale }), "depleted"],
+  ["an unknown token", { ...withHealth({ tokenProblem: error }, rejectedTokenSituation), toRestore: depleted, newerStale }, "replace the token"],
   ["a moved address", withHealth({ movedAddress: "https://consul.example.com" }), "now use these servers"],
   ["no leader", { ...withHealth({ state: "no_leader" }), laterCopy: newerStale }, "whether it is consistent"],
   ["unreachable", withHealth({ state: "unreachable", problem: error }), error],
-  ["unreachable after a loss", outageAfter({ missingIn: snapshot }), "02:32 UTC, but it lacks data"],
-  ["no leader after a loss", outageAfter({ missingIn: snapshot }, "no_leader"), "02:32 UTC, but it lacks data"],
+  ["unreachable after a loss", outageAfter({ missingIn: sampleSnapshot }), "02:32 UTC, but it lacks data"],
+  ["no leader after a loss", outageAfter({ missingIn: sampleSnapshot }, "no_leader"), "02:32 UTC, but it lacks data"],
   ["an outage after a wipe", { ...outageAfter({}), toRestore: depleted }, "lacks data that the 01:00 UTC snapshot has"],
-  ["an outage after a notice", outageAfter({ missingIn: snapshot, severity: "notice" }), "from 02:32 UTC."],
+  ["an outage after a notice", outageAfter({ missingIn: sampleSnapshot, severity: "notice" }), "from 02:32 UTC."],
   ["an outage with a loss that no snapshot shows", outageAfter({}), "from 02:32 UTC."],
   ["an outage with a loss that only a deleted snapshot showed", outageAfter({ missingIn: later({}).snapshot }), "from 02:32 UTC."],
 ];
 const proven = createWentBackSituation(90, 1).offer;
-const offers = [undefined, proven, ...offerKinds.map((kind) => ({ kind, ...snapshot }))];
+const offers = [undefined, proven, ...offerKinds.map((kind) => ({ kind, ...sampleSnapshot }))];
 
 it("the table has every kind of status", () => {
-  expect(new Set(statuses.map(([, all]) => judgeDatacenterStatus(all).kind))).toEqual(new Set(verdictKinds));
+  expect(new Set(statuses.map(([, all]) => judgeDatacenterStatus(all).kind))).toEqual(
+    new Set(datacenterStatusKinds),
+  );
 });
 
 it.each(statuses)("%s needs at most two sentences and 45 words, also with any offer", (_, all, mustSay) => {
@@ -109,17 +113,17 @@ it.each(statuses)("%s says what may be back while it leads to the lost writes", 
   expect(/old values and revoked tokens may be back/i.test(sentence), sentence).toBe(isOffered);
 });
 
-it.each<[string, Situation, string, string]>([
-  ["alone", fine, "dc1 went back in time", "Snapkeep offers the 02:32 UTC snapshot"],
+it.each<[string, DatacenterSituation, string, string]>([
+  ["alone", protectedSituation, "dc1 went back in time", "Snapkeep offers the 02:32 UTC snapshot"],
   [
     "with its loss",
-    withLiveState({ losses: [createTestLoss(keys)] }),
+    withLiveState({ losses: [createTestLoss(missingKeysPart)] }),
     "dc1 went back in time",
     "Also, dc1 lost payments/routes/.",
   ],
   [
     "with a later loss",
-    withLiveState({ losses: [later({ parts: [keys] })] }),
+    withLiveState({ losses: [later({ parts: [missingKeysPart] })] }),
     "dc1 lost payments/routes/",
     "Also, dc1 went back in time",
   ],

@@ -1,6 +1,6 @@
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Phrase } from "./contract.ts";
-import { say, saySentences, toPlainText } from "./phrase.ts";
+import { buildPhrase, joinSentencePhrases, toPlainText } from "./phrase.ts";
 
 /** What a status could say below its headline. */
 export type StatusText = {
@@ -23,8 +23,8 @@ export const splitSentences = (text: string): string[] => ensureFullStop(text).s
  */
 export function buildTextBelowHeadline({ error, statements, otherProblems = [] }: StatusText): Phrase {
   const [first = "", next = ""] = statements.filter((statement) => statement.length > 0);
-  const fits = toPlainText(saySentences(first, next)).split(" ").length <= wordsMax;
-  const clauses = otherProblems.flatMap((clause, at) => say(at === 0 ? "Also, " : ", and ", clause));
-  const second = clauses.length > 0 ? say(clauses, ".") : fits ? next : "";
-  return saySentences(ensureFullStop(error ?? ""), first, second);
+  const fits = toPlainText(joinSentencePhrases(first, next)).split(" ").length <= wordsMax;
+  const clauses = otherProblems.flatMap((clause, at) => buildPhrase(at === 0 ? "Also, " : ", and ", clause));
+  const second = clauses.length > 0 ? buildPhrase(clauses, ".") : fits ? next : "";
+  return joinSentencePhrases(ensureFullStop(error ?? ""), first, second);
 }

@@ -9,27 +9,32 @@ import {
   describeMovedAddress,
   getConditionKind,
 } from "#core/monitoring/alerts/index.ts";
-import type { FactName } from "#core/monitoring/protection/names.ts";
+import type { SafeguardName } from "#core/monitoring/protection/names.ts";
 import { assessDatacenterCondition, buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contract.ts";
-import { judgeLargeLoss, judgeOtherLoss, withNotice } from "./loss-verdicts.ts";
+import type { DatacenterAction, DatacenterStatusView, DatacenterStatusKind } from "./contract.ts";
+import { judgeLargeLoss, judgeOtherLoss, addLossNotice } from "./loss-verdicts.ts";
 import { listRestoreActions } from "./loss-words.ts";
-import { withOffer } from "./offer-verdict.ts";
-import { say, toPlainText, withoutStop } from "./phrase.ts";
-import { groupVotersByState, hasOnlyRestarted, toPeerNames } from "./quorum.ts";
-import { connectAndRestore } from "./rebuilt.ts";
+import { addLostWritesOffer } from "./offer-verdict.ts";
+import { buildPhrase, toPlainText, stripFullStop } from "./phrase.ts";
+import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "./quorum.ts";
+import { buildRestoreOntoNewServersAction } from "./rebuilt.ts";
 import { buildRebuiltStatus } from "./rebuilt-verdict.ts";
-import { findLeadingLoss, type Situation } from "./situation.ts";
-import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
-import { takeStale } from "./steps.ts";
-import { describeRejectedToken, replaceToken } from "./token-words.ts";
-import { type Draft, formatStatusTime, type Rule, type RuleResult } from "./verdict-rule.ts";
+import { findLeadingLoss, type DatacenterSituation } from "./situation.ts";
+import { preferCompleteSnapshot } from "./snapshot-to-restore.ts";
+import { takeStaleSnapshotAction } from "./steps.ts";
+import { describeRejectedToken, replaceTokenAction } from "./token-words.ts";
+import {
+  type StatusDraft,
+  formatStatusTime,
+  type StatusRule,
+  type StatusRuleResult,
+} from "./verdict-rule.ts";
 import { buildTextBelowHeadline, splitSentences } from "./verdict-text.ts";
 
-const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
-export const checkCluster = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
+const takeSnapshotAction: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
+export const checkClusterAction = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
 
-function describeLatestSnapshot(situation: Situation): string {
+function describeLatestSnapshot(situation: DatacenterSituation): string {
   if (situation.laterCopy !== undefined)
     return `The latest snapshot is a copy from ${formatStatusTime(situation.laterCopy.takenAt, situation)}, and Snapkeep doesn't know whether it is consistent.`;
   if (situation.lastGood === null) return "Snapkeep hasn't taken a good snapshot of it.";
@@ -37,7 +42,7 @@ function describeLatestSnapshot(situation: Situation): string {
 }
 
 /** "Good" only means verified, but in an outage it reads as "has everything". */
-function describeLackingData(takenAt: string, situation: Situation): string {
+function describeLackingData(takenAt: string, situation: DatacenterSituation): string {
   const { toRestore, live } = situation;
   if (toRestore?.complete)
     return `, but it lacks data that the ${formatStatusTime(toRestore.complete.takenAt, situation)} snapshot has`;
@@ -47,7 +52,7 @@ function describeLackingData(takenAt: string, situation: Situation): string {
   return isAfterLoss ? ", but it lacks data that was lost before then" : "";
 }
 
-function describeSnapshotAge(situation: Situation): string {
+function describeSnapshotAge(situation: DatacenterSituation): string {
   const takenAt = situation.lastGood?.takenAt ?? "";
   const ageMs = situation.nowMs - Date.parse(takenAt);
   const age = ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs);
@@ -55,20 +60,20 @@ function describeSnapshotAge(situation: Situation): string {
   return `The latest good snapshot is from ${formatStatusTime(takenAt, situation)}${ago} (RPO: ${formatRpo(situation.health.objectiveMinutes)}).`;
 }
 
-const unreachable: Rule = (situation) => {
+const judgeUnreachable: StatusRule = (situation) => {
   const { name, health } = situation;
   if (health.state !== "unreachable") return null;
   return {
     tone: "bad",
     label: "Unreachable",
-    headline: say(`${name} is unreachable`),
+    headline: buildPhrase(`${name} is unreachable`),
     error: health.problem,
     statements: [describeLatestSnapshot(situation)],
-    actions: [checkCluster],
+    actions: [checkClusterAction],
   };
 };
 
-const noLeader: Rule = (situation) => {
+const judgeNoLeader: StatusRule = (situation) => {
   const { name, health, quorum } = situation;
   if (health.state !== "no_leader") return null;
   const voters = groupVotersByState(quorum ?? { peers: [] });
@@ -82,71 +87,84 @@ const noLeader: Rule = (situation) => {
   return {
     tone: "bad",
     label: "No leader",
-    headline: say(`${name} has no leader${why}`),
+    headline: buildPhrase(`${name} has no leader${why}`),
     error: health.hasAsideAddresses ? health.problem : null,
     statements: [since, describeLatestSnapshot(situation)],
     // A very slow server can look like a restarted one, and an attempt does no harm.
-    actions: hasOnlyRestarted(quorum) ? [checkCluster, takeStale] : [takeStale],
+    actions: hasOnlyRestartedServers(quorum)
+      ? [checkClusterAction, takeStaleSnapshotAction]
+      : [takeStaleSnapshotAction],
   };
 };
 
 /** Names the ACL token as the reason for missing snapshots, because another attempt fails the same way. */
-function withDenial(ruleResult: RuleResult, { denial, health }: Situation): RuleResult {
+function addTokenDenial(
+  ruleResult: StatusRuleResult,
+  { denial, health }: DatacenterSituation,
+): StatusRuleResult {
   if (denial === null) return ruleResult;
   return {
     ...ruleResult,
     label: "ACL token rejected",
-    headline: say(
+    headline: buildPhrase(
       ruleResult.headline,
       ruleResult.tone === "bad" ? ": " : ", but ",
       describeRejectedToken(health),
     ),
     error: denial,
-    actions: [replaceToken, ...ruleResult.actions],
+    actions: [replaceTokenAction, ...ruleResult.actions],
   };
 }
 
-const none: Rule = (situation) => {
+const judgeNoSnapshot: StatusRule = (situation) => {
   if (situation.lastGood !== null) return null;
-  const ruleResult: RuleResult = {
+  const ruleResult: StatusRuleResult = {
     tone: "bad",
     label: "No good snapshot",
-    actions: [take],
-    headline: say(`Snapkeep hasn't taken a good snapshot of ${situation.name}`),
+    actions: [takeSnapshotAction],
+    headline: buildPhrase(`Snapkeep hasn't taken a good snapshot of ${situation.name}`),
     statements: ["For now, you can only restore from an uploaded or imported snapshot."],
   };
-  return withDenial(ruleResult, situation);
+  return addTokenDenial(ruleResult, situation);
 };
 
-const overdue: Rule = (situation) => {
+const judgeOverdue: StatusRule = (situation) => {
   const { name, health, lastGood, live, nowMs } = situation;
   if (lastGood === null || assessDatacenterCondition(health, lastGood.takenAt, nowMs).overdueMs === null)
     return null;
   const loss = findLeadingLoss(live);
-  const ruleResult: RuleResult = {
+  const ruleResult: StatusRuleResult = {
     tone: "bad",
     label: "Overdue",
-    actions: [take, ...(loss === undefined ? [] : listRestoreActions(loss))],
-    headline: say(`${name} has had no good snapshot since ${formatStatusTime(lastGood.takenAt, situation)}`),
+    actions: [takeSnapshotAction, ...(loss === undefined ? [] : listRestoreActions(loss))],
+    headline: buildPhrase(
+      `${name} has had no good snapshot since ${formatStatusTime(lastGood.takenAt, situation)}`,
+    ),
     statements: [describeSnapshotAge(situation)],
     otherProblems: loss === undefined ? [] : [`it lost ${formatLossCounts(loss.parts)}`],
   };
-  return withDenial(ruleResult, situation);
+  return addTokenDenial(ruleResult, situation);
 };
 
 /** Other rules judge these from the current state, which their saved alerts follow with a delay. */
-const judgedAbove: readonly ConditionName[] = ["removal", "no-snapshot", "overdue", "loss", "went-back"];
+const conditionsWithOwnRule: readonly ConditionName[] = [
+  "removal",
+  "no-snapshot",
+  "overdue",
+  "loss",
+  "went-back",
+];
 
-const isOfOutage = ({ condition }: { condition: ConditionName }): boolean =>
+const isOutageAlert = ({ condition }: { condition: ConditionName }): boolean =>
   condition === "unreachable" || condition === "no-leader";
 
-const warning: Rule = (situation) => {
+const judgeOpenAlerts: StatusRule = (situation) => {
   const { name, health, alerts } = situation;
   // An outage's alert stays open until the data is known to be intact. An offer has its own text for that case.
-  const isJudgedAbove = ({ condition, since }: Situation["alerts"][number]): boolean =>
-    isOfOutage({ condition })
+  const isJudgedAbove = ({ condition, since }: DatacenterSituation["alerts"][number]): boolean =>
+    isOutageAlert({ condition })
       ? situation.offer !== undefined || describeDoubtAfterOutage(health, new Date(since)) === null
-      : judgedAbove.includes(condition);
+      : conditionsWithOwnRule.includes(condition);
   const open = alerts.filter((alert) => alert.severity !== "notice" && !isJudgedAbove(alert));
   // A restore with an unknown outcome explains a rejected token, and the alert of the outage before it.
   const worst =
@@ -156,26 +174,37 @@ const warning: Rule = (situation) => {
   if (situation.denial !== null && (worst?.severity !== "critical" || worst.condition === "token")) {
     // Servers that don't know the token at all may have lost everything else, too.
     const tone = health.tokenProblem === undefined ? "warning" : "bad";
-    const headline = say(tone === "bad" ? `Snapkeep can't read ${name}` : describeBackedUp(situation));
-    return withDenial(
-      { tone, label: "", headline, statements: [describeSnapshotAge(situation)], actions: [take] },
+    const headline = buildPhrase(
+      tone === "bad" ? `Snapkeep can't read ${name}` : describeBackedUp(situation),
+    );
+    return addTokenDenial(
+      {
+        tone,
+        label: "",
+        headline,
+        statements: [describeSnapshotAge(situation)],
+        actions: [takeSnapshotAction],
+      },
       situation,
     );
   }
   if (worst === undefined) return null;
-  const title = insertDatacenterLabel(withoutStop(worst.title), worst, name);
+  const title = insertDatacenterLabel(stripFullStop(worst.title), worst, name);
   const isThisPage = worst.action?.kind === "link" && worst.action.href === buildDatacenterHref(health);
   // The alert of an outage that is left here waits for a good snapshot, unless a request is still failing.
   const awaitsSnapshot =
-    isOfOutage(worst) && !(situation.denial ?? health.tokenProblem ?? health.unclearAnswer);
-  const action = awaitsSnapshot ? take : isThisPage ? checkCluster : worst.action;
+    isOutageAlert(worst) && !(situation.denial ?? health.tokenProblem ?? health.unclearAnswer);
+  const action = awaitsSnapshot ? takeSnapshotAction : isThisPage ? checkClusterAction : worst.action;
   // The servers can be rebuilt while an earlier restore still has its alert.
-  const other = health.tokenProblem === undefined ? take : (connectAndRestore(situation) ?? take);
+  const other =
+    health.tokenProblem === undefined
+      ? takeSnapshotAction
+      : (buildRestoreOntoNewServersAction(situation) ?? takeSnapshotAction);
   const more =
     open.length === 1 ? [] : [`${pluralize(open.length - 1, "more alert is", "more alerts are")} open`];
   return {
     tone: worst.severity === "critical" ? "bad" : "warning",
-    headline: say(title),
+    headline: buildPhrase(title),
     label: getConditionKind(worst.condition).label,
     statements: splitSentences(worst.detail),
     otherProblems: more,
@@ -184,41 +213,41 @@ const warning: Rule = (situation) => {
 };
 
 /** The worst gap first. */
-const gapWords: Record<FactName, string> = {
+const missingSafeguardTexts: Record<SafeguardName, string> = {
   copy: "has no off-host copy",
   schedule: "its schedule needs attention",
   notified: "its alerts may not reach anyone",
   drill: "no restore was tested recently",
   retention: "retention is off",
 };
-const describeBackedUp = ({ name }: Situation): string => `${name} is backed up`;
+const describeBackedUp = ({ name }: DatacenterSituation): string => `${name} is backed up`;
 
-const gap: Rule = (situation) => {
-  const [worst] = Object.keys(gapWords).flatMap((name) =>
+const judgeMissingSafeguards: StatusRule = (situation) => {
+  const [worst] = Object.keys(missingSafeguardTexts).flatMap((name) =>
     situation.facts.filter((fact) => fact.name === name && fact.state === "gap"),
   );
   if (worst === undefined) return null;
   const hasOldCopy = worst.name === "copy" && worst.at !== null;
-  const problem = hasOldCopy ? "its off-host copy is too old" : gapWords[worst.name];
+  const problem = hasOldCopy ? "its off-host copy is too old" : missingSafeguardTexts[worst.name];
   return {
     tone: "warning",
     label: "Not fully protected",
-    headline: say(`${describeBackedUp(situation)}, but ${problem}`),
+    headline: buildPhrase(`${describeBackedUp(situation)}, but ${problem}`),
     statements: [describeSnapshotAge(situation)],
-    actions: [take],
+    actions: [takeSnapshotAction],
   };
 };
 
-const unknown: Rule = (situation) => {
+const judgeUnknownState: StatusRule = (situation) => {
   const { name, health, live } = situation;
-  const common = { statements: [describeSnapshotAge(situation)], actions: [take] };
+  const common = { statements: [describeSnapshotAge(situation)], actions: [takeSnapshotAction] };
   if (health.state === "unknown")
     return {
       ...common,
       tone: health.problem === null ? "neutral" : "warning",
       label: "Waiting for Consul",
       error: health.problem,
-      headline: say(`The state of ${name} is unknown`),
+      headline: buildPhrase(`The state of ${name} is unknown`),
     };
   const { state, problem } = live.check;
   if (state === "checked" || state === "off") return null;
@@ -231,26 +260,26 @@ const unknown: Rule = (situation) => {
     ...common,
     tone: state === "waiting" ? "neutral" : "warning",
     label: `Not ${how}`,
-    headline: say(`${describeBackedUp(situation)}, but hasn't been ${how}`),
+    headline: buildPhrase(`${describeBackedUp(situation)}, but hasn't been ${how}`),
     // The timeline's first row has the whole problem.
     statements: [splitSentences(problem ?? "")[0] ?? "", describeSnapshotAge(situation)],
   };
 };
 
 const rules = {
-  unreachable,
-  no_leader: noLeader,
+  unreachable: judgeUnreachable,
+  no_leader: judgeNoLeader,
   removal: judgeLargeLoss,
-  none,
-  overdue,
+  none: judgeNoSnapshot,
+  overdue: judgeOverdue,
   loss: judgeOtherLoss,
-  warning,
-  gap,
-  unknown,
-} satisfies Record<Exclude<VerdictKind, "protected">, Rule>;
+  warning: judgeOpenAlerts,
+  gap: judgeMissingSafeguards,
+  unknown: judgeUnknownState,
+} satisfies Record<Exclude<DatacenterStatusKind, "protected">, StatusRule>;
 
 /** Decides the status of a datacenter for pages, the API and metrics. */
-export function judgeDatacenterStatus(situation: Situation): DatacenterVerdict {
+export function judgeDatacenterStatus(situation: DatacenterSituation): DatacenterStatusView {
   const draft = buildStatusDraft(situation);
   const { kind, tone, label, headline, actions } = draft;
   const sentenceParts = buildTextBelowHeadline(draft);
@@ -267,37 +296,37 @@ export function judgeDatacenterStatus(situation: Situation): DatacenterVerdict {
   };
 }
 
-function buildStatusDraft(situation: Situation): Draft {
-  const draft = byFirstRule(situation);
+function buildStatusDraft(situation: DatacenterSituation): StatusDraft {
+  const draft = applyFirstMatchingRule(situation);
   const { state, movedAddress } = situation.health;
   if (state !== "ok" || movedAddress === undefined)
-    return withOffer(withSnapshotToRestore(draft, situation), situation);
+    return addLostWritesOffer(preferCompleteSnapshot(draft, situation), situation);
   // Another datacenter's servers lack this one's data, and a suggested restore would overwrite theirs.
   return {
     kind: draft.tone === "bad" ? draft.kind : "warning",
     tone: "bad",
     label: getConditionKind("address").label,
-    headline: say(`An address of ${situation.name} leads to other servers`),
+    headline: buildPhrase(`An address of ${situation.name} leads to other servers`),
     statements: splitSentences(describeMovedAddress(movedAddress)),
     actions: [{ kind: "link", label: "Check address…", href: "/clusters#addresses" }],
   };
 }
 
-function byFirstRule(situation: Situation): Draft {
+function applyFirstMatchingRule(situation: DatacenterSituation): StatusDraft {
   // Programs know a rebuilt datacenter by the kind of its symptom, so only the words and the tone change.
   const rebuilt = buildRebuiltStatus(situation);
   for (const [kind, rule] of Object.entries(rules)) {
     const ruleResult = rule(situation);
     if (ruleResult !== null)
-      return { kind: kind as VerdictKind, ...(rebuilt ?? withNotice(ruleResult, situation)) };
+      return { kind: kind as DatacenterStatusKind, ...(rebuilt ?? addLossNotice(ruleResult, situation)) };
   }
   if (rebuilt !== null) return { kind: "loss", ...rebuilt };
-  const fine: RuleResult = {
+  const fine: StatusRuleResult = {
     tone: "good",
     label: "Protected",
-    headline: say(`${situation.name} is protected`),
+    headline: buildPhrase(`${situation.name} is protected`),
     statements: [describeSnapshotAge(situation)],
-    actions: [take],
+    actions: [takeSnapshotAction],
   };
-  return { kind: "protected", ...withNotice(fine, situation) };
+  return { kind: "protected", ...addLossNotice(fine, situation) };
 }

@@ -10,21 +10,21 @@ export type VersionDigestDeps = {
 
 const digestsMax = 1_000;
 
-export const toDigest = (value: Uint8Array, flags: string | bigint): string =>
+export const hashKeyVersion = (value: Uint8Array, flags: string | bigint): string =>
   createHash("sha256").update(`${flags} `).update(value).digest("base64");
 
 /**
  * Reads the checksum of a key's value and flags in a snapshot. An open page asks again and again, and each value means
  * unpacking its archive, so the checksums stay in memory. An archive is never downloaded for this.
  */
-export function createVersionDigests({ contents, snapshots }: VersionDigestDeps) {
+export function createVersionDigestReader({ contents, snapshots }: VersionDigestDeps) {
   const digests = new Map<string, Promise<string | null>>();
 
   async function readFromArchive(snapshotId: string, name: string): Promise<string | null> {
     const entry = await (await contents.openWhole(snapshotId, null))?.kv.find(name);
     if (!entry) return null;
     const value = await readValue(await snapshots.storedUnchecked(snapshotId), entry);
-    return toDigest(value ?? new Uint8Array(), entry.flags);
+    return hashKeyVersion(value ?? new Uint8Array(), entry.flags);
   }
 
   /** @returns null if the archive isn't on the archive disk, or can't be read. */

@@ -28,7 +28,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
       AND "${time}" >= ${dialect.toTime('"block"."value" ->> 1')} AND "${time}" < ${blockEnd})`;
 
   return {
-    async latestTaken({ clusterId, datacenter }: Datacenter, now: Date): Promise<Week["latest"]> {
+    async findLatestTakenSnapshot({ clusterId, datacenter }: Datacenter, now: Date): Promise<Week["latest"]> {
       const snapshot = await prisma.snapshot.findFirst({
         where: {
           clusterId,
@@ -53,7 +53,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
       };
     },
     /** By the start of each block. The query stops at a block's first snapshot, so a dense schedule costs no more. */
-    async goodByBlock(dc: Datacenter, blocks: readonly Pick<WeekBlock, "from" | "until">[]) {
+    async readGoodStateByBlock(dc: Datacenter, blocks: readonly Pick<WeekBlock, "from" | "until">[]) {
       // Without its time zone, a time sorts before the same stored time.
       const bounds = blocks.map(({ from, until }) => [from, from.slice(0, -1), until.slice(0, -1)]);
       const good = `CASE
@@ -69,7 +69,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
       return new Map(rows);
     },
     /** A scheduled run only counts if it has no snapshot row, so that nothing counts twice. */
-    troublesSince: ({ clusterId, datacenter }: Datacenter, from: Date) =>
+    listTroublesSince: ({ clusterId, datacenter }: Datacenter, from: Date) =>
       queryList<Trouble>(
         [
           dialect.jsonTime('"at"'),

@@ -37,12 +37,19 @@ export async function readWeek(
 ): Promise<Week> {
   const blockMs = chooseBlockMs(dc);
   const blocks = createEmptyBlocks(blockMs, nowMs, normalizeTimeZone(timeZone));
-  const good = await store.goodByBlock(dc, blocks);
+  const good = await store.readGoodStateByBlock(dc, blocks);
   for (const block of blocks) block.good = good.get(block.from) ?? "none";
-  for (const [storedAt, name, times] of await store.troublesSince(dc, new Date(blocks[0]?.from ?? nowMs))) {
+  for (const [storedAt, name, times] of await store.listTroublesSince(
+    dc,
+    new Date(blocks[0]?.from ?? nowMs),
+  )) {
     const at = new Date(storedAt).toISOString();
     const block = blocks.find(({ until }) => at < until);
     if (block !== undefined) block[name] += times;
   }
-  return { latest: await store.latestTaken(dc, new Date(nowMs)), blocksPerDay: dayMs / blockMs, blocks };
+  return {
+    latest: await store.findLatestTakenSnapshot(dc, new Date(nowMs)),
+    blocksPerDay: dayMs / blockMs,
+    blocks,
+  };
 }

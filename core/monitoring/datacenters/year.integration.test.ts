@@ -3,7 +3,7 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
-import type { Timeline, TimelineInput, TimelineRow } from "./contract.ts";
+import type { TimelinePage, TimelineInput, TimelineRow } from "./contract.ts";
 import { toPlainText } from "./phrase.ts";
 
 const nowMs = Date.now();
@@ -102,7 +102,7 @@ it.each([
     const rows: TimelineRow[] = [];
     let cursor: string | null | undefined;
     while (cursor !== null) {
-      const page: Timeline = await ask({ ...input, cursor });
+      const page: TimelinePage = await ask({ ...input, cursor });
       expect(page.rows.length).toBeLessThanOrEqual(input.limit + 2);
       rows.push(...page.rows);
       cursor = page.nextCursor ?? page.earlierCursor;

@@ -1,5 +1,5 @@
-import type { Evidence } from "./contract.ts";
-import { always, type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
+import type { EvidenceReport } from "./contract.ts";
+import { allTime, type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Alert = Awaited<ReturnType<EvidenceStore["listAlerts"]>>[number];
@@ -7,13 +7,13 @@ type Alert = Awaited<ReturnType<EvidenceStore["listAlerts"]>>[number];
 /** Finds the losses and critical alerts that were active in a period, oldest first. */
 export async function gatherAlerts(
   store: EvidenceStore,
-  { from, until }: Span,
+  { from, until }: ReportSpan,
   scope: ScopeFilter,
-): Promise<Pick<Evidence, "losses" | "criticalAlerts">> {
-  const marks = await store.listAuditEntries(["loss.intended", "removal.confirm"], always, ["ok"], scope);
-  const losses: Evidence["losses"] = [];
-  const critical = new Map<string, Evidence["criticalAlerts"][number]>();
-  for await (const slice of splitIntoSlices({ from: always.from, until }, store.ends.alerts))
+): Promise<Pick<EvidenceReport, "losses" | "criticalAlerts">> {
+  const marks = await store.listAuditEntries(["loss.intended", "removal.confirm"], allTime, ["ok"], scope);
+  const losses: EvidenceReport["losses"] = [];
+  const critical = new Map<string, EvidenceReport["criticalAlerts"][number]>();
+  for await (const slice of splitIntoSlices({ from: allTime.from, until }, store.ends.alerts))
     for (const alert of await store.listAlerts(slice)) {
       const { clusterId, datacenter, condition, since, endedAt } = alert;
       if ((endedAt !== null && endedAt < from) || !isInScope(alert, scope)) continue;
@@ -23,7 +23,7 @@ export async function gatherAlerts(
           // A loss can be marked after its alert has closed. Only the keys of earlier versions don't name theirs.
           .filter(({ at, targetId }) =>
             /\/(loss|removal)$/.test(alert.key)
-              ? at >= since && at <= (endedAt ?? always.until)
+              ? at >= since && at <= (endedAt ?? allTime.until)
               : alert.key.endsWith(`/${targetId}`),
           )
           .map(({ actorName, reason }) => ({ byName: actorName, reason: reason ?? "" }));

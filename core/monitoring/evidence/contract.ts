@@ -58,7 +58,7 @@ const alert = z.object({
   endedAt: at.nullable(),
 });
 
-export const evidence = z.object({
+export const evidenceReport = z.object({
   format: z.literal(1),
   version: z.string(),
   madeAt: at,
@@ -216,4 +216,4 @@ export const evidence = z.object({
     checkedAt: at,
   }),
 });
-export type Evidence = z.infer<typeof evidence>;
+export type EvidenceReport = z.infer<typeof evidenceReport>;

@@ -1,14 +1,20 @@
 import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { addGoodTime } from "./good-times.ts";
 import { listRpoChangeTimes } from "./objectives.ts";
 import { listPartialRestores } from "./partial-restores.ts";
-import { always, type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
+import { allTime, type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { addDeletion, addRun, createTallies, type Tallies, type Tally } from "./tallies.ts";
+import {
+  addDeletion,
+  addRun,
+  createTallies,
+  type DatacenterTallies,
+  type DatacenterTally,
+} from "./tallies.ts";
 
-type Reading = { store: EvidenceStore; span: Span; scope: ScopeFilter; tallies: Tallies };
+type PeriodQuery = { store: EvidenceStore; span: ReportSpan; scope: ScopeFilter; tallies: DatacenterTallies };
 const identity = z.object({ wanted: z.number(), unexplained: z.number() });
 type Identity = z.infer<typeof identity>;
 const storedReport = defineStoredJson("the report of a restore drill", identity.nullable());
@@ -18,25 +24,25 @@ const storedVerdict = defineStoredJson(
 );
 
 /** Goes through the rows of a period, and counts them by datacenter. */
-export async function countPeriod(store: EvidenceStore, span: Span, scope: ScopeFilter) {
-  const objectiveHistory = await store.objectiveHistory();
+export async function countPeriod(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
+  const objectiveHistory = await store.readRpoHistory();
   const tallies = createTallies((key) => listRpoChangeTimes(objectiveHistory[key] ?? []));
   const reading = { store, span, scope, tallies };
   await countSnapshots(reading);
   const deletedOthers = await countDeletions(reading);
-  await listProofs(reading);
+  await collectDrillsAndRestores(reading);
   await countCopies(reading);
   return { tallies, deletedOthers, objectiveHistory };
 }
 
-const isWithin = (at: string | null, { from, until }: Span): boolean =>
+const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>
   at !== null && Date.parse(at) >= from.getTime() && Date.parse(at) < until.getTime();
 
 /**
  * Reads runs and snapshots. A good snapshot is known from its comparison with the previous one, which outlives it, or
  * else from its row, or else from its scheduled run. So `good` has each one once.
  */
-async function* readSnapshots(store: EvidenceStore, span: Span, scope: ScopeFilter) {
+async function* readSnapshots(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
   const { ends } = store;
   for await (const slice of splitIntoSlices(span, ends.runs, ends.compared, ends.snapshots)) {
     const runs = await store.listRuns(slice, scope);
@@ -54,15 +60,15 @@ async function* readSnapshots(store: EvidenceStore, span: Span, scope: ScopeFilt
   }
 }
 
-async function countSnapshots({ store, span, scope, tallies }: Reading): Promise<void> {
+async function countSnapshots({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
   let waiting: { clusterId: string | null; datacenter: string | null; ms: number }[] = [];
   for await (const { slice, runs, stored, good } of readSnapshots(store, span, scope)) {
     for (const run of runs) {
-      const tally = tallies.of(run[0], run[1], run[2]);
+      const tally = tallies.findOrCreate(run[0], run[1], run[2]);
       if (tally !== null) addRun(tally, run);
     }
     for (const [clusterId, datacenter, clusterName, state, , checkedAt] of stored) {
-      const tally = tallies.of(clusterId, datacenter, clusterName);
+      const tally = tallies.findOrCreate(clusterId, datacenter, clusterName);
       if (tally === null) continue;
       tally.checked += Number(isWithin(checkedAt, span));
       tally.corrupt += Number(state === "corrupt");
@@ -74,20 +80,25 @@ async function countSnapshots({ store, span, scope, tallies }: Reading): Promise
       0,
       goodSnapshots.length - waiting.length,
     )) {
-      const tally = tallies.of(clusterId, datacenter);
+      const tally = tallies.findOrCreate(clusterId, datacenter);
       if (tally !== null) addGoodTime(tally.good, ms);
     }
   }
 }
 
 /** The time of the last good snapshot of each datacenter before the period. */
-export async function readLastGoodTimes({ store, span, scope, tallies }: Reading): Promise<Map<Tally, Date>> {
-  const lastGoodTimes = new Map<Tally, Date>();
+export async function readLastGoodTimes({
+  store,
+  span,
+  scope,
+  tallies,
+}: PeriodQuery): Promise<Map<DatacenterTally, Date>> {
+  const lastGoodTimes = new Map<DatacenterTally, Date>();
   let from = span.from;
-  for (const tally of tallies.all()) {
-    const at = await store.lastCompared(tally.clusterId, tally.datacenter, span.from);
+  for (const tally of tallies.list()) {
+    const at = await store.findLastComparedTime(tally.clusterId, tally.datacenter, span.from);
     if (at !== null) lastGoodTimes.set(tally, at);
-    if ((at ?? always.from) < from) from = at ?? always.from;
+    if ((at ?? allTime.from) < from) from = at ?? allTime.from;
   }
   for await (const { good } of readSnapshots(store, { from, until: span.from }, scope))
     for (const { clusterId, datacenter, ms } of good) {
@@ -99,23 +110,28 @@ export async function readLastGoodTimes({ store, span, scope, tallies }: Reading
 }
 
 /** @returns the deletions of snapshots that belong to no datacenter. */
-async function countDeletions({ store, span, scope, tallies }: Reading): Promise<Evidence["deletedOthers"]> {
-  const others: Evidence["deletedOthers"] = [];
+async function countDeletions({
+  store,
+  span,
+  scope,
+  tallies,
+}: PeriodQuery): Promise<EvidenceReport["deletedOthers"]> {
+  const others: EvidenceReport["deletedOthers"] = [];
   for await (const slice of splitIntoSlices(span, store.ends.entries)) {
-    const rows = (await store.deletions(slice, scope)).sort((a, b) => a[4] - b[4]);
+    const rows = (await store.listDeletions(slice, scope)).sort((a, b) => a[4] - b[4]);
     for (const [clusterId, datacenter, byName, id] of rows)
-      addDeletion(tallies.of(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
+      addDeletion(tallies.findOrCreate(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
   }
   return others;
 }
 
-async function countCopies({ store, span, scope, tallies }: Reading): Promise<void> {
+async function countCopies({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
   for await (const slice of splitIntoSlices(span, store.ends.copies))
     for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.listCopies(
       slice,
       scope,
     )) {
-      const copies = tallies.of(clusterId, datacenter)?.copies;
+      const copies = tallies.findOrCreate(clusterId, datacenter)?.copies;
       const counts = copies?.get(destinationId) ?? { good: 0, bad: 0, checked: 0 };
       counts[state === "good" ? "good" : "bad"] += 1;
       counts.checked += Number(isWithin(checkedAt, span));
@@ -123,10 +139,10 @@ async function countCopies({ store, span, scope, tallies }: Reading): Promise<vo
     }
 }
 
-async function listProofs({ store, span, scope, tallies }: Reading): Promise<void> {
+async function collectDrillsAndRestores({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
   for await (const slice of splitIntoSlices(span, store.ends.drills))
     for (const row of await store.listDrills(slice, scope))
-      tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
+      tallies.findOrCreate(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
         id: row.id,
         at: row.startedAt.toISOString(),
         state: row.state,
@@ -137,7 +153,7 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
       });
   for await (const slice of splitIntoSlices(span, store.ends.restores))
     for (const row of await store.listRestores(slice, scope))
-      tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
+      tallies.findOrCreate(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
         id: row.id,
         at: row.startedAt.toISOString(),
         state: row.state,
@@ -149,9 +165,9 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
         approvedBy: row.approvedByName,
         rollbackOf: row.returnOf,
       });
-  for (const partialRestore of listPartialRestores(await store.partialRestores(span, scope), span))
+  for (const partialRestore of listPartialRestores(await store.readPartialRestores(span, scope), span))
     tallies
-      .of(partialRestore.clusterId, partialRestore.datacenter)
+      .findOrCreate(partialRestore.clusterId, partialRestore.datacenter)
       ?.partialRestores.push(partialRestore.listed);
 }
 

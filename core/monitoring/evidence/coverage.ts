@@ -1,7 +1,7 @@
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { findLongestGapsMinutes, type GoodTimes, listDaysWithoutSnapshot } from "./good-times.ts";
 
-type Datacenter = Evidence["datacenters"][number];
+type Datacenter = EvidenceReport["datacenters"][number];
 
 type CoverageInput = {
   /** The good snapshots in the period, and the time of the last one before it. */
@@ -18,7 +18,7 @@ type CoverageInput = {
   ownRemovals: readonly Date[];
 };
 
-export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
+export type SnapshotCoverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
   snapshots: Pick<Datacenter["snapshots"], "good" | "longestGapMinutes" | "daysWithout">;
   /** The period begins without a snapshot, and nothing shows that the datacenter existed then. */
   mayBeNew: boolean;
@@ -27,7 +27,7 @@ export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
 };
 
 /** Finds the times without a good snapshot, while Snapkeep was responsible for the datacenter. */
-export function computeCoverage(input: CoverageInput, from: Date, until: Date): Coverage {
+export function computeCoverage(input: CoverageInput, from: Date, until: Date): SnapshotCoverage {
   const { times, before } = input;
   const addedAt = findFirstAddedTime(input, from);
   const removedAt = findLastRemovedTime(input);

@@ -4,17 +4,17 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { describeCron } from "#core/kernel/cron.ts";
 import { type Datacenter as Known, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { countPeriod, readLastGoodTimes } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
-import { judgeObjectives } from "./objectives.ts";
-import { always, type ScopeFilter, type Span } from "./slices.ts";
+import { judgeRpoPeriods } from "./objectives.ts";
+import { allTime, type ScopeFilter, type ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { summarizeRuns, type Tally } from "./tallies.ts";
+import { summarizeRuns, type DatacenterTally } from "./tallies.ts";
 
-type Datacenter = Evidence["datacenters"][number];
+type Datacenter = EvidenceReport["datacenters"][number];
 type ReportScope = {
-  span: Span;
+  span: ReportSpan;
   scope: ScopeFilter;
   clusters: readonly ClusterView[];
   known: readonly Known[];
@@ -29,18 +29,18 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
   const { tallies, deletedOthers, objectiveHistory } = await countPeriod(store, span, scope);
   // A datacenter without any snapshot is what an auditor looks for.
   for (const knownDatacenter of known)
-    if (isExpected(knownDatacenter, reportScope))
-      tallies.of(knownDatacenter.clusterId, knownDatacenter.datacenter);
+    if (isExpectedInReport(knownDatacenter, reportScope))
+      tallies.findOrCreate(knownDatacenter.clusterId, knownDatacenter.datacenter);
   const earlier = await readLastGoodTimes({ store, span, scope, tallies });
   const removals = (
-    await store.listAuditEntries(["cluster.remove", "cluster.remove_datacenter"], always)
+    await store.listAuditEntries(["cluster.remove", "cluster.remove_datacenter"], allTime)
   ).reverse();
   const filterRemovals = (clusterId: string, datacenter: string | null) =>
     removals.filter((removal) => removal.clusterId === clusterId && removal.datacenter === datacenter);
-  const additions = await store.listAuditEntries(["cluster.add"], always);
+  const additions = await store.listAuditEntries(["cluster.add"], allTime);
   const getSettings = await readSettings(store, end);
 
-  const datacenterReports = tallies.all().map((tally) => {
+  const datacenterReports = tallies.list().map((tally) => {
     const { clusterId, datacenter } = tally;
     const cluster = clusters.find(({ id }) => id === clusterId);
     const clusterRemovals = filterRemovals(clusterId, null);
@@ -50,7 +50,8 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
         before: earlier.get(tally) ?? null,
         createdAt: cluster === undefined ? null : new Date(cluster.createdAt),
         addition: additions.find(({ targetId }) => targetId === clusterId)?.at,
-        isListed: cluster !== undefined && known.some((knownDatacenter) => isSame(knownDatacenter, tally)),
+        isListed:
+          cluster !== undefined && known.some((knownDatacenter) => isSameDatacenter(knownDatacenter, tally)),
         clusterRemovals: clusterRemovals.map(({ at }) => at),
         ownRemovals: filterRemovals(clusterId, datacenter).map(({ at }) => at),
       },
@@ -63,7 +64,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
       datacenter,
       ...covered,
       ...settings,
-      ...judgeObjectives(objectiveHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
+      ...judgeRpoPeriods(objectiveHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
       runs: summarizeRuns(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
       deleted: tally.deleted,
@@ -84,26 +85,29 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
   };
 }
 
-const isSame = (scope: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
+const isSameDatacenter = (scope: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
   scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
 
-const isExpected = ({ clusterId, datacenter }: Known, { span, scope, clusters }: ReportScope): boolean =>
+const isExpectedInReport = (
+  { clusterId, datacenter }: Known,
+  { span, scope, clusters }: ReportScope,
+): boolean =>
   clusters.some(({ id, createdAt }) => id === clusterId && new Date(createdAt) < span.until) &&
   clusterId === (scope.clusterId ?? clusterId) &&
   datacenter === (scope.datacenter ?? datacenter);
 
 async function readSettings(store: EvidenceStore, end: Date) {
-  const schedules = await store.schedules();
-  const retentions = await store.retentions();
-  const destinations = await store.destinations();
+  const schedules = await store.listSchedules();
+  const retentions = await store.listRetentions();
+  const destinations = await store.listDestinations();
   return (
-    tally: Tally,
+    tally: DatacenterTally,
     cluster: ClusterView | undefined,
   ): Pick<Datacenter, "objectiveMinutes" | "schedule" | "retention" | "copies"> => {
     const findApplicableRule = <Rule extends { clusterId: string; datacenter: string | null }>(
       candidates: readonly Rule[],
     ) =>
-      candidates.find((rule) => isSame(rule, tally)) ??
+      candidates.find((rule) => isSameDatacenter(rule, tally)) ??
       candidates.find((rule) => rule.clusterId === tally.clusterId && rule.datacenter === null);
     const schedule = findApplicableRule(schedules);
     const rules = findApplicableRule(retentions);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { gatherDisclosures } from "./disclosures.ts";
-import { always } from "./slices.ts";
+import { allTime } from "./slices.ts";
 import { createEvidenceStore } from "./store.ts";
 
 let fixture: AuditFixture;
@@ -46,7 +46,7 @@ it.each([
   [{ datacenter: "dc2" }, []],
 ])("a report for %j counts what may have sent its secrets, and nothing else", async (scope, wanted) => {
   const clusters = [{ id: "c-prod", name: "prod" }];
-  expect(await gatherDisclosures(createEvidenceStore(fixture.db), always, scope, clusters)).toMatchObject(
+  expect(await gatherDisclosures(createEvidenceStore(fixture.db), allTime, scope, clusters)).toMatchObject(
     wanted,
   );
 });

@@ -1,10 +1,10 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditCluster } from "#core/platform/audit/contract.ts";
-import type { Evidence } from "./contract.ts";
-import { type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
+import type { EvidenceReport } from "./contract.ts";
+import { type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
-type Disclosure = Evidence["disclosures"][number];
+type Disclosure = EvidenceReport["disclosures"][number];
 
 function toAction(action: string, target: string): Pick<Disclosure, "action" | "route"> {
   if (action === "restore.send") return { action: "restore", route: target };
@@ -14,7 +14,7 @@ function toAction(action: string, target: string): Pick<Disclosure, "action" | "
 /** Who took secrets out of each datacenter. They are counted, because a script can download all day. */
 export async function gatherDisclosures(
   store: EvidenceStore,
-  span: Span,
+  span: ReportSpan,
   scope: ScopeFilter,
   clusters: readonly AuditCluster[],
 ): Promise<Disclosure[]> {
@@ -22,7 +22,7 @@ export async function gatherDisclosures(
   const disclosuresByKey = new Map<string, Disclosure>();
   for await (const slice of splitIntoSlices(span, store.ends.entries)) {
     // The store's own filter would miss the outcomes that have no cluster.
-    for (const row of await store.disclosures(slice, {})) {
+    for (const row of await store.listDisclosures(slice, {})) {
       const [, , clusterId, datacenter, byName, action, outcome, storedAt, target, ...ids] = row;
       if ((scope.clusterId ?? clusterId) !== clusterId || (scope.datacenter ?? datacenter) !== datacenter)
         continue;
@@ -44,7 +44,7 @@ export async function gatherDisclosures(
       if (at > disclosure.lastAt) disclosure.lastAt = at;
       if (action === "restore.send") {
         const [targetId, requestId, correlationId] = ids;
-        const approval = (await store.approvalsOf([{ targetId, requestId, correlationId }]))({
+        const approval = (await store.loadApprovals([{ targetId, requestId, correlationId }]))({
           correlationId,
         });
         if (approval !== null)

@@ -13,7 +13,7 @@ import { startRuntime, systemCaller, type TestRuntime, testRequest, userWith } f
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames } from "../../restore/full/contract.ts";
-import { type Evidence, evidence } from "./contract.ts";
+import { type EvidenceReport, evidenceReport } from "./contract.ts";
 
 vi.setConfig({ hookTimeout: 120_000 });
 
@@ -93,10 +93,10 @@ afterAll(async () => {
 async function report(more: { format?: "html" | "json"; datacenter?: string } = {}) {
   return snapkeep.execute("evidence.report", { ...quarter(), ...more }, auditor);
 }
-const jsonReport = async () => evidence.parse(JSON.parse((await report({ format: "json" })).content));
+const jsonReport = async () => evidenceReport.parse(JSON.parse((await report({ format: "json" })).content));
 
 describe("a report over a quarter", () => {
-  let found: Evidence;
+  let found: EvidenceReport;
   beforeAll(async () => {
     found = await jsonReport();
   });

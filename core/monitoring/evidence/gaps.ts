@@ -1,5 +1,5 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Span } from "./slices.ts";
+import type { ReportSpan } from "./slices.ts";
 
 type RecordedPeriods = {
   installedAt: string | null;
@@ -16,7 +16,11 @@ const alertsKeptDays = 400;
 const formatDay = (date: Date): string => date.toISOString().slice(0, 10);
 
 /** What a report can't know about its period. */
-export function listReportLimitations(periods: RecordedPeriods, { from, until }: Span, now: Date): string[] {
+export function listReportLimitations(
+  periods: RecordedPeriods,
+  { from, until }: ReportSpan,
+  now: Date,
+): string[] {
   const { entry, run, perhapsNew, assumed } = periods;
   const installed = new Date(periods.installedAt ?? from);
   const alertsSince = new Date(now.getTime() - alertsKeptDays * dayMs);

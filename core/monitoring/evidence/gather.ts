@@ -11,14 +11,14 @@ import {
 } from "#core/platform/audit/index.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
-import type { Evidence, evidenceInput } from "./contract.ts";
+import type { EvidenceReport, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
 import { gatherDisclosures } from "./disclosures.ts";
 import { listReportLimitations } from "./gaps.ts";
 import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
 import { type HolderSources, listPermissionHolders } from "./holders.ts";
 import { formatEvidenceLabel } from "./labels.ts";
-import { always, type Span } from "./slices.ts";
+import { allTime, type ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import { judgeReportPeriod } from "./verdict.ts";
 
@@ -29,7 +29,7 @@ export type EvidenceSources = HolderSources & {
   /** The safeguards of a cluster that are marked as not needed. */
   listNotNeededSafeguards: (
     clusterId: string,
-  ) => Promise<Omit<Evidence["notNeeded"][number], "clusterName">[]>;
+  ) => Promise<Omit<EvidenceReport["notNeeded"][number], "clusterName">[]>;
   verify: () => Promise<ChainReport>;
   readInstallTime: () => Promise<string | null>;
   version: string;
@@ -42,11 +42,11 @@ export async function gatherEvidence(
   sources: EvidenceSources,
   input: z.output<typeof evidenceInput> & { from: string; to: string },
   { madeBy, now }: { madeBy: string; now: Date },
-): Promise<Evidence> {
+): Promise<EvidenceReport> {
   const { store } = sources;
   const from = new Date(`${input.from}T00:00:00Z`);
   const until = new Date(Date.parse(`${input.to}T00:00:00Z`) + dayMs);
-  const span = { from, until: until < always.until ? until : always.until };
+  const span = { from, until: until < allTime.until ? until : allTime.until };
   const end = until < now ? until : now;
   const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
   const reportScope = {
@@ -56,12 +56,12 @@ export async function gatherEvidence(
     known: await sources.datacenters(),
   };
   const { perhapsNew, ...counted } = await gatherDatacenters(store, reportScope, end);
-  const removals = await store.listAuditEntries(["cluster.remove"], always);
+  const removals = await store.listAuditEntries(["cluster.remove"], allTime);
   const removed = removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target }));
   const { assumed, ...access } = await gatherAccess(sources, { from, until: end }, removals);
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
   const changes = await store.listAuditEntries(rulesActions, span);
-  const findApproval = await store.approvalsOf(changes);
+  const findApproval = await store.loadApprovals(changes);
   const figures = {
     ...counted,
     ...(await gatherAlerts(store, span, scope)),
@@ -70,7 +70,7 @@ export async function gatherEvidence(
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
   };
   const recordedPeriods = {
-    ...(await store.beginnings()),
+    ...(await store.readFirstRecordTimes()),
     installedAt: await sources.readInstallTime(),
     assumed,
   };
@@ -95,16 +95,16 @@ export async function gatherEvidence(
   };
 }
 
-async function gatherNotNeeded(sources: EvidenceSources, datacenters: Evidence["datacenters"]) {
-  const marks: Evidence["notNeeded"] = [];
+async function gatherNotNeeded(sources: EvidenceSources, datacenters: EvidenceReport["datacenters"]) {
+  const marks: EvidenceReport["notNeeded"] = [];
   for (const { id, name: clusterName } of await sources.clusters.list())
     if (datacenters.some((datacenter) => datacenter.clusterName === clusterName))
       for (const mark of await sources.listNotNeededSafeguards(id)) marks.push({ clusterName, ...mark });
   return marks;
 }
 
-async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entries) {
-  const changes = await sources.store.listAuditEntries(rolesActions, always);
+async function gatherAccess(sources: EvidenceSources, span: ReportSpan, removals: Entries) {
+  const changes = await sources.store.listAuditEntries(rolesActions, allTime);
   const restorers = await listPermissionHolders(
     sources,
     changes,
@@ -124,7 +124,7 @@ async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entr
   };
 }
 
-function toChange(row: Entries[number], findApproval: ApprovalOf): Evidence["changes"][number] {
+function toChange(row: Entries[number], findApproval: ApprovalOf): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
   const auditEntry: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
@@ -145,7 +145,7 @@ function toChange(row: Entries[number], findApproval: ApprovalOf): Evidence["cha
 const formatReportLabel: DatacenterLabeler = ({ clusterName, datacenter }) =>
   clusterName ? formatEvidenceLabel({ clusterName, datacenter }) : datacenter;
 
-function extractSilencePeriod({ changes }: Told): Evidence["changes"][number]["silenced"] {
+function extractSilencePeriod({ changes }: Told): EvidenceReport["changes"][number]["silenced"] {
   const { startsAt: from, endsAt: until } = changes?.after ?? changes?.before ?? {};
   return typeof from === "string" && typeof until === "string" ? { from, until } : null;
 }

@@ -1,13 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { addGoodTime, createEmptyGoodTimes, listDaysWithoutSnapshot } from "./good-times.ts";
-import { type History, listHeldRoles, listUsersWithAssumedRoles, withUnrecorded } from "./held-roles.ts";
+import {
+  type RoleHistory,
+  listHeldRoles,
+  listUsersWithAssumedRoles,
+  addUnrecordedRoles,
+} from "./held-roles.ts";
 
 const march = { from: new Date("2026-03-01T00:00:00Z"), until: new Date("2026-04-01T00:00:00Z") };
 const iso = (day: string): string => `2026-${day}T00:00:00.000Z`;
 const always = Number.NEGATIVE_INFINITY;
 
 function held(...states: [since: string | null, roles: string[] | null][]) {
-  const history: History = {
+  const history: RoleHistory = {
     kind: "person",
     assumedUntilMs: always,
     states: states.map(([since, roles]) => ({
@@ -46,7 +51,7 @@ describe("who had a role in March", () => {
 });
 
 describe("roles from groups that older versions didn't record", () => {
-  const grace = (since: string, assumedUntil: string | null): History => ({
+  const grace = (since: string, assumedUntil: string | null): RoleHistory => ({
     kind: "person",
     assumedUntilMs: assumedUntil === null ? Number.POSITIVE_INFINITY : Date.parse(iso(assumedUntil)),
     states: [{ sinceMs: Date.parse(iso(since)), holder: { name: "grace", roles: ["restorer"] } }],
@@ -64,8 +69,8 @@ describe("roles from groups that older versions didn't record", () => {
   it("are assumed since the last record, if the user had other roles at the next one", () => {
     const recorded = grace("01-05", "01-05");
     const knownMs = Date.parse(iso("05-01"));
-    expect(withUnrecorded(recorded, ["restorer"], knownMs)).toEqual(recorded);
-    const assumed = [withUnrecorded(recorded, ["administrator"], knownMs)];
+    expect(addUnrecordedRoles(recorded, ["restorer"], knownMs)).toEqual(recorded);
+    const assumed = [addUnrecordedRoles(recorded, ["administrator"], knownMs)];
     expect(listHeldRoles(assumed, march).map(({ role }) => role)).toEqual(["restorer", "administrator"]);
     expect(listUsersWithAssumedRoles(assumed, march)).toEqual(["grace"]);
   });

@@ -1,7 +1,7 @@
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 
 /** What a user or API token was allowed to do after each change, oldest first. */
-export type History = {
+export type RoleHistory = {
   kind: "person" | "token";
   /** `holder` null: didn't exist. `sinceMs` -Infinity: before all changes. */
   states: readonly { sinceMs: number; holder: { name: string; roles: readonly string[] } | null }[];
@@ -12,7 +12,10 @@ export type History = {
 type Period = { from: Date; until: Date };
 
 /** The users whose roles in a period are assumed. */
-export function listUsersWithAssumedRoles(histories: readonly History[], { from, until }: Period): string[] {
+export function listUsersWithAssumedRoles(
+  histories: readonly RoleHistory[],
+  { from, until }: Period,
+): string[] {
   return histories
     .filter(({ assumedUntilMs }) => assumedUntilMs > from.getTime())
     .map(({ states }) =>
@@ -26,7 +29,11 @@ export function listUsersWithAssumedRoles(histories: readonly History[], { from,
  * Compares the last recorded roles of a user with those that they had at `knownMs`. If they differ, the identity
  * provider changed them at an unknown time in between, so the user counts as having had both.
  */
-export function withUnrecorded(history: History, roles: readonly string[], knownMs: number): History {
+export function addUnrecordedRoles(
+  history: RoleHistory,
+  roles: readonly string[],
+  knownMs: number,
+): RoleHistory {
   const last = history.states.at(-1);
   if (last?.holder == null) return history;
   const both = [...new Set([...last.holder.roles, ...roles])];
@@ -36,7 +43,10 @@ export function withUnrecorded(history: History, roles: readonly string[], known
 }
 
 /** Finds who had which role in a period, and when. */
-export function listHeldRoles(histories: readonly History[], { from, until }: Period): Evidence["rolesHeld"] {
+export function listHeldRoles(
+  histories: readonly RoleHistory[],
+  { from, until }: Period,
+): EvidenceReport["rolesHeld"] {
   const firstMs = from.getTime();
   const endMs = until.getTime();
   const toIso = (ms: number): string => new Date(ms).toISOString();
@@ -54,7 +64,7 @@ export function listHeldRoles(histories: readonly History[], { from, until }: Pe
 }
 
 /** The time of each role. A change of another role doesn't interrupt it. */
-function toRolePeriods(states: History["states"]) {
+function toRolePeriods(states: RoleHistory["states"]) {
   const periods: { name: string; role: string; fromMs: number; untilMs: number }[] = [];
   for (const [at, { sinceMs, holder }] of states.entries()) {
     const untilMs = states[at + 1]?.sinceMs ?? Number.POSITIVE_INFINITY;

@@ -6,8 +6,8 @@ import type { AccessService } from "#core/platform/access/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
-import type { Evidence } from "./contract.ts";
-import { type History, withUnrecorded } from "./held-roles.ts";
+import type { EvidenceReport } from "./contract.ts";
+import { type RoleHistory, addUnrecordedRoles } from "./held-roles.ts";
 
 export type RoleChange = { at: Date; targetId: string | null; changesJson: string | null };
 
@@ -21,9 +21,9 @@ export type HolderSources = {
 
 type Holders = {
   /** Who has one of the permissions now. */
-  now: Evidence["people"];
+  now: EvidenceReport["people"];
   /** And at any other time. */
-  histories: History[];
+  histories: RoleHistory[];
 };
 
 /** Finds users and tokens that have, or had, one of these permissions. */
@@ -71,7 +71,7 @@ export async function listPermissionHolders(
   };
 }
 
-type RolesOf = (grants: readonly Grant[]) => string[];
+type FormatRoles = (grants: readonly Grant[]) => string[];
 /** Only names from the identity provider have an @. */
 const isFromProvider = (name: string): boolean => name.includes("@");
 
@@ -84,8 +84,8 @@ const recordedChange = z.object({ before: record, after: record });
 function buildRecordedHistories(
   changes: readonly RoleChange[],
   users: readonly UserView[],
-  formatRoles: RolesOf,
-): Map<string, History> {
+  formatRoles: FormatRoles,
+): Map<string, RoleHistory> {
   const parsed = changes.flatMap(({ at, targetId, changesJson }) => {
     const { data } = recordedChange.safeParse(parseIfJson(changesJson ?? "null"));
     return data === undefined ? [] : [{ ...data, id: targetId, sinceMs: at.getTime() }];
@@ -101,12 +101,16 @@ function buildRecordedHistories(
     userRecord === null
       ? null
       : { name: userRecord.name, roles: userRecord.disabled ? [] : formatRoles(userRecord.grants) };
-  const addKnownRoles = (history: History, userRecord: z.output<typeof record>, atMs: number): History =>
+  const addKnownRoles = (
+    history: RoleHistory,
+    userRecord: z.output<typeof record>,
+    atMs: number,
+  ): RoleHistory =>
     userRecord !== null && isFromProvider(userRecord.name)
-      ? withUnrecorded(history, toHolder(userRecord)?.roles ?? [], atMs)
+      ? addUnrecordedRoles(history, toHolder(userRecord)?.roles ?? [], atMs)
       : history;
   const created = new Map(users.map(({ id, createdAt }) => [id, Date.parse(createdAt)]));
-  const byId = new Map<string, History>();
+  const byId = new Map<string, RoleHistory>();
   for (const { id, before, after, sinceMs } of parsed) {
     const key = id ?? ids.get(after?.name ?? "") ?? after?.name ?? "";
     const isFirst = before === null || !isFromProvider(before.name) || before.grants.length === 0;
@@ -129,8 +133,8 @@ function buildRecordedHistories(
 /** A user without a recorded change. */
 const toUnchangedUserHistory = (
   { name, grants, disabledAt, createdAt }: UserView,
-  formatRoles: RolesOf,
-): History => ({
+  formatRoles: FormatRoles,
+): RoleHistory => ({
   kind: "person",
   states: [
     { sinceMs: Date.parse(createdAt), holder: { name, roles: formatRoles(grants) } },
@@ -142,8 +146,8 @@ const toUnchangedUserHistory = (
 /** The roles of an API token never change. */
 function toTokenHistory(
   { name, grants, createdAt, expiresAt, revokedAt }: TokenView,
-  formatRoles: RolesOf,
-): History {
+  formatRoles: FormatRoles,
+): RoleHistory {
   const ends = [expiresAt, revokedAt].filter((at) => at !== null).map((at) => Date.parse(at));
   return {
     kind: "token",

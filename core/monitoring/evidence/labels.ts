@@ -1,4 +1,4 @@
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { formatExceptionScope } from "./verdict.ts";
 
 /** A report always names the cluster, because it is read without the console, and maybe years later. */
@@ -6,7 +6,7 @@ export const formatEvidenceLabel = (scope: { clusterName: string; datacenter: st
   scope.datacenter === null ? formatExceptionScope(scope) : `${scope.clusterName}/${scope.datacenter}`;
 
 /** The report's JSON says `dc1 in production`, which programs may read. */
-export function relabelExceptions(report: Evidence): Evidence["exceptions"] {
+export function relabelExceptions(report: EvidenceReport): EvidenceReport["exceptions"] {
   const scopes = [...report.datacenters, ...report.losses, ...report.criticalAlerts];
   const labels = new Map(scopes.map((scope) => [formatExceptionScope(scope), formatEvidenceLabel(scope)]));
   return report.exceptions.map((exception) => ({

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import { addGoodTime, createEmptyGoodTimes, findLongestGapsMinutes } from "./good-times.ts";
-import { judgeObjectives, listRpoChangeTimes } from "./objectives.ts";
+import { judgeRpoPeriods, listRpoChangeTimes } from "./objectives.ts";
 
 /**
  * Judges the hours 0 to 30. Today's RPO is 12 hours.
@@ -15,7 +15,7 @@ function judge(history: string, snapshotHours: number[]) {
   const times = createEmptyGoodTimes(listRpoChangeTimes(records));
   for (const hour of snapshotHours) addGoodTime(times, hour * hourMs);
   const [since, end] = [new Date(0), new Date(30 * hourMs)];
-  return judgeObjectives(records, 12 * 60, {
+  return judgeRpoPeriods(records, 12 * 60, {
     since,
     end,
     gapsMinutes: findLongestGapsMinutes(times, since, end),

@@ -1,10 +1,10 @@
 import type { ObjectiveRecord } from "#core/backup/schedules/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
-import type { Evidence } from "./contract.ts";
-import type { Coverage } from "./coverage.ts";
+import type { EvidenceReport } from "./contract.ts";
+import type { SnapshotCoverage } from "./coverage.ts";
 
-type Judged = Pick<Evidence["datacenters"][number], "objectives" | "objectiveAssumedUntil">;
+type RpoResults = Pick<EvidenceReport["datacenters"][number], "objectives" | "objectiveAssumedUntil">;
 
 /** A new datacenter gets its first record with its first health check, a moment after its cluster was added. */
 const firstCheckMs = 5 * minuteMs;
@@ -17,11 +17,11 @@ export const listRpoChangeTimes = (records: readonly ObjectiveRecord[]): number[
  * Judges each part of a period by the RPO that alerts used then. The time before the first record uses that record.
  * @param currentMinutes for a datacenter without any record. null: its cluster was removed.
  */
-export function judgeObjectives(
+export function judgeRpoPeriods(
   records: readonly ObjectiveRecord[],
   currentMinutes: number | null,
-  { since, end, gapsMinutes }: Coverage["judged"],
-): Judged {
+  { since, end, gapsMinutes }: SnapshotCoverage["judged"],
+): RpoResults {
   const sinceMs = since.getTime();
   const endMs = end.getTime();
   const changesMs = listRpoChangeTimes(records);

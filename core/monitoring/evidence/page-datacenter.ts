@@ -1,8 +1,8 @@
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import {
-  type Cell,
+  type ReportCell,
   formatReportDay,
   formatReportMinutes,
   formatReportTime,
@@ -10,7 +10,7 @@ import {
   renderProblemCount,
 } from "./page-parts.ts";
 
-type Datacenter = Evidence["datacenters"][number];
+type Datacenter = EvidenceReport["datacenters"][number];
 
 /** The rules, figures, drills and restores of a datacenter. */
 export function renderDatacenterSection(datacenter: Datacenter): Markup {
@@ -147,7 +147,7 @@ const describeRecords = ({ records: recordCounts }: Datacenter["drills"][number]
   recordCounts === null
     ? "not compared"
     : `${recordCounts.wanted}, ${recordCounts.different === 0 ? "all match the snapshot" : `${recordCounts.different} different`}`;
-const renderResult = ({ state, text }: Datacenter["drills"][number]): Cell =>
+const renderResult = ({ state, text }: Datacenter["drills"][number]): ReportCell =>
   ["passed", "succeeded"].includes(state)
     ? state
     : html`<span class="bad">${state}</span>${text === null ? "" : html`<br>${text}`}`;

@@ -1,6 +1,6 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList } from "#core/kernel/words.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import { formatReportDay, formatReportMinutes, formatReportTime, renderHtmlTable } from "./page-parts.ts";
@@ -8,7 +8,7 @@ import { formatReportDay, formatReportMinutes, formatReportTime, renderHtmlTable
 type Row = [what: string, where: string];
 
 /** Lists assumed RPOs, RPO changes and the safeguards that are marked as not needed. Equal rows of a fleet are merged. */
-export function renderStandardsSection({ datacenters, notNeeded }: Evidence): Markup | "" {
+export function renderStandardsSection({ datacenters, notNeeded }: EvidenceReport): Markup | "" {
   const rows = [
     ...buildAssumedRpoRows(datacenters),
     ...buildRpoChangeRows(datacenters),
@@ -19,7 +19,7 @@ export function renderStandardsSection({ datacenters, notNeeded }: Evidence): Ma
     : html`<h2>RPOs and safeguards</h2>${renderHtmlTable(["Note", "Where"], rows)}`;
 }
 
-function buildAssumedRpoRows(datacenters: Evidence["datacenters"]): Row[] {
+function buildAssumedRpoRows(datacenters: EvidenceReport["datacenters"]): Row[] {
   const assumed = datacenters.flatMap(({ objectiveAssumedUntil: until, ...dc }) =>
     until === null ? [] : { until, label: formatEvidenceLabel(dc) },
   );
@@ -29,7 +29,7 @@ function buildAssumedRpoRows(datacenters: Evidence["datacenters"]): Row[] {
   ]);
 }
 
-function buildRpoChangeRows(datacenters: Evidence["datacenters"]): Row[] {
+function buildRpoChangeRows(datacenters: EvidenceReport["datacenters"]): Row[] {
   const changes = datacenters.flatMap(({ objectives, ...dc }) =>
     objectives.flatMap(({ from, minutes }, position) => {
       const before = objectives[position - 1]?.minutes ?? minutes;
@@ -46,14 +46,14 @@ function buildRpoChangeRows(datacenters: Evidence["datacenters"]): Row[] {
   ]);
 }
 
-const buildNotNeededRows = (marks: Evidence["notNeeded"]): Row[] =>
+const buildNotNeededRows = (marks: EvidenceReport["notNeeded"]): Row[] =>
   [...groupBy(marks, ({ safeguard }) => safeguard)].map(([safeguard, group]) => [
     `Marked as not needed: ${safeguard}`,
     formatShortList(group.map(({ clusterName, at }) => `${clusterName} since ${formatReportDay(at)}`)),
   ]);
 
 /** The first page has no room for the reasons. */
-export function renderNotNeededSection({ notNeeded }: Evidence): Markup | "" {
+export function renderNotNeededSection({ notNeeded }: EvidenceReport): Markup | "" {
   if (notNeeded.length === 0) return "";
   return html`<h2>Safeguards marked as not needed</h2>
 ${renderHtmlTable(

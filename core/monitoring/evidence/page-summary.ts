@@ -1,5 +1,5 @@
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { relabelExceptions } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import {
@@ -10,12 +10,12 @@ import {
   renderHtmlTable,
 } from "./page-parts.ts";
 import { renderStandardsSection } from "./page-standards.ts";
-import { hasMissedRpo, isProven } from "./verdict.ts";
+import { hasMissedRpo, hasProvenRestore } from "./verdict.ts";
 
-type Datacenter = Evidence["datacenters"][number];
+type Datacenter = EvidenceReport["datacenters"][number];
 
 /** The first page. It has a row for each kind of exception, so it doesn't grow with the number of datacenters. */
-export function renderSummarySection(evidence: Evidence): Markup {
+export function renderSummarySection(evidence: EvidenceReport): Markup {
   const { from, to, madeAt, madeBy, version, verdict, gaps } = evidence;
   const [headline, sentence] = describeReportResult(evidence);
   const rows = relabelExceptions(evidence).map(({ text, where }) => [
@@ -39,20 +39,25 @@ function describeReportResult({
   verdict,
   exceptions,
   datacenters,
-}: Evidence): [headline: string, sentence: string] {
+}: EvidenceReport): [headline: string, sentence: string] {
   if (verdict === "empty") return ["No evidence", "Snapkeep has no record of any datacenter in this period."];
   const met = datacenters.filter(
     (datacenter) => datacenter.snapshots.good > 0 && !hasMissedRpo(datacenter),
   ).length;
   const totalText = pluralize(datacenters.length, "datacenter");
-  const proven = formatCount(datacenters.filter(isProven).length);
+  const proven = formatCount(datacenters.filter(hasProvenRestore).length);
   return [
     verdict === "passed" ? "No exceptions" : pluralize(exceptions.length, "exception"),
     `${formatCount(met)} of ${totalText} met the recovery point objective (RPO) at all times. A restore was proven for ${proven}.`,
   ];
 }
 
-function buildFigureRows({ datacenters, people: holders, secrets, chain }: Evidence): [string, string][] {
+function buildFigureRows({
+  datacenters,
+  people: holders,
+  secrets,
+  chain,
+}: EvidenceReport): [string, string][] {
   const sum = (count: (datacenter: Datacenter) => number) =>
     formatCount(datacenters.reduce((total, datacenter) => total + count(datacenter), 0));
   const formatRestoreCount = (isRollback: boolean) =>
@@ -68,7 +73,7 @@ function buildFigureRows({ datacenters, people: holders, secrets, chain }: Evide
         .length,
   );
   const passed = sum(({ drills }) => drills.filter(({ state }) => state === "passed").length);
-  const formatHolderCounts = (accounts: Evidence["people"]) => {
+  const formatHolderCounts = (accounts: EvidenceReport["people"]) => {
     const tokens = accounts.filter(({ kind }) => kind === "token").length;
     return `${pluralize(accounts.length - tokens, "user")}, ${pluralize(tokens, "API token")}`;
   };

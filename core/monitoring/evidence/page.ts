@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { formatAuditEdit } from "#core/platform/audit/contract.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel, relabelExceptions } from "./labels.ts";
 import { html, type Markup, markAsSafeHtml } from "./markup.ts";
 import { renderDatacenterSection, renderDeletedTable } from "./page-datacenter.ts";
@@ -48,7 +48,7 @@ code{font:12px ui-monospace,monospace;overflow-wrap:anywhere}
 .verdict{font-size:13px;margin:12px 0}}`;
 
 /** Renders the report as a single file for screen and print. */
-export async function renderEvidencePage(evidence: Evidence): Promise<string> {
+export async function renderEvidencePage(evidence: EvidenceReport): Promise<string> {
   const { from, to, gaps, exceptions, chain, reviewer, note } = evidence;
   const datacenters: Markup[] = [];
   for (const datacenter of evidence.datacenters) {
@@ -107,10 +107,10 @@ ${note === "" ? "" : html`<p>${note}</p>`}
 const secretsNote =
   "An archive contains all ACL tokens and keys of its datacenter. A backup token receives the archive of each snapshot that it takes. Snapkeep doesn't know who can read its disks or its destinations.";
 
-const renderException = ({ text, where }: Evidence["exceptions"][number]): Markup =>
+const renderException = ({ text, where }: EvidenceReport["exceptions"][number]): Markup =>
   html`<h3>${text}</h3><p>${where.map(({ name, count }) => (count === 1 ? name : `${name} (${count})`)).join(", ")}</p>`;
 
-function renderChangeCell({ sentence, edits, silenced, reason }: Evidence["changes"][number]): Markup {
+function renderChangeCell({ sentence, edits, silenced, reason }: EvidenceReport["changes"][number]): Markup {
   const lines = [
     ...edits.map(formatAuditEdit),
     ...(silenced === null
@@ -121,7 +121,7 @@ function renderChangeCell({ sentence, edits, silenced, reason }: Evidence["chang
   return html`${sentence}.${lines.map((line) => html`<br><span class="n">${line}</span>`)}`;
 }
 
-function renderAlertsSection({ losses, criticalAlerts }: Evidence): Markup {
+function renderAlertsSection({ losses, criticalAlerts }: EvidenceReport): Markup {
   const formatAlertTimes = (alert: { since: string; endedAt: string | null }) => [
     formatReportTime(alert.since),
     alert.endedAt === null ? "still active" : formatReportTime(alert.endedAt),
@@ -150,7 +150,7 @@ ${renderHtmlTable(
 )}`;
 }
 
-function renderDisclosuresSection({ disclosures }: Evidence): Markup {
+function renderDisclosuresSection({ disclosures }: EvidenceReport): Markup {
   return html`<h2>Who downloaded or revealed secrets</h2>
 <p class="n">A restore into another datacenter copies secrets there. An interrupted download may have sent secrets, too. The audit log has each entry.</p>
 ${renderHtmlTable(
@@ -171,8 +171,8 @@ ${renderHtmlTable(
 }
 
 function renderHoldersSection(
-  { from, to, madeAt }: Evidence,
-  { rolesHeld, people: holders }: Evidence["secrets"],
+  { from, to, madeAt }: EvidenceReport,
+  { rolesHeld, people: holders }: EvidenceReport["secrets"],
   action: string,
   note: string,
 ): Markup {

@@ -1,15 +1,15 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { withoutKeyNames } from "#core/platform/audit/names.ts";
 import { formatSelectionNames, parseSelections } from "#core/restore/partial/index.ts";
-import type { Evidence } from "./contract.ts";
-import type { Span } from "./slices.ts";
+import type { EvidenceReport } from "./contract.ts";
+import type { ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
-type Stored = Awaited<ReturnType<EvidenceStore["partialRestores"]>>;
-type Listed = Evidence["datacenters"][number]["partialRestores"][number];
+type Stored = Awaited<ReturnType<EvidenceStore["readPartialRestores"]>>;
+type Listed = EvidenceReport["datacenters"][number]["partialRestores"][number];
 
 /** Lists partial restores from the audit log, the only record of who approved them, and who undid them and why. */
-export function listPartialRestores({ entries, plans, findApproval }: Stored, { from, until }: Span) {
+export function listPartialRestores({ entries, plans, findApproval }: Stored, { from, until }: ReportSpan) {
   const plansById = new Map(plans.map((plan) => [plan.id, plan]));
   const byCorrelation = groupBy(entries, ({ correlationId }) => correlationId);
   return entries

@@ -34,7 +34,7 @@ function openAudit() {
 
 async function countDc1() {
   const { tallies } = await countPeriod(store, span, dc1);
-  return tallies.of(dc1.clusterId, dc1.datacenter);
+  return tallies.findOrCreate(dc1.clusterId, dc1.datacenter);
 }
 
 it.each<[string, SnapshotChange, { good: number; checked: number; corrupt: number }]>([
@@ -65,7 +65,7 @@ it.each([
 ])("a deleted snapshot that %s ends a gap: %s", async (_, isGood, change) => {
   await fixture.addSummary(change);
   expect((await countDc1())?.good.count).toBe(Number(isGood));
-  expect(await store.lastCompared(dc1.clusterId, dc1.datacenter, span.until)).toEqual(
+  expect(await store.findLastComparedTime(dc1.clusterId, dc1.datacenter, span.until)).toEqual(
     isGood ? daysAgo(30) : null,
   );
 });
@@ -122,6 +122,6 @@ it.each([
 ])("of a partial restore in %s, the report of dc1 reads %i entries", async (datacenter, count) => {
   const target = { id: datacenter, label: datacenter, scopes: [{ ...dc1, datacenter }] };
   await openAudit().write(actOf({ action: "recovery.apply", target }), "ok");
-  const { entries } = await store.partialRestores(span, dc1);
+  const { entries } = await store.readPartialRestores(span, dc1);
   expect(entries.filter(({ targetId }) => targetId === target.id)).toHaveLength(count);
 });

@@ -1,16 +1,19 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 
-export type Span = { from: Date; until: Date };
+export type ReportSpan = { from: Date; until: Date };
 export type ScopeFilter = { clusterId?: string | undefined; datacenter?: string | undefined };
 
 /** The time of the row that follows a slice's number of rows from the start of a span. undefined: there are fewer. */
-export type SliceEnd = (span: Span) => Promise<Date | undefined>;
+export type SliceEnd = (span: ReportSpan) => Promise<Date | undefined>;
 
 /**
  * Divides a span into slices that have a limited number of rows in each of some tables, oldest first. Other work runs
  * between two slices, and no query for a slice takes long, whichever index on time the database chooses.
  */
-export async function* splitIntoSlices(span: Span, ...ends: readonly SliceEnd[]): AsyncGenerator<Span> {
+export async function* splitIntoSlices(
+  span: ReportSpan,
+  ...ends: readonly SliceEnd[]
+): AsyncGenerator<ReportSpan> {
   for (let { from } = span; from < span.until; ) {
     let untilMs = span.until.getTime();
     for (const findEnd of ends)
@@ -24,9 +27,9 @@ export async function* splitIntoSlices(span: Span, ...ends: readonly SliceEnd[])
 }
 
 /** Reads each slice, and joins what is kept of them. */
-export async function collect<Row>(
-  slices: AsyncIterable<Span>,
-  read: (slice: Span) => Promise<readonly Row[]>,
+export async function readAllSlices<Row>(
+  slices: AsyncIterable<ReportSpan>,
+  read: (slice: ReportSpan) => Promise<readonly Row[]>,
 ): Promise<Row[]> {
   const rows: Row[] = [];
   for await (const slice of slices) for (const row of await read(slice)) rows.push(row);
@@ -34,4 +37,4 @@ export async function collect<Row>(
 }
 
 /** All times that a row can have. SQLite compares times as texts, which needs years of four digits. */
-export const always: Span = { from: new Date(0), until: new Date("9000-01-01T00:00:00Z") };
+export const allTime: ReportSpan = { from: new Date(0), until: new Date("9000-01-01T00:00:00Z") };

@@ -10,7 +10,13 @@ import {
   toStoredTime,
 } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail, secretActions } from "#core/platform/audit/names.ts";
-import { collect, type ScopeFilter, type SliceEnd, type Span, splitIntoSlices } from "./slices.ts";
+import {
+  readAllSlices,
+  type ScopeFilter,
+  type SliceEnd,
+  type ReportSpan,
+  splitIntoSlices,
+} from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
 
@@ -69,7 +75,7 @@ const isComparedSql = (id: string): string =>
 
 /** The audit log has its times as text on both databases, because they are hashed. */
 const hasTextTimes = (table: string): boolean => table === "AuditEntry";
-const toSqlBounds = (table: string, { from, until }: Span) =>
+const toSqlBounds = (table: string, { from, until }: ReportSpan) =>
   [from, until].map((at) => (hasTextTimes(table) ? toStoredTime(at) : at));
 
 /** Reads the data of a period, in slices of time. Writes nothing. */
@@ -78,12 +84,12 @@ export function createEvidenceStore(db: Database) {
   const approvals = createApprovalReader(db);
   const { jsonFlag, unindexed } = dialect;
   const toJsonTimeSql = (column: string): string => dialect.jsonTime(`"row"."${column}"`);
-  const toTimeFilter = ({ from, until }: Span) => ({ gte: from, lt: until });
+  const toTimeFilter = ({ from, until }: ReportSpan) => ({ gte: from, lt: until });
 
   /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
   const createSliceReader =
     <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
-    async (slice: Span, scope: ScopeFilter): Promise<Row[]> => {
+    async (slice: ReportSpan, scope: ScopeFilter): Promise<Row[]> => {
       const scopeFilters = Object.entries(scope).filter(([, value]) => value !== undefined);
       const list = dialect.jsonList(dialect.jsonArray('"clusterId"', '"datacenter"', ...values));
       const [resultRow] = await prisma.$queryRawUnsafe<{ json: string }[]>(
@@ -113,7 +119,7 @@ export function createEvidenceStore(db: Database) {
     snapshots: createSliceEndFinder("Snapshot", "takenAt"),
     copies: createSliceEndFinder("Copy", "takenAt"),
     entries: createSliceEndFinder("AuditEntry", "at", sliceRows.entries),
-    async alerts(span: Span) {
+    async alerts(span: ReportSpan) {
       const next = { orderBy: { since: "asc" }, skip: sliceRows.large, select: { since: true } } as const;
       return (await prisma.alarm.findFirst({ where: { since: toTimeFilter(span) }, ...next }))?.since;
     },
@@ -127,11 +133,11 @@ export function createEvidenceStore(db: Database) {
    */
   async function listAuditEntries(
     actions: readonly string[],
-    span: Span,
+    span: ReportSpan,
     outcomes: AuditOutcome[] = ["ok"],
     scope: ScopeFilter = {},
   ) {
-    const auditEntries = await collect(splitIntoSlices(span, ends.entries), (slice) =>
+    const auditEntries = await readAllSlices(splitIntoSlices(span, ends.entries), (slice) =>
       prisma.auditEntry.findMany({
         where: { ...scope, action: { in: [...actions] }, outcome: { in: outcomes }, at: toTimeFilter(slice) },
         omit: { hash: true, seal: true, userAgent: true },
@@ -143,7 +149,7 @@ export function createEvidenceStore(db: Database) {
   return {
     ends,
     listAuditEntries,
-    approvalsOf: approvals.ofEntries,
+    loadApprovals: approvals.ofEntries,
     listRuns: createSliceReader<RunRow>("ScheduleRun", "dueAt", [
       '"clusterName"',
       '"state"',
@@ -180,14 +186,14 @@ export function createEvidenceStore(db: Database) {
       ['"destinationId"', '"state"', toJsonTimeSql("checkedAt")],
       `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
     ),
-    deletions: createSliceReader<DeletionRow>(
+    listDeletions: createSliceReader<DeletionRow>(
       "AuditEntry",
       "at",
       ['"actorName"', '"targetId"', '"entry"'],
       `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
     ),
     /** Downloads, reveals and restores that sent secrets, or may have. After a crash, only the intent names the user. */
-    disclosures: createSliceReader<DisclosureRow>(
+    listDisclosures: createSliceReader<DisclosureRow>(
       "AuditEntry",
       "at",
       [
@@ -206,7 +212,7 @@ export function createEvidenceStore(db: Database) {
         AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%${formatInterruptedDetail("%")}')`,
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */
-    async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
+    async findLastComparedTime(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
       const change = await prisma.snapshotChange.findFirst({
         where: { clusterId, datacenter, isTaken: true, takenAt: { lt: before } },
         orderBy: { takenAt: "desc" },
@@ -214,29 +220,29 @@ export function createEvidenceStore(db: Database) {
       });
       return change?.takenAt ?? null;
     },
-    objectiveHistory: createObjectiveHistory(db).read,
-    schedules: () => prisma.schedule.findMany(),
-    retentions: () => prisma.retention.findMany(),
-    destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
-    listDrills: (slice: Span, scope: ScopeFilter) =>
+    readRpoHistory: createObjectiveHistory(db).read,
+    listSchedules: () => prisma.schedule.findMany(),
+    listRetentions: () => prisma.retention.findMany(),
+    listDestinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
+    listDrills: (slice: ReportSpan, scope: ScopeFilter) =>
       prisma.drill.findMany({
         where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
       }),
-    listRestores: (slice: Span, scope: ScopeFilter) =>
+    listRestores: (slice: ReportSpan, scope: ScopeFilter) =>
       prisma.restore.findMany({
         where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
       }),
     /** The alerts that began in a slice, oldest first. */
-    listAlerts: (slice: Span) =>
+    listAlerts: (slice: ReportSpan) =>
       prisma.alarm.findMany({
         where: { since: toTimeFilter(slice) },
         orderBy: { since: "asc" },
         omit: { detail: true, actionJson: true, toldJson: true, reasons: true },
       }),
     /** With the days after the period, because an outcome follows its intent. */
-    async partialRestores({ from, until }: Span, scope: ScopeFilter) {
+    async readPartialRestores({ from, until }: ReportSpan, scope: ScopeFilter) {
       const auditEntries = await listAuditEntries(
         ["recovery.apply", "recovery.undo"],
         { from, until: new Date(until.getTime() + outcomeWithinMs) },
@@ -255,7 +261,7 @@ export function createEvidenceStore(db: Database) {
       };
     },
     /** The times of the oldest audit entry and the oldest run. `entry` is null if no entries were archived. */
-    async beginnings() {
+    async readFirstRecordTimes() {
       const entry = await prisma.auditEntry.findFirst({ orderBy: { entry: "asc" } });
       const run = await prisma.scheduleRun.findFirst({ orderBy: { dueAt: "asc" } });
       return { entry: entry === null || entry.entry === 1 ? null : entry.at, run: run?.dueAt ?? null };

@@ -1,13 +1,13 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { createEmptyGoodTimes, type GoodTimes } from "./good-times.ts";
 import type { RunRow } from "./store.ts";
 
-type Datacenter = Evidence["datacenters"][number];
+type Datacenter = EvidenceReport["datacenters"][number];
 
 /** The counts of a datacenter. Rows are added one by one, and not kept. */
-export type Tally = {
+export type DatacenterTally = {
   clusterId: string;
   datacenter: string;
   /** From its rows, for a cluster that was removed. */
@@ -22,7 +22,7 @@ export type Tally = {
   deleted: Datacenter["deleted"];
 } & Pick<Datacenter, "drills" | "restores" | "partialRestores">;
 
-export type Tallies = ReturnType<typeof createTallies>;
+export type DatacenterTallies = ReturnType<typeof createTallies>;
 
 const lateMs = 15 * minuteMs;
 const causesShown = 10;
@@ -32,16 +32,20 @@ const newestShown = 10;
 
 /** @param listRpoChanges when the RPO of a datacenter changed, by `toScopeKey` */
 export function createTallies(listRpoChanges: (key: string) => number[] = () => []) {
-  const talliesByKey = new Map<string, Tally>();
+  const talliesByKey = new Map<string, DatacenterTally>();
   return {
-    all: (): Tally[] => [...talliesByKey.values()],
+    list: (): DatacenterTally[] => [...talliesByKey.values()],
     find: (clusterId: string | null, datacenter: string | null) =>
       talliesByKey.get(toScopeKey({ clusterId, datacenter })),
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
-    of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
+    findOrCreate(
+      clusterId: string | null,
+      datacenter: string | null,
+      clusterName: string | null = null,
+    ): DatacenterTally | null {
       if (clusterId === null || datacenter === null) return null;
       const key = toScopeKey({ clusterId, datacenter });
-      const tally = talliesByKey.get(key) ?? newTally(clusterId, datacenter, listRpoChanges(key));
+      const tally = talliesByKey.get(key) ?? createEmptyTally(clusterId, datacenter, listRpoChanges(key));
       tally.clusterName ??= clusterName;
       talliesByKey.set(key, tally);
       return tally;
@@ -49,7 +53,7 @@ export function createTallies(listRpoChanges: (key: string) => number[] = () => 
   };
 }
 
-const newTally = (clusterId: string, datacenter: string, changesMs: number[]): Tally => ({
+const createEmptyTally = (clusterId: string, datacenter: string, changesMs: number[]): DatacenterTally => ({
   clusterId,
   datacenter,
   clusterName: null,
@@ -65,7 +69,7 @@ const newTally = (clusterId: string, datacenter: string, changesMs: number[]): T
   partialRestores: [],
 });
 
-const countedAs: Readonly<Record<string, keyof Tally["runs"]>> = {
+const countedAs: Readonly<Record<string, keyof DatacenterTally["runs"]>> = {
   verified: "done",
   failed: "failed",
   retrying: "failed",
@@ -74,7 +78,7 @@ const countedAs: Readonly<Record<string, keyof Tally["runs"]>> = {
   skipped: "skipped",
 };
 
-export function addRun({ runs, causes }: Tally, row: RunRow): void {
+export function addRun({ runs, causes }: DatacenterTally, row: RunRow): void {
   const [, , , state, attempts, times, text, dueAt, finishedAt] = row;
   const count = countedAs[state];
   runs.due += times;
@@ -88,7 +92,7 @@ export function addRun({ runs, causes }: Tally, row: RunRow): void {
   causes.set(cause, (causes.get(cause) ?? 0) + times);
 }
 
-export const summarizeRuns = ({ runs, causes }: Tally): Datacenter["runs"] => ({
+export const summarizeRuns = ({ runs, causes }: DatacenterTally): Datacenter["runs"] => ({
   ...runs,
   causes: [...causes]
     .map(([text, count]) => ({ text, count }))

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import type { RunRow } from "./store.ts";
-import { addDeletion, addRun, createTallies, type Tally } from "./tallies.ts";
+import { addDeletion, addRun, createTallies, type DatacenterTally } from "./tallies.ts";
 
-const newTally = () => createTallies().of("c", "dc1") ?? expect.unreachable();
+const newTally = () => createTallies().findOrCreate("c", "dc1") ?? expect.unreachable();
 const at = (minute: number) => new Date(Date.UTC(2026, 2, 1, 3, minute)).toISOString();
 
-it.each<[RunRow[3], number, number, Partial<Tally["runs"]>]>([
+it.each<[RunRow[3], number, number, Partial<DatacenterTally["runs"]>]>([
   ["verified", 1, 15, { done: 1 }],
   ["verified", 1, 16, { done: 1, late: 1 }],
   ["verified", 2, 15, { done: 1, late: 1 }],
@@ -22,7 +22,7 @@ it.each([
   ["cluster", null, "dc1"],
   ["datacenter", "c", null],
 ])("an upload without a %s counts for no datacenter", (_, clusterId, datacenter) => {
-  expect(createTallies().of(clusterId, datacenter)).toBeNull();
+  expect(createTallies().findOrCreate(clusterId, datacenter)).toBeNull();
 });
 
 it("a deletion counts only for the user who made it", () => {

@@ -1,9 +1,9 @@
 import { pluralize } from "#core/kernel/words.ts";
-import type { Evidence } from "./contract.ts";
+import type { EvidenceReport } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
-type Figures = Pick<Evidence, "datacenters" | "losses" | "criticalAlerts" | "chain">;
-type Datacenter = Evidence["datacenters"][number];
+type Figures = Pick<EvidenceReport, "datacenters" | "losses" | "criticalAlerts" | "chain">;
+type Datacenter = EvidenceReport["datacenters"][number];
 type NamedCount = { name: string; count: number };
 type Rule = { find: (figures: Figures) => NamedCount[]; text: (count: number, figures: Figures) => string };
 
@@ -30,7 +30,7 @@ const wasCovered = ({ snapshots }: Datacenter): boolean => snapshots.good + snap
 export const hasMissedRpo = ({ objectives, snapshots }: Datacenter): boolean =>
   objectives.length === 0 ? snapshots.daysWithout.length > 0 : objectives.some(({ isMet }) => !isMet);
 
-export const isProven = ({ drills, restores }: Datacenter): boolean =>
+export const hasProvenRestore = ({ drills, restores }: Datacenter): boolean =>
   drills.some(({ state }) => state === "passed") || restores.some(({ state }) => state === "succeeded");
 
 /** Requests that were declined or withdrawn are no faults. */
@@ -86,7 +86,7 @@ const rules: Record<ExceptionKind, Rule> = {
     text: (count) => `${pluralize(count, "restore drill")} failed or found differences.`,
   },
   unproven: {
-    find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && !isProven(datacenter)),
+    find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && !hasProvenRestore(datacenter)),
     text: (count) => `${pluralize(count, "datacenter")} had no passed drill and no successful restore.`,
   },
   alerts: {
@@ -101,7 +101,7 @@ const rules: Record<ExceptionKind, Rule> = {
 };
 
 /** Judges a period by the figures of its report, so that each exception can be looked up there. */
-export function judgeReportPeriod(figures: Figures): Pick<Evidence, "verdict" | "exceptions"> {
+export function judgeReportPeriod(figures: Figures): Pick<EvidenceReport, "verdict" | "exceptions"> {
   const exceptions = exceptionKinds.flatMap((kind) => {
     const counts = new Map<string, number>();
     for (const { name, count } of rules[kind].find(figures))

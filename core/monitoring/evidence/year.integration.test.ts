@@ -3,7 +3,7 @@ import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
-import { evidence } from "./contract.ts";
+import { evidenceReport } from "./contract.ts";
 
 // More rows than one slice has, of a cluster that was removed.
 
@@ -92,7 +92,7 @@ afterAll(async () => {
 
 async function report(from: number, to: number, datacenter?: string) {
   const input = { from: formatDay(from), to: formatDay(to), format: "json", datacenter } as const;
-  return evidence.parse(JSON.parse((await snapkeep.execute("evidence.report", input)).content));
+  return evidenceReport.parse(JSON.parse((await snapkeep.execute("evidence.report", input)).content));
 }
 
 it("counts each run and each snapshot once, and finds the day without one", async () => {

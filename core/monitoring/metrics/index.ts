@@ -40,10 +40,10 @@ export type SnapkeepMetrics = {
   http: Record<string, number>;
 };
 
-type Of = (figures: DatacenterMetrics) => number | boolean | null;
+type ReadMetricValue = (figures: DatacenterMetrics) => number | boolean | null;
 
 /** Metrics per datacenter. Never rename them: alert rules and dashboards use the names. */
-export const datacenterMetrics: Record<string, { help: string; getValue: Of }> = {
+export const datacenterMetrics: Record<string, { help: string; getValue: ReadMetricValue }> = {
   snapkeep_snapshot_last_success_timestamp_seconds: {
     help: "Time of the latest verified snapshot",
     getValue: ({ lastSuccess }) => lastSuccess,
@@ -134,7 +134,7 @@ export async function renderMetrics(
     labelNames: ["version", "commit"],
     registers,
   }).set({ version: snapkeepMetrics.version, commit: snapkeepMetrics.commit ?? "" }, 1);
-  addActive(registry, 1);
+  addActiveGauge(registry, 1);
   addLabelledGauge("snapkeep_jobs_running", "Running jobs", "kind", snapkeepMetrics.jobs);
   // Without notices, because rules fire for any value above 0.
   addLabelledGauge("snapkeep_alarms", "Active alerts", "severity", snapkeepMetrics.alarms);
@@ -181,7 +181,7 @@ export async function renderMetrics(
   return { text: await registry.metrics(), contentType: registry.contentType };
 }
 
-function addActive(registry: Registry, value: number): void {
+function addActiveGauge(registry: Registry, value: number): void {
   const help = "1 if this instance is the active one, 0 while it stands by or waits for its database";
   new Gauge({ name: "snapkeep_active", help, registers: [registry] }).set(value);
 }
@@ -189,6 +189,6 @@ function addActive(registry: Registry, value: number): void {
 /** Without `snapkeep_build_info`, so that a rule about its absence fires if no instance is active. */
 export async function renderInactiveMetrics(): Promise<{ text: string; contentType: string }> {
   const registry = new Registry();
-  addActive(registry, 0);
+  addActiveGauge(registry, 0);
   return { text: await registry.metrics(), contentType: registry.contentType };
 }

@@ -6,7 +6,7 @@ import type { Operation } from "#core/kernel/operation.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { type ApprovalService, createSettingsChangedError } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Settings } from "./protection.ts";
+import type { ProtectionSettings } from "./protection.ts";
 import { hashRequestState, listLegacyRequestStates } from "./request-state.ts";
 import { findWeakenings, type Weakening } from "./weakenings.ts";
 
@@ -25,7 +25,7 @@ const canChangeSettings = ({ audit, permission, whileWaiting }: Declared): boole
  * operation has rules of its own, and an invalid change is refused instead of waiting.
  */
 export function createApprovalGuard(deps: {
-  readSettings: () => Promise<Settings>;
+  readSettings: () => Promise<ProtectionSettings>;
   clusters: Pick<ClusterService, "list">;
   approvals: Pick<ApprovalService, "request" | "mustWait">;
   clock: Clock;
@@ -104,7 +104,7 @@ export function createApprovalGuard(deps: {
 
   return {
     /** The same operations, but their changes wait for approval if they weaken the protection of a datacenter. */
-    around<All extends Record<string, Declared>>(operations: All): All {
+    guardOperations<All extends Record<string, Declared>>(operations: All): All {
       const entries = Object.entries(operations).map(([name, operation]) => [
         name,
         canChangeSettings(operation) ? { ...operation, run: guard(operation as AnyOperation) } : operation,
@@ -115,7 +115,7 @@ export function createApprovalGuard(deps: {
 }
 
 /** A request belongs to one cluster, and its text has everything that is weakened. */
-function buildApprovalRequest(weaker: readonly Weakening[], after: Settings) {
+function buildApprovalRequest(weaker: readonly Weakening[], after: ProtectionSettings) {
   const [clusterId = "", ...others] = new Set(weaker.map((weakening) => weakening.clusterId));
   const [datacenter = "", ...more] = new Set(weaker.map((weakening) => weakening.datacenter));
   const endsApprovals = !after.clusters.some(

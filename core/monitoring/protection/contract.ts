@@ -1,26 +1,26 @@
 import { z } from "zod";
 import { permissions } from "#core/kernel/permission.ts";
-import { factNames, factStates, gapForms } from "./names.ts";
+import { safeguardNames, safeguardStates, safeguardForms } from "./names.ts";
 
 /** Users need `permission` for the action: in the datacenter, or everywhere for destinations and channels. */
 const common = { label: z.string(), permission: z.enum(permissions) };
-const factAction = z.discriminatedUnion("kind", [
+const safeguardAction = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("link"),
     ...common,
     href: z.string(),
     /** The console opens this form instead of following the link. */
-    form: z.enum(gapForms).optional(),
+    form: z.enum(safeguardForms).optional(),
   }),
   z.object({ kind: z.literal("drill"), ...common, snapshotId: z.string() }),
 ]);
 
-export const notNeeded = z.object({ byName: z.string(), at: z.string(), reason: z.string() });
-export type NotNeeded = z.infer<typeof notNeeded>;
+export const notNeededMark = z.object({ byName: z.string(), at: z.string(), reason: z.string() });
+export type NotNeededMark = z.infer<typeof notNeededMark>;
 
-export const fact = z.object({
-  name: z.enum(factNames),
-  state: z.enum(factStates),
+export const safeguard = z.object({
+  name: z.enum(safeguardNames),
+  state: z.enum(safeguardStates),
   /** What is the case: "No copy off this host". */
   title: z.string(),
   /** The same for a cell of a table: "Hourly", "None". Empty if the age of `at` says it. */
@@ -30,13 +30,13 @@ export const fact = z.object({
   /** The time of the latest run, copy, drill or delivery that the title is about. */
   at: z.string().nullable(),
   /** What sets up the safeguard. null if it isn't missing. */
-  action: factAction.nullable(),
+  action: safeguardAction.nullable(),
   /** Only with the state `not_needed`. */
-  notNeeded: notNeeded.nullable(),
+  notNeeded: notNeededMark.nullable(),
 });
-export type Fact = z.infer<typeof fact>;
+export type Safeguard = z.infer<typeof safeguard>;
 
-export const gapRef = z.object({ clusterId: z.string().min(1).max(60), fact: z.enum(factNames) });
-export const markNotNeededInput = gapRef.extend({
+export const safeguardRef = z.object({ clusterId: z.string().min(1).max(60), fact: z.enum(safeguardNames) });
+export const markNotNeededInput = safeguardRef.extend({
   reason: z.string().trim().max(500, "At most 500 characters").default(""),
 });

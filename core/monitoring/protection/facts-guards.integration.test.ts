@@ -8,7 +8,7 @@ import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ApprovalFixture, at, dc1, openApprovalFixture } from "#testing/fixtures/approval-fixture.ts";
 import { createProtectionService, type ProtectionService } from "./service.ts";
-import { createSettingsReader } from "./settings.ts";
+import { createProtectionSettingsReader } from "./settings.ts";
 import { createProtectionStore } from "./store.ts";
 
 const box = createSecretBox("a key for tests, and for nothing else");
@@ -40,7 +40,7 @@ beforeAll(async () => {
     copyStore: createCopyStore(db),
     drivers,
     archivesFolder: fixture.folder,
-    readSettings: createSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),
+    readSettings: createProtectionSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),
     clock: { nowMs: () => at(0).getTime(), monotonicMs: () => 0 },
   });
 });
@@ -53,14 +53,14 @@ it('a new cluster lacks all five safeguards, and "not needed" applies only to th
   const states = async () => (await protection.readSafeguards([status])).flat().map(({ state }) => state);
   expect(await states()).toEqual(Array(5).fill("gap"));
   const by = { byName: "ada", reason: "a lab" };
-  await protection.mark({ ...dc1, fact: "drill" }, by, fixture.prisma);
-  await protection.mark({ clusterId: "c-other", fact: "copy" }, by, fixture.prisma);
+  await protection.setNotNeededMark({ ...dc1, fact: "drill" }, by, fixture.prisma);
+  await protection.setNotNeededMark({ clusterId: "c-other", fact: "copy" }, by, fixture.prisma);
   expect(await states()).toEqual(["gap", "gap", "gap", "not_needed", "gap"]);
   expect(await factOf("drill")).toMatchObject({
     notNeeded: by,
     action: { kind: "drill", snapshotId: "s-1" },
   });
-  await protection.mark({ ...dc1, fact: "drill" }, null, fixture.prisma);
+  await protection.setNotNeededMark({ ...dc1, fact: "drill" }, null, fixture.prisma);
   expect(await states()).toEqual(Array(5).fill("gap"));
 });
 

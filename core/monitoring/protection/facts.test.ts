@@ -8,7 +8,7 @@ import {
   retention,
   schedule,
 } from "#testing/data/protection-settings.ts";
-import { judgeSafeguards, type State } from "./facts.ts";
+import { judgeSafeguards, type SafeguardActivity } from "./facts.ts";
 import type { Protection } from "./protection.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
@@ -22,7 +22,7 @@ const protection: Protection = {
   destinations: [destination()],
   channels: [channel()],
 };
-const state: State = {
+const state: SafeguardActivity = {
   nowMs,
   objectiveMinutes: protection.cluster.objectiveMinutes,
   lastGood: { id: "s-1", takenAt: ago(0).toISOString() },
@@ -35,7 +35,7 @@ const state: State = {
 const failed = { lastDeliveries: new Map([["n", { hasFailed: true, at: ago(0) }]]) };
 const getting = (id: string, alerts: string[]) => channel({ id, alerts: new Set(alerts) });
 
-it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
+it.each<[string, Partial<Protection>, Partial<SafeguardActivity>, string[]]>([
   ["everything is just in time", {}, {}, []],
   ["the schedule is disabled", { schedule: schedule({ enabled: false }) }, {}, ["The schedule is disabled"]],
   [

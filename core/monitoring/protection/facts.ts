@@ -3,16 +3,16 @@ import { describeCron } from "#core/kernel/cron.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import { formatShortList } from "#core/kernel/words.ts";
-import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
+import { restoreProofDaysMax } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
-import type { Fact, NotNeeded } from "./contract.ts";
-import { type FactName, factNames, type GapForm } from "./names.ts";
+import type { Safeguard, NotNeededMark } from "./contract.ts";
+import { type SafeguardName, safeguardNames, type SafeguardFormName } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";
 import type { LatestRun } from "./store.ts";
 
 /** What has really happened in a datacenter. */
-export type State = {
+export type SafeguardActivity = {
   nowMs: number;
   objectiveMinutes: number;
   lastGood: { id: string; takenAt: string } | null;
@@ -27,25 +27,26 @@ export type State = {
 };
 
 /** The safeguard is missing if it has an action. */
-type FactContent = {
+type SafeguardContent = {
   title: string;
   short: string;
   detail?: string;
   at?: Date | undefined;
-  action?: NonNullable<Fact["action"]>;
+  action?: NonNullable<Safeguard["action"]>;
 };
 
-const createLinkFactory = (href: string, permission: Permission) => (label: string, form?: GapForm) =>
-  ({ kind: "link", label, href, permission, ...(form && { form }) }) as const;
-const toSchedules = createLinkFactory("/schedules", "schedule.manage");
-const toDestinations = createLinkFactory("/destinations", "destination.manage");
-const toChannels = createLinkFactory("/alerts", "alert.manage");
+const createLinkFactory =
+  (href: string, permission: Permission) => (label: string, form?: SafeguardFormName) =>
+    ({ kind: "link", label, href, permission, ...(form && { form }) }) as const;
+const linkToSchedules = createLinkFactory("/schedules", "schedule.manage");
+const linkToDestinations = createLinkFactory("/destinations", "destination.manage");
+const linkToChannels = createLinkFactory("/alerts", "alert.manage");
 
 /** Reading a cron expression takes longer than all five safeguards, and a fleet has few different ones. */
-const knownWords = new Map<string, string>();
+const cronDescriptions = new Map<string, string>();
 function describeTimetable({ cron, timeZone }: { cron: string; timeZone: string }): string {
-  const words = knownWords.get(cron) ?? describeCron(cron);
-  knownWords.set(cron, words);
+  const words = cronDescriptions.get(cron) ?? describeCron(cron);
+  cronDescriptions.set(cron, words);
   return /\d:\d/.test(words) ? `${words} (${timeZone})` : words;
 }
 
@@ -63,14 +64,17 @@ function formatFrequency(cron: string): string {
   return frequency === undefined ? "Custom" : plain.replace(...frequency);
 }
 
-function judgeScheduleSafeguard({ schedule }: Protection, { latestRun }: State): FactContent {
+function judgeScheduleSafeguard(
+  { schedule }: Protection,
+  { latestRun }: SafeguardActivity,
+): SafeguardContent {
   if (schedule === null)
-    return { title: "No schedule", short: "None", action: toSchedules("Add schedule…", "schedule") };
+    return { title: "No schedule", short: "None", action: linkToSchedules("Add schedule…", "schedule") };
   if (!schedule.enabled)
     return {
       title: "The schedule is disabled",
       short: "Disabled",
-      action: toSchedules("Enable schedule…", "schedule"),
+      action: linkToSchedules("Enable schedule…", "schedule"),
     };
   const common = { detail: describeTimetable(schedule), at: latestRun?.dueAt };
   const action = createLinkFactory("/schedules", "snapshot.read")("View runs");
@@ -81,7 +85,7 @@ function judgeScheduleSafeguard({ schedule }: Protection, { latestRun }: State):
   return { title: "Snapshots are scheduled", short: formatFrequency(schedule.cron), ...common };
 }
 
-function copyFact({ destinations }: Protection, state: State): FactContent {
+function judgeCopySafeguard({ destinations }: Protection, state: SafeguardActivity): SafeguardContent {
   const { latestOffHost, lastGood, offHostIds, nowMs } = state;
   if (latestOffHost !== null) {
     const { takenAt, destinationName } = latestOffHost;
@@ -93,7 +97,7 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
           title: "The off-host copy is too old",
           short: "Too old",
           ...common,
-          action: toDestinations("View destinations"),
+          action: linkToDestinations("View destinations"),
         };
   }
   const used = destinations.filter(({ enabled }) => enabled);
@@ -101,25 +105,25 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
   const title = "No off-host copy";
   if (offHost.length > 0) {
     const detail = `No good copy in ${formatShortList(offHost.map(({ name }) => name))}`;
-    return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
+    return { title, short: "No good copy", detail, action: linkToDestinations("View destinations") };
   }
   if (used.length === 0 && destinations.length > 0)
     return {
       title,
       short: "None",
       detail: "All destinations are disabled",
-      action: toDestinations("View destinations"),
+      action: linkToDestinations("View destinations"),
     };
   const detail = used.length === 0 ? "" : "All copies are on the Snapkeep host";
-  return { title, short: "None", detail, action: toDestinations("Add destination…", "destination") };
+  return { title, short: "None", detail, action: linkToDestinations("Add destination…", "destination") };
 }
 
-function judgeRetentionSafeguard({ retention }: Protection): FactContent {
+function judgeRetentionSafeguard({ retention }: Protection): SafeguardContent {
   if (!retention?.enabled)
     return {
       title: "Retention is off",
       short: "Off",
-      action: toSchedules("Turn on retention…", "retention"),
+      action: linkToSchedules("Turn on retention…", "retention"),
     };
   const ruleTexts = describeKeepRules(retention);
   return {
@@ -129,16 +133,19 @@ function judgeRetentionSafeguard({ retention }: Protection): FactContent {
   };
 }
 
-function judgeDrillSafeguard(_: Protection, { lastProven, lastGood, nowMs }: State): FactContent {
+function judgeDrillSafeguard(
+  _: Protection,
+  { lastProven, lastGood, nowMs }: SafeguardActivity,
+): SafeguardContent {
   const action =
     lastGood === null
       ? createLinkFactory("/drills", "snapshot.read")("Restore drills")
       : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
   if (lastProven === null) return { title: "No successful restore test yet", short: "Never", action };
   const at = new Date(lastProven.at);
-  return nowMs - at.getTime() <= proofDaysMost * dayMs
+  return nowMs - at.getTime() <= restoreProofDaysMax * dayMs
     ? { title: "Restore proven", short: "", at }
-    : { title: `No successful restore test in ${proofDaysMost} days`, short: "", at, action };
+    : { title: `No successful restore test in ${restoreProofDaysMax} days`, short: "", at, action };
 }
 
 /** The alerts of a datacenter in trouble. Different channels can get them. */
@@ -146,7 +153,7 @@ const criticalAlerts = ["no-snapshot", "overdue", "no-leader", "unreachable", "r
   (condition) => `${condition} critical`,
 );
 /** Only users who manage channels may see their names. */
-const kindWords: Partial<Record<ChannelKind, string>> = {
+const channelKindLabels: Partial<Record<ChannelKind, string>> = {
   email: "Email",
   slack: "Slack",
   teams: "Microsoft Teams",
@@ -154,8 +161,8 @@ const kindWords: Partial<Record<ChannelKind, string>> = {
   webhook: "Webhook",
 };
 const formatChannelKinds = (channels: readonly ChannelSettings[], note = ""): string =>
-  [...new Set(channels.map(({ kind }) => `${kindWords[kind] ?? kind}${note}`))].join(", ");
-const getAll = (channels: readonly ChannelSettings[]): boolean =>
+  [...new Set(channels.map(({ kind }) => `${channelKindLabels[kind] ?? kind}${note}`))].join(", ");
+const coverAllCriticalAlerts = (channels: readonly ChannelSettings[]): boolean =>
   criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
 
 /** Why the channels that a datacenter has don't count as a safeguard. */
@@ -168,7 +175,10 @@ function explainMissingNotifications(channels: readonly ChannelSettings[]): stri
     : "All channels are disabled";
 }
 
-function judgeNotificationSafeguard({ channels }: Protection, { lastDeliveries }: State): FactContent {
+function judgeNotificationSafeguard(
+  { channels }: Protection,
+  { lastDeliveries }: SafeguardActivity,
+): SafeguardContent {
   const criticalChannels = channels.filter(
     ({ enabled, alerts }) => enabled && criticalAlerts.some((criticalAlert) => alerts.has(criticalAlert)),
   );
@@ -177,10 +187,10 @@ function judgeNotificationSafeguard({ channels }: Protection, { lastDeliveries }
       title: "Critical alerts aren't sent anywhere",
       short: "None",
       detail: explainMissingNotifications(channels),
-      action: toChannels("Add channel…", "channel"),
+      action: linkToChannels("Add channel…", "channel"),
     };
-  const action = toChannels("View channels");
-  if (!getAll(criticalChannels))
+  const action = linkToChannels("View channels");
+  if (!coverAllCriticalAlerts(criticalChannels))
     return {
       title: "Some critical alerts have no channel",
       short: "Partial",
@@ -191,7 +201,7 @@ function judgeNotificationSafeguard({ channels }: Protection, { lastDeliveries }
     ({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed,
   );
   const working = criticalChannels.filter((channel) => !broken.includes(channel));
-  if (getAll(working)) {
+  if (coverAllCriticalAlerts(working)) {
     const untested = working.filter(({ id }) => !lastDeliveries.has(id));
     const tested = working.filter((channel) => !untested.includes(channel));
     const detail = [formatChannelKinds(tested), formatChannelKinds(untested, " (untested)")]
@@ -204,9 +214,12 @@ function judgeNotificationSafeguard({ channels }: Protection, { lastDeliveries }
   return { title, short: "Failing", detail: formatChannelKinds(broken), at, action };
 }
 
-const finders: Record<FactName, (protection: Protection, state: State) => FactContent> = {
+const safeguardJudges: Record<
+  SafeguardName,
+  (protection: Protection, state: SafeguardActivity) => SafeguardContent
+> = {
   schedule: judgeScheduleSafeguard,
-  copy: copyFact,
+  copy: judgeCopySafeguard,
   retention: judgeRetentionSafeguard,
   drill: judgeDrillSafeguard,
   notified: judgeNotificationSafeguard,
@@ -215,11 +228,11 @@ const finders: Record<FactName, (protection: Protection, state: State) => FactCo
 /** The five safeguards. Marking one as not needed only changes its state, never its texts. */
 export function judgeSafeguards(
   protection: Protection,
-  state: State,
-  marks: Partial<Record<FactName, NotNeeded>>,
-): Fact[] {
-  return factNames.map((name) => {
-    const { title, short, detail = "", at, action = null } = finders[name](protection, state);
+  state: SafeguardActivity,
+  marks: Partial<Record<SafeguardName, NotNeededMark>>,
+): Safeguard[] {
+  return safeguardNames.map((name) => {
+    const { title, short, detail = "", at, action = null } = safeguardJudges[name](protection, state);
     const notNeeded = action === null ? null : (marks[name] ?? null);
     const gap = notNeeded === null ? "gap" : "not_needed";
     const words = { title, short, detail, at: at?.toISOString() ?? null };

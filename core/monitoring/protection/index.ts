@@ -1,6 +1,6 @@
 export { createApprovalGuard } from "./approval-guard.ts";
 export { createProtectionOperations } from "./operations.ts";
 export { createProtectionService, type ProtectionService } from "./service.ts";
-export { createSettingsReader } from "./settings.ts";
+export { createProtectionSettingsReader } from "./settings.ts";
 export { createProtectionStore } from "./store.ts";
 export { findWeakenings } from "./weakenings.ts";

@@ -59,7 +59,7 @@ it.each<[string, Change, Change, boolean]>([
       return { id: "made" };
     },
   });
-  const { change } = guard.around({ change: { ...declared, name: "clusters.update" } });
+  const { change } = guard.guardOperations({ change: { ...declared, name: "clusters.update" } });
   const { id } = await fixture.act(user("ada"), async (context) => change.run(context, {}));
   expect([id !== "made", await fixture.prisma.approval.count()]).toEqual([waits, waits ? 1 : 0]);
 });

@@ -1,23 +1,23 @@
 import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { gapRef, markNotNeededInput } from "./contract.ts";
-import { type FactName, factLabels } from "./names.ts";
+import { safeguardRef, markNotNeededInput } from "./contract.ts";
+import { type SafeguardName, safeguardLabels } from "./names.ts";
 import type { ProtectionService } from "./service.ts";
 
 export function createProtectionOperations(deps: {
-  protection: Pick<ProtectionService, "mark">;
+  protection: Pick<ProtectionService, "setNotNeededMark">;
   clusters: Pick<ClusterService, "get">;
   /** Updates open pages. */
   onMarked: () => void;
 }) {
   const { protection, clusters, onMarked } = deps;
   const common = {
-    output: gapRef,
+    output: safeguardRef,
     permission: "cluster.manage",
     audit: "change",
     auditFields: ["notNeeded"],
     seenWith: "cluster.read",
-    detail: ({ fact }: { fact: FactName }) => factLabels[fact],
+    detail: ({ fact }: { fact: SafeguardName }) => safeguardLabels[fact],
     target: async (_: OperationRunContext, { clusterId }: { clusterId: string }) => {
       const { name } = await clusters.get(clusterId);
       return { kind: "cluster", id: clusterId, label: name, scopes: [{ clusterId, datacenter: null }] };
@@ -34,7 +34,11 @@ export function createProtectionOperations(deps: {
       auditAction: "cluster.not_needed",
       reason: ({ reason }) => reason || null,
       run: async (context, { reason, ...gap }) => {
-        const notNeeded = await protection.mark(gap, { byName: context.caller.name, reason }, context.tx);
+        const notNeeded = await protection.setNotNeededMark(
+          gap,
+          { byName: context.caller.name, reason },
+          context.tx,
+        );
         context.changed({ notNeeded }, { notNeeded: true });
         context.afterCommit(onMarked);
         return gap;
@@ -43,10 +47,13 @@ export function createProtectionOperations(deps: {
     "protection.markNeeded": defineOperation({
       api: ["DELETE /clusters/{clusterId}/not-needed/{fact}", "Mark a protection as needed again"],
       ...common,
-      input: gapRef,
+      input: safeguardRef,
       auditAction: "cluster.needed",
       run: async (context, gap) => {
-        context.changed({ notNeeded: await protection.mark(gap, null, context.tx) }, { notNeeded: false });
+        context.changed(
+          { notNeeded: await protection.setNotNeededMark(gap, null, context.tx) },
+          { notNeeded: false },
+        );
         context.afterCommit(onMarked);
         return gap;
       },

@@ -5,10 +5,10 @@ import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { holdsFor, type MonitoringSettings } from "#core/platform/clusters/names.ts";
 
 /** `updatedAt`: an ISO time. */
-export type Stored = { id: string; updatedAt: string };
-type InCluster = Stored & { clusterId: string; datacenter: string | null };
+export type SettingRowVersion = { id: string; updatedAt: string };
+type InCluster = SettingRowVersion & { clusterId: string; datacenter: string | null };
 
-export type ClusterSettings = Stored &
+export type ClusterSettings = SettingRowVersion &
   MonitoringSettings & {
     name: string;
     /** The Consul that snapshots come from, and that restores go to. */
@@ -22,14 +22,14 @@ export type ScheduleSettings = InCluster & CronSchedule & { enabled: boolean };
 export type RetentionSettings = InCluster & Rules & { enabled: boolean };
 
 /** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */
-export type Lock = { days: number | "rules"; isFinal: boolean };
-export type DestinationSettings = Stored &
+export type ObjectLockSetting = { days: number | "rules"; isFinal: boolean };
+export type DestinationSettings = SettingRowVersion &
   Scope & {
     name: string;
     enabled: boolean;
     /** Without secrets. null: its settings were encrypted with a lost key. */
     location: string | null;
-    lock: Lock | null;
+    lock: ObjectLockSetting | null;
     /** Whether it gets backups of Snapkeep's database. */
     getsDatabase: boolean;
     /** null: copies stay as long as their snapshots, plus `outliveDays`. */
@@ -43,7 +43,7 @@ export type DestinationSettings = Stored &
     recoveryKit: string | null;
   };
 
-export type ChannelSettings = Stored &
+export type ChannelSettings = SettingRowVersion &
   Scope & {
     name: string;
     kind: ChannelKind;
@@ -57,7 +57,7 @@ export type ChannelSettings = Stored &
   };
 
 /** All settings that protect datacenters. */
-export type Settings = {
+export type ProtectionSettings = {
   clusters: readonly ClusterSettings[];
   schedules: readonly ScheduleSettings[];
   drillSchedules: readonly ScheduleSettings[];
@@ -77,7 +77,7 @@ export type Protection = {
 };
 
 /** The settings that apply to a datacenter, whichever row they come from. null: its cluster doesn't exist. */
-export function resolveProtection(settings: Settings, dc: Datacenter): Protection | null {
+export function resolveProtection(settings: ProtectionSettings, dc: Datacenter): Protection | null {
   const cluster = settings.clusters.find(({ id }) => id === dc.clusterId);
   if (cluster === undefined) return null;
   const covers = ({ clusterId, datacenter }: Scope): boolean =>

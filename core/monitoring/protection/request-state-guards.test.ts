@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { destination, retention, schedule, settingsWith } from "#testing/data/protection-settings.ts";
-import type { Settings } from "./protection.ts";
+import type { ProtectionSettings } from "./protection.ts";
 import { encodeRowVersions, hashRequestState, listLegacyRequestStates } from "./request-state.ts";
 
 const row = (id: string, updatedMs = 0) => ({ id, updatedAt: new Date(updatedMs).toISOString() });
@@ -21,7 +21,7 @@ describe("the versions of rows", () => {
   });
 });
 
-it.each<[string, Partial<Settings>, string[], boolean]>([
+it.each<[string, Partial<ProtectionSettings>, string[], boolean]>([
   ["nothing has changed", {}, ["one", "other"], true],
   ["its schedule was saved again", { schedules: [schedule(row("s", 1))] }, ["one", "other"], false],
   ["its rules were saved again", { retentions: [retention(row("g", 1))] }, ["one", "other"], false],
@@ -34,7 +34,7 @@ it.each<[string, Partial<Settings>, string[], boolean]>([
   ["a destination was added", { destinations: [destination()] }, ["other", "one", "one"], true],
   ["it now weakens more", {}, ["one", "other", "third"], false],
 ])("a request to remove a schedule and its rules is judged again if %s", (_, meanwhile, texts, isValid) => {
-  function stateWith(more: Partial<Settings>, weakened: string[]): string {
+  function stateWith(more: Partial<ProtectionSettings>, weakened: string[]): string {
     const before = settingsWith({ schedules: [schedule()], retentions: [retention()], ...more });
     return hashRequestState(
       before,

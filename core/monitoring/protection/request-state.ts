@@ -1,11 +1,12 @@
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import type { Settings, Stored } from "./protection.ts";
+import type { ProtectionSettings, SettingRowVersion } from "./protection.ts";
 
-const flattenSettingRows = (settings: Settings): Stored[] => Object.values(settings).flat();
+const flattenSettingRows = (settings: ProtectionSettings): SettingRowVersion[] =>
+  Object.values(settings).flat();
 
 /** The text changes with any row or version. It is never empty: only requests of old versions have an empty state. */
-export const encodeRowVersions = (rows: readonly Stored[]): string =>
+export const encodeRowVersions = (rows: readonly SettingRowVersion[]): string =>
   rows
     .map(({ id, updatedAt }) => `${id}@${updatedAt}`)
     .sort()
@@ -17,7 +18,7 @@ export const rewordedTexts = {
 } as const;
 
 /** A waiting request has a hash of its texts, so a reworded text must count as it was released. */
-const asHashed = (text: string): string =>
+const toReleasedWording = (text: string): string =>
   text
     .replace(rewordedTexts.raiseRpo, "raise the objective from")
     .replace(rewordedTexts.stopDeletionCheck, "turn off the live check");
@@ -26,12 +27,19 @@ const asHashed = (text: string): string =>
  * Identifies what a request asks for: the versions of the rows that it changes, and what it weakens. An approval only
  * applies while both are the same, so it does what its text says. Changes to other rows don't end it.
  */
-export function hashRequestState(before: Settings, after: Settings, texts: readonly string[]): string {
+export function hashRequestState(
+  before: ProtectionSettings,
+  after: ProtectionSettings,
+  texts: readonly string[],
+): string {
   const next = new Map(flattenSettingRows(after).map((row) => [row.id, row]));
   const changed = flattenSettingRows(before).filter(
     (row) => !isDeepStrictEqual(row, { ...next.get(row.id), updatedAt: row.updatedAt }),
   );
-  const hashInput = JSON.stringify([encodeRowVersions(changed), [...new Set(texts.map(asHashed))].sort()]);
+  const hashInput = JSON.stringify([
+    encodeRowVersions(changed),
+    [...new Set(texts.map(toReleasedWording))].sort(),
+  ]);
   return `effect ${createHash("sha256").update(hashInput).digest("hex")}`;
 }
 
@@ -39,9 +47,9 @@ export function hashRequestState(before: Settings, after: Settings, texts: reado
 export function listLegacyRequestStates(
   operation: string,
   input: { id?: string; clusterId?: string },
-  now: Settings,
+  now: ProtectionSettings,
 ): string[] {
-  const isAsked = ({ id }: Stored) => id === input.id;
+  const isAsked = ({ id }: SettingRowVersion) => id === input.id;
   const clusterId = input.clusterId ?? [...now.schedules, ...now.retentions].find(isAsked)?.clusterId;
   const [schedules = "", retentions = ""] = [now.schedules, now.retentions].map((rows) =>
     encodeRowVersions(rows.filter((row) => row.clusterId === clusterId)),

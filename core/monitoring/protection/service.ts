@@ -2,19 +2,19 @@ import { type CopyStore, createLostWith, type Drivers, isOnHold } from "#core/ba
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import type { Fact, NotNeeded } from "./contract.ts";
-import { judgeSafeguards, type State } from "./facts.ts";
-import type { FactName } from "./names.ts";
-import { type Protection, resolveProtection, type Settings } from "./protection.ts";
+import type { Safeguard, NotNeededMark } from "./contract.ts";
+import { judgeSafeguards, type SafeguardActivity } from "./facts.ts";
+import type { SafeguardName } from "./names.ts";
+import { type Protection, resolveProtection, type ProtectionSettings } from "./protection.ts";
 import type { ProtectionStore } from "./store.ts";
 
 export type ProtectionService = ReturnType<typeof createProtectionService>;
-type Status = Datacenter & Pick<State, "lastGood" | "lastProven" | "objectiveMinutes">;
+type Status = Datacenter & Pick<SafeguardActivity, "lastGood" | "lastProven" | "objectiveMinutes">;
 
 /** The five safeguards of datacenters, and the marks of those that aren't needed. */
 export function createProtectionService(deps: {
   store: ProtectionStore;
-  readSettings: () => Promise<Settings>;
+  readSettings: () => Promise<ProtectionSettings>;
   copyStore: Pick<CopyStore, "destinations">;
   drivers: Pick<Drivers, "tryDecryptConfig">;
   archivesFolder: string;
@@ -36,7 +36,7 @@ export function createProtectionService(deps: {
     const copied = wanted.filter(({ protection }) =>
       protection?.destinations.some(({ id }) => names.has(id)),
     );
-    const latestCopies = await store.latestCopies(
+    const latestCopies = await store.listLatestCopies(
       copied.map(({ status }) => status),
       [...names.keys()],
       now,
@@ -55,7 +55,7 @@ export function createProtectionService(deps: {
      * The five safeguards of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
      * datacenter whose cluster was just removed has none.
      */
-    async readSafeguards(statuses: readonly Status[]): Promise<Fact[][]> {
+    async readSafeguards(statuses: readonly Status[]): Promise<Safeguard[][]> {
       const now = new Date(clock.nowMs());
       const settings = await deps.readSettings();
       const protectedDatacenters = statuses.map((status) => ({
@@ -65,10 +65,10 @@ export function createProtectionService(deps: {
       const scheduled = protectedDatacenters.flatMap(({ status: { datacenter }, protection }) =>
         protection?.schedule?.enabled ? [{ scheduleId: protection.schedule.id, datacenter }] : [],
       );
-      const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
-      const lastDeliveries = await store.lastDeliveries(settings.channels.map(({ id }) => id));
+      const runs = new Map((await store.listLatestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
+      const lastDeliveries = await store.readLastDeliveries(settings.channels.map(({ id }) => id));
       const { offHostIds, latest } = await readCopies(protectedDatacenters, now);
-      const marks = await store.marks();
+      const marks = await store.readMarks();
       return protectedDatacenters.map(({ status, protection }) => {
         const latestActivity = {
           latestRun: runs.get(toScopeKey(status)) ?? null,
@@ -80,12 +80,12 @@ export function createProtectionService(deps: {
     },
 
     /** @param by null: the safeguard is needed again. @returns whether it was marked before. */
-    async mark(
-      { clusterId, fact }: { clusterId: string; fact: FactName },
-      by: Omit<NotNeeded, "at"> | null,
+    async setNotNeededMark(
+      { clusterId, fact }: { clusterId: string; fact: SafeguardName },
+      by: Omit<NotNeededMark, "at"> | null,
       tx: Tx,
     ): Promise<boolean> {
-      const marksByCluster = await store.marks(tx);
+      const marksByCluster = await store.readMarks(tx);
       const { [fact]: before, ...others } = marksByCluster[clusterId] ?? {};
       const at = new Date(clock.nowMs()).toISOString();
       await store.putMarks(

@@ -27,19 +27,19 @@ import type {
   ChannelSettings,
   ClusterSettings,
   DestinationSettings,
-  Lock,
+  ObjectLockSetting,
   ScheduleSettings,
-  Settings,
-  Stored,
+  ProtectionSettings,
+  SettingRowVersion,
 } from "./protection.ts";
 
 /** Reads all settings with six queries. Inside a transaction, it sees the changes made there. */
-export function createSettingsReader(deps: {
+export function createProtectionSettingsReader(deps: {
   db: Database;
   box: SecretBox;
   clusters: Pick<ClusterService, "list">;
   drivers: Pick<Drivers, "computeRecoveryKitId" | "tryDecryptConfig">;
-}): () => Promise<Settings> {
+}): () => Promise<ProtectionSettings> {
   const { db, box, clusters, drivers } = deps;
   const schedules = createScheduleStore(db);
   const retention = createRetentionStore(db);
@@ -60,7 +60,7 @@ export function createSettingsReader(deps: {
       // Snapkeep doesn't back up PostgreSQL.
       getsDatabase: db.dialect.database === "sqlite" && isDatabaseRecipient(row),
     })),
-    channels: (await alerts.channels()).map((row) => toChannel(row, tryDecryptChannelConfig(box, row))),
+    channels: (await alerts.listChannels()).map((row) => toChannel(row, tryDecryptChannelConfig(box, row))),
   });
 }
 
@@ -68,7 +68,7 @@ export function createSettingsReader(deps: {
 const pick = <Row, Name extends keyof Row>(row: Row, ...names: Name[]): Pick<Row, Name> =>
   Object.fromEntries(names.map((name) => [name, row[name]])) as Pick<Row, Name>;
 
-const toRowVersion = ({ id, updatedAt }: { id: string; updatedAt: Date }): Stored => ({
+const toRowVersion = ({ id, updatedAt }: { id: string; updatedAt: Date }): SettingRowVersion => ({
   id,
   updatedAt: updatedAt.toISOString(),
 });
@@ -108,7 +108,7 @@ function toChannel(row: ChannelRecord, config: ChannelConfig | null): ChannelSet
   };
 }
 
-function toObjectLock(config: DriverConfig | null): Lock | null {
+function toObjectLock(config: DriverConfig | null): ObjectLockSetting | null {
   if (config?.kind !== "s3") return null;
   const days = config.lockBy === "rules" ? "rules" : config.lockDays;
   return days === 0 ? null : { days, isFinal: config.lockMode === "COMPLIANCE" };

@@ -10,37 +10,37 @@ import {
 } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { notNeeded } from "./contract.ts";
-import { factLabels, factNames } from "./names.ts";
+import { notNeededMark } from "./contract.ts";
+import { safeguardLabels, safeguardNames } from "./names.ts";
 
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const marksKey = "gaps-not-needed";
-const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
+const marks = z.record(z.string(), z.partialRecord(z.enum(safeguardNames), notNeededMark));
 const storedMarks = defineStoredJson("the protections that are marked as not needed", marks);
 /** The safeguards that are marked as not needed, by cluster ID. */
-export type Marks = z.infer<typeof marks>;
+export type NotNeededMarks = z.infer<typeof marks>;
 
 export type LatestRun = { state: RunState; dueAt: Date };
 export type ProtectionStore = ReturnType<typeof createProtectionStore>;
 
 /** Each function is one query, however many datacenters there are. */
 export function createProtectionStore({ prisma, dialect }: Database) {
-  const readMarks = async (tx: Tx = prisma): Promise<Marks> =>
+  const readMarks = async (tx: Tx = prisma): Promise<NotNeededMarks> =>
     storedMarks.readOr(await readSetting(tx, marksKey), {});
   return {
-    marks: readMarks,
+    readMarks: readMarks,
     /** The marks of one cluster, with the names that users read. */
     async listNotNeededSafeguards(clusterId: string) {
       const clusterMarks = (await readMarks())[clusterId];
-      return factNames.flatMap((name) => {
+      return safeguardNames.flatMap((name) => {
         const mark = clusterMarks?.[name];
-        return mark === undefined ? [] : { safeguard: factLabels[name], ...mark };
+        return mark === undefined ? [] : { safeguard: safeguardLabels[name], ...mark };
       });
     },
-    putMarks: (marks: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(marks)),
+    putMarks: (marks: NotNeededMarks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(marks)),
 
     /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */
-    latestRuns: async (
+    listLatestRuns: async (
       datacenters: readonly { scheduleId: string; datacenter: string }[],
       upTo: Date,
     ): Promise<(LatestRun & Datacenter)[]> => {
@@ -61,7 +61,11 @@ export function createProtectionStore({ prisma, dialect }: Database) {
      * The latest good copy of each datacenter in these destinations. It goes back from the latest snapshot, because
      * grouping all copies takes too long for every page.
      */
-    async latestCopies(datacenters: readonly Datacenter[], destinationIds: readonly string[], upTo: Date) {
+    async listLatestCopies(
+      datacenters: readonly Datacenter[],
+      destinationIds: readonly string[],
+      upTo: Date,
+    ) {
       type Row = Datacenter & { destinationId: string; takenAt: string | Date };
       const rows = await prisma.$queryRawUnsafe<Row[]>(
         `SELECT "o"."clusterId", "o"."datacenter", "o"."destinationId", "o"."takenAt" FROM ${dialect.elements("?", "p")}
@@ -81,7 +85,7 @@ export function createProtectionStore({ prisma, dialect }: Database) {
     },
 
     /** The latest attempt of each channel. A message that waits after an attempt has failed so far. */
-    async lastDeliveries(channelIds: readonly string[]) {
+    async readLastDeliveries(channelIds: readonly string[]) {
       type Row = { channelId: string; state: ColumnTypes["Delivery"]["state"]; at: string | Date };
       const rows = await prisma.$queryRawUnsafe<Row[]>(
         `SELECT "d"."channelId", "d"."state", "d"."at" FROM (${dialect.texts("?")}) AS "c"

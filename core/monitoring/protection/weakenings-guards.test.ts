@@ -9,15 +9,15 @@ import {
   schedule,
   settingsWith,
 } from "#testing/data/protection-settings.ts";
-import type { Settings } from "./protection.ts";
+import type { ProtectionSettings } from "./protection.ts";
 import { findWeakenings } from "./weakenings.ts";
 
 // Waiting requests have a hash of these texts. If you reword one, map it to its released words in request-state.ts.
 
 const now = new Date("2027-03-01T12:00:00Z");
-const found = (before: Partial<Settings>, after: Partial<Settings>) =>
+const found = (before: Partial<ProtectionSettings>, after: Partial<ProtectionSettings>) =>
   findWeakenings(settingsWith(before), settingsWith(after), now);
-const words = (before: Partial<Settings>, after: Partial<Settings>): string | null =>
+const words = (before: Partial<ProtectionSettings>, after: Partial<ProtectionSettings>): string | null =>
   [...new Set(found(before, after).map(({ text }) => text))].join(" and ") || null;
 type Row<Make extends (change: never) => unknown> = Partial<ReturnType<Make>>;
 const dc1 = { id: "own", clusterId: "c", datacenter: "dc1" };

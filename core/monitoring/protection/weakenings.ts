@@ -8,12 +8,12 @@ import {
   type ChannelSettings,
   type ClusterSettings,
   type DestinationSettings,
-  type Lock,
+  type ObjectLockSetting,
   type Protection,
   type RetentionSettings,
   resolveProtection,
   type ScheduleSettings,
-  type Settings,
+  type ProtectionSettings,
 } from "./protection.ts";
 import { rewordedTexts } from "./request-state.ts";
 
@@ -27,7 +27,11 @@ type Texts = (string | false)[];
  * row they come from. Nothing makes up for a weakening: otherwise one user could add a channel or a destination of
  * their own, and then remove the real one.
  */
-export function findWeakenings(before: Settings, after: Settings, now: Date): Weakening[] {
+export function findWeakenings(
+  before: ProtectionSettings,
+  after: ProtectionSettings,
+  now: Date,
+): Weakening[] {
   const rows = [before, after].flatMap((settings) => [
     ...settings.schedules,
     ...settings.drillSchedules,
@@ -42,7 +46,7 @@ export function findWeakenings(before: Settings, after: Settings, now: Date): We
       ...new Set(["", ...clusterRows.map((row) => row.datacenter).filter((name) => name !== null)]),
     ].flatMap((datacenter) => {
       const dc = { clusterId, datacenter };
-      const textsByTopic = compare(
+      const textsByTopic = compareProtection(
         resolveProtection(before, dc),
         resolveProtection(after, dc),
         remaining,
@@ -56,7 +60,7 @@ export function findWeakenings(before: Settings, after: Settings, now: Date): We
 }
 
 /** @param remaining the destinations and channels that still exist, for any datacenter. */
-function compare(
+function compareProtection(
   before: Protection | null,
   after: Protection | null,
   remaining: ReadonlySet<string>,
@@ -68,8 +72,8 @@ function compare(
       ...findClusterWeakenings(before.cluster, after.cluster),
       ...findRpoWeakenings(before, after, now),
     ],
-    schedule: findScheduleWeakenings(snapshotWords, before.schedule, after.schedule, now),
-    drillSchedule: findScheduleWeakenings(drillWords, before.drillSchedule, after.drillSchedule, now),
+    schedule: findScheduleWeakenings(snapshotScheduleTexts, before.schedule, after.schedule, now),
+    drillSchedule: findScheduleWeakenings(drillScheduleTexts, before.drillSchedule, after.drillSchedule, now),
     retention: findRetentionWeakenings(before.retention, after.retention),
     destinations: [
       ...before.destinations.flatMap((old) => {
@@ -125,11 +129,11 @@ function formatMinutes(minutes: number): string {
   return minutes % 60 === 0 ? pluralize(minutes / 60, "hour") : pluralize(minutes, "minute");
 }
 
-const snapshotWords = { name: "the schedule", work: "take snapshots" };
-const drillWords = { name: "the drill schedule", work: "run drills" };
+const snapshotScheduleTexts = { name: "the schedule", work: "take snapshots" };
+const drillScheduleTexts = { name: "the drill schedule", work: "run drills" };
 
 function findScheduleWeakenings(
-  { name, work }: typeof snapshotWords,
+  { name, work }: typeof snapshotScheduleTexts,
   before: ScheduleSettings | null,
   after: ScheduleSettings | null,
   now: Date,
@@ -193,10 +197,14 @@ function findCopyRetentionWeakening(
 }
 
 /** A lock by the rules is longer for some copies and shorter for others, so neither kind replaces the other. */
-function findLockWeakenings(name: string, before: Lock | null, after: Lock | null): Texts {
+function findLockWeakenings(
+  name: string,
+  before: ObjectLockSetting | null,
+  after: ObjectLockSetting | null,
+): Texts {
   if (before === null) return [];
   if (after === null) return [`turn off Object Lock in ${name}`];
-  const describeLockDuration = ({ days }: Lock) =>
+  const describeLockDuration = ({ days }: ObjectLockSetting) =>
     days === "rules" ? "by the retention rules" : `for ${pluralize(days, "day")}`;
   const isShorter =
     before.days === "rules" || after.days === "rules" ? before.days !== after.days : after.days < before.days;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
-import { evidence } from "#core/monitoring/evidence/contract.ts";
+import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { alwaysRequired } from "#core/restore/full/names.ts";
@@ -158,7 +158,7 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     await snapkeep.execute("recoveries.apply", { id, reason: "a test" });
     await endedPlan(id);
     const report = await snapkeep.execute("evidence.report", { ...production, format: "json" });
-    expect(evidence.parse(JSON.parse(report.content)).disclosures).toMatchObject([
+    expect(evidenceReport.parse(JSON.parse(report.content)).disclosures).toMatchObject([
       { byName: "ada", action: "restore", route: "production/dc1 to staging/dc1", completed: 6 },
     ]);
     const { rows } = await snapkeep.execute("audit.list", { action: "restore.send" });
@@ -200,9 +200,9 @@ describe("into another cluster", { tags: ["linux"] }, () => {
         "snapshot.upload",
       ]);
       const report = await snapkeep.execute("evidence.report", { ...production, format: "json" });
-      expect(evidence.parse(JSON.parse(report.content)).disclosures.map(({ action }) => action)).toContain(
-        "reveal",
-      );
+      expect(
+        evidenceReport.parse(JSON.parse(report.content)).disclosures.map(({ action }) => action),
+      ).toContain("reveal");
     },
   );
 

@@ -3,7 +3,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import { commit } from "#core/kernel/release.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { DatacenterStatus } from "#core/monitoring/alerts/index.ts";
+import type { MonitoredDatacenter } from "#core/monitoring/alerts/index.ts";
 import { type DatacenterMetrics, renderMetrics } from "#core/monitoring/metrics/index.ts";
 import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
@@ -27,7 +27,7 @@ export function createMetrics(services: Services) {
   }
 
   async function readDatacenterMetrics(
-    datacenterStatus: DatacenterStatus,
+    datacenterStatus: MonitoredDatacenter,
     planned: PlannedRuns,
     verdict: string,
   ): Promise<DatacenterMetrics> {
@@ -73,13 +73,13 @@ export function createMetrics(services: Services) {
       throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
     const [{ datacenters }, list, dcs, { alarms: alerts }, summary, jobs, getVerdictKind] = await Promise.all(
       [
-        facts.recent(),
+        facts.readCached(),
         schedules.list(reach),
         schedules.datacenters(),
         services.alerts.list(caller),
         snapshots.summary(reach, { history: false }),
         countRunningJobs(),
-        services.datacenters.kinds(caller),
+        services.datacenters.readStatusKinds(caller),
       ],
     );
     const visibleDatacenters = datacenters.filter((dc) => isPartlyInReach(reach, dc));

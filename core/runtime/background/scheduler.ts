@@ -5,7 +5,7 @@ import { lossCheckName } from "#core/backup/snapshots/names.ts";
 import { createSecondLooks } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { createWatch } from "#core/monitoring/alerts/index.ts";
+import { createAlertChecker } from "#core/monitoring/alerts/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
 import type { RuntimeOptions } from "../base.ts";
@@ -98,7 +98,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     restoringDatacenters,
     everyMs: options.liveChecksEveryMs,
     findWentBackTime: services.outages.findWentBackTime,
-    restoresFromOffers: services.outages.restoresFromOffers,
+    listRestoresFromOffers: services.outages.listRestoresFromOffers,
     findLastWriteTime: (dc, since) =>
       services.ownWrites.findLastWriteTime(dc, since, new Date(clock.nowMs())),
   });
@@ -122,14 +122,14 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     remove: (id) =>
       execute("snapshots.delete", createSystemCaller("destination"), { id }, createSystemRequest()),
   });
-  const alertChecks = createWatch({
+  const alertChecks = createAlertChecker({
     deliveries,
     heartbeats,
     link,
     clock,
     log,
     store: alertStore,
-    facts: services.facts.fresh,
+    facts: services.facts.readFresh,
     ask: {
       alertStore,
       copyStore,
@@ -167,7 +167,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     if (topics.includes("snapshots")) summarizer.onChange();
     if (topics.includes("restores") || topics.includes("recoveries")) losses.checks.onRestores();
     if (!topics.some((topic) => alertTopics.includes(topic))) return;
-    services.facts.changed();
+    services.facts.invalidate();
     alertChecks.onChange();
   });
 

@@ -4,7 +4,7 @@ import {
   createListingTimes,
 } from "#core/backup/destinations/index.ts";
 import { createBackupStates, noBackups } from "#core/backup/self/index.ts";
-import { createSettingsReader } from "#core/monitoring/protection/index.ts";
+import { createProtectionSettingsReader } from "#core/monitoring/protection/index.ts";
 import type { RetentionServices } from "./retention.ts";
 import type { SnapshotServices } from "./snapshots.ts";
 
@@ -39,6 +39,6 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
     listingTimes,
     backupStates,
     destinationService,
-    readSettings: createSettingsReader({ clusters, box, db, drivers }),
+    readSettings: createProtectionSettingsReader({ clusters, box, db, drivers }),
   };
 }

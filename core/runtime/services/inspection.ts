@@ -5,7 +5,7 @@ import {
   createSummaries,
 } from "#core/inspect/changes/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
-import { createOutages } from "#core/monitoring/datacenters/index.ts";
+import { createOutageService } from "#core/monitoring/datacenters/index.ts";
 import { createChoiceStore, createFindToRestore } from "#core/restore/full/index.ts";
 import type { TestIntervals } from "../base.ts";
 import type { NotificationServices } from "./notifications.ts";
@@ -27,7 +27,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     readRecordCounts,
     listLargeLosses: (dc) => lossStore.lowering(dc, new Date(0)),
   });
-  const outages = createOutages({
+  const outages = createOutageService({
     health,
     clusters,
     contents,

@@ -1,5 +1,9 @@
 import { createSupervisor } from "#core/kernel/supervisor.ts";
-import { createAlertService, createSilences, createStatusReader } from "#core/monitoring/alerts/index.ts";
+import {
+  createAlertService,
+  createSilenceService,
+  createSystemStatusReader,
+} from "#core/monitoring/alerts/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
@@ -24,7 +28,7 @@ export function wireMonitoring(deps: Deps) {
   const { outages, readSettings, snapshots, targets, whyLossNeeds } = deps;
   const { alertStore, changeStore, copyStore } = deps;
   const proxy = createProxyWatch({ clock, db, log, trustedHops: env.SNAPKEEP_TRUSTED_PROXIES });
-  const facts = createStatusReader({
+  const facts = createSystemStatusReader({
     clusters,
     health,
     snapshots,
@@ -53,9 +57,9 @@ export function wireMonitoring(deps: Deps) {
     clock,
     supervisor,
     store: alertStore,
-    facts: facts.recent,
+    facts: facts.readCached,
   });
-  const silences = createSilences({ clusters, clock, store: alertStore, facts: facts.recent });
+  const silences = createSilenceService({ clusters, clock, store: alertStore, facts: facts.readCached });
   const datacenters = createDatacenterService({
     snapshots,
     losses,

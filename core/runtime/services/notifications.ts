@@ -1,8 +1,8 @@
 import {
-  createDeliveries,
+  createDeliveryQueue,
   createHeartbeats,
-  createRestoreMessages,
-  createSnapshotSummaries,
+  createRestoreNotifier,
+  createSnapshotSummaryNotifier,
 } from "#core/monitoring/alerts/index.ts";
 import type { SnapshotServices } from "./snapshots.ts";
 
@@ -13,7 +13,7 @@ export function wireNotifications(deps: SnapshotServices) {
   const { box, clock, db, log } = deps;
   const { alertStore: store, baseUrl, clusters, isRehearsal, managed, retentionStore, targets } = deps;
   const link = `${baseUrl}/alerts`;
-  const deliveries = createDeliveries({ store, managed, targets, isRehearsal, box, clock, log });
+  const deliveries = createDeliveryQueue({ store, managed, targets, isRehearsal, box, clock, log });
   const heartbeats = createHeartbeats({
     store,
     clusters,
@@ -23,7 +23,7 @@ export function wireNotifications(deps: SnapshotServices) {
     deliveries,
     yieldedDestination: () => retentionStore.destinationInUse(db.prisma),
   });
-  const sendSummary = createSnapshotSummaries({ store, clusters, clock, link: baseUrl, deliveries });
-  const announceRestore = createRestoreMessages({ store, clusters, clock, link: baseUrl, deliveries });
+  const sendSummary = createSnapshotSummaryNotifier({ store, clusters, clock, link: baseUrl, deliveries });
+  const announceRestore = createRestoreNotifier({ store, clusters, clock, link: baseUrl, deliveries });
   return { announceRestore, link, deliveries, heartbeats, sendSummary };
 }

@@ -9,7 +9,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { withOutageHolds } from "#core/monitoring/datacenters/index.ts";
+import { addOutageHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
 import { findOtherWriter, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
@@ -92,7 +92,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     usualCounts,
     findEarlierSnapshots,
     whyLossNeeds: whyNeeded,
-    lossHolds: withOutageHolds(readLossHolds, { clock, store: outageStore }),
+    lossHolds: addOutageHolds(readLossHolds, { clock, store: outageStore }),
     restoringDatacenters,
   };
 }

@@ -12,7 +12,7 @@ import type {
   ConditionName,
   SaveChannelInput,
 } from "#core/monitoring/alerts/contract.ts";
-import { isChosen } from "#core/monitoring/alerts/names.ts";
+import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
@@ -187,7 +187,7 @@ type AlertFilterProps = {
 
 function AlertFilterFields({ conditions, only, onChange }: AlertFilterProps) {
   const names = conditions.map(({ name }) => name);
-  const chosen = names.filter((name) => isChosen(only, name));
+  const chosen = names.filter((name) => isConditionChosen(only, name));
   const hints: Partial<Record<ConditionName, string>> = {
     removal: chosen.includes("loss") ? "Included in “Records missing”." : "",
     loss: only.includes("loss") ? "Its notices are sent like warnings." : "",

@@ -3,7 +3,7 @@ import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
-import { isChosen } from "#core/monitoring/alerts/names.ts";
+import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
 
 type Words = {
@@ -76,7 +76,8 @@ export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" 
 export const isChannelNotified = (
   { leastSeverity, only }: Pick<ChannelView, "leastSeverity" | "only">,
   { name, severity }: Pick<ChannelList["conditions"][number], "name" | "severity">,
-): boolean => severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isChosen(only, name);
+): boolean =>
+  severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isConditionChosen(only, name);
 
 /** A short description of a channel's alerts. */
 export function describeChannelAlerts({

@@ -5,9 +5,9 @@ import { ChannelDialog } from "#app/(console)/alerts/index.ts";
 import { AddDestination } from "#app/(console)/destinations/index.ts";
 import { SettingsDialog } from "#app/(console)/schedules/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { GapForm } from "#core/monitoring/protection/names.ts";
+import type { SafeguardFormName } from "#core/monitoring/protection/names.ts";
 
-export type FormRequest = { form: GapForm | SettingsPart; isGap: boolean };
+export type FormRequest = { form: SafeguardFormName | SettingsPart; isGap: boolean };
 
 type Props = FormRequest & {
   dc: Datacenter;

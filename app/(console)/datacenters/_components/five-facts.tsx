@@ -16,7 +16,7 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { drillQuery } from "#app/(console)/drills/index.ts";
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
-import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
 import { stateOfFact } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";
 import { looks } from "./action-button.tsx";
@@ -32,10 +32,10 @@ const SafeguardForm = lazy(() => import("./fact-form.tsx").then((module) => ({ d
 type OpenForm = (request: FormRequest) => void;
 
 /** The five safeguards. A missing one shows its action, and an administrator can mark it as not needed. */
-export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boolean }) {
+export function FiveFacts({ row, isFolded }: { row: DatacenterStatusRow; isFolded: boolean }) {
   const { clusterId, datacenter } = row;
   const mayMark = useCan("cluster.manage", { clusterId, datacenter: null }).allowed;
-  const dialog = useDialog<Fact>();
+  const dialog = useDialog<Safeguard>();
   const forms = useDialog<FormRequest>();
   const test = useAction(testDestination);
   const unmark = useAction(markNeeded);
@@ -105,7 +105,7 @@ export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boo
 }
 
 /** Links to the safeguard's settings. */
-function Title({ fact: { name, title }, onOpen }: { fact: Fact; onOpen: OpenForm }) {
+function Title({ fact: { name, title }, onOpen }: { fact: Safeguard; onOpen: OpenForm }) {
   if (name === "copy") return <Link href="/destinations">{title}</Link>;
   if (name === "notified") return <Link href="/alerts">{title}</Link>;
   return (
@@ -116,13 +116,13 @@ function Title({ fact: { name, title }, onOpen }: { fact: Fact; onOpen: OpenForm
 }
 
 /** Says what the time beside a safeguard refers to. */
-const timeLabels: Partial<Record<Fact["name"], string>> = {
+const timeLabels: Partial<Record<Safeguard["name"], string>> = {
   schedule: "last run",
   copy: "snapshot taken",
   drill: "Last tested",
 };
 
-function Detail({ fact: { name, detail, at, notNeeded } }: { fact: Fact }) {
+function Detail({ fact: { name, detail, at, notNeeded } }: { fact: Safeguard }) {
   if (notNeeded !== null)
     return <span title={`${notNeeded.byName}: ${notNeeded.reason || "no reason given"}`}>Not needed</span>;
   if (detail === "" && at === null) return null;
@@ -139,7 +139,7 @@ function Detail({ fact: { name, detail, at, notNeeded } }: { fact: Fact }) {
   );
 }
 
-type GapProps = { action: NonNullable<Fact["action"]>; dc: Datacenter; onOpen: OpenForm };
+type GapProps = { action: NonNullable<Safeguard["action"]>; dc: Datacenter; onOpen: OpenForm };
 
 /** A drill starts without confirmation, because it touches no cluster. The timeline shows how it ends. */
 function FixSafeguardButton({ action, dc, onOpen }: GapProps) {

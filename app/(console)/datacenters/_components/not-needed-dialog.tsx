@@ -4,11 +4,11 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
-import { factLabels } from "#core/monitoring/protection/names.ts";
+import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
+import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { markNotNeeded } from "../actions.ts";
 
-type Props = { fact: Fact; row: DatacenterRow; opened: boolean; onClose: () => void };
+type Props = { fact: Safeguard; row: DatacenterStatusRow; opened: boolean; onClose: () => void };
 
 export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...common }: Props) {
   const [reason, setReason] = useState("");
@@ -16,7 +16,7 @@ export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...comm
   return (
     <ActionDialog
       {...common}
-      title={`Mark “${factLabels[fact.name]}” as not needed for cluster ${clusterName}`}
+      title={`Mark “${safeguardLabels[fact.name]}” as not needed for cluster ${clusterName}`}
       act={mark}
       verb="Mark as not needed"
       failed="Could not mark it as not needed."

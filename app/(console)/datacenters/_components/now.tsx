@@ -10,7 +10,7 @@ import { markUtcInPhrase } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/words.ts";
-import type { LiveState, ServerState, Timeline } from "#core/monitoring/datacenters/contract.ts";
+import type { TimelineLiveState, ServerState, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 
 function Row({ children }: { children: ReactNode }) {
@@ -26,7 +26,7 @@ function Row({ children }: { children: ReactNode }) {
 }
 
 /** `href` leads to the losses, or from them to the full timeline. */
-type NowProps = { now: LiveState; href: string; isOnlyLosses: boolean };
+type NowProps = { now: TimelineLiveState; href: string; isOnlyLosses: boolean };
 
 /** The stored result of the deletion check with its age, and Consul's health. */
 export function Now({ now, href, isOnlyLosses }: NowProps) {
@@ -94,7 +94,7 @@ function Server({ server }: { server: ServerState }) {
   );
 }
 
-type KeyProps = { searchedKey: NonNullable<Timeline["key"]>; onFind: (name: string) => void };
+type KeyProps = { searchedKey: NonNullable<TimelinePage["key"]>; onFind: (name: string) => void };
 
 /** Whether the searched key exists now, and similar names. */
 export function KeyNow({ searchedKey: { textParts, similar }, onFind }: KeyProps) {

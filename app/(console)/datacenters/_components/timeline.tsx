@@ -12,7 +12,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
-import type { DatacenterPage, Timeline as TimelinePage } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { looks } from "./action-button.tsx";
 import { KeyNow, Now } from "./now.tsx";
 import split from "./split.module.css";

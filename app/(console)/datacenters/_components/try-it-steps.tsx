@@ -10,7 +10,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { DatacenterAction, DatacenterVerdict } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterAction, DatacenterStatusView } from "#core/monitoring/datacenters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { openUpload } from "../../snapshots/index.ts";
 import { planPart } from "../actions.ts";
@@ -21,7 +21,11 @@ type Loss = { headline: string; action: Extract<DatacenterAction, { kind: "resto
 type Commands = Record<"remove" | "save" | "pause" | "resume", string>;
 
 /** The loss that a status reports, if its main button restores it. */
-export const findRestorableLoss = ({ kind, headline, actions: [action] }: DatacenterVerdict): Loss | null =>
+export const findRestorableLoss = ({
+  kind,
+  headline,
+  actions: [action],
+}: DatacenterStatusView): Loss | null =>
   isLoss(kind) && action?.kind === "restorePart" ? { headline, action } : null;
 
 const aboutTheWeek = "The demo has a week of sample data.";

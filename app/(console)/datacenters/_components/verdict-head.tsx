@@ -2,7 +2,7 @@ import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconHelpCircle } from 
 import type { ReactNode } from "react";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import type { Phrase, Tone } from "#core/monitoring/datacenters/contract.ts";
+import type { Phrase, DatacenterTone } from "#core/monitoring/datacenters/contract.ts";
 import { toneOf } from "../_lib/tones.ts";
 import css from "./verdict.module.css";
 
@@ -13,11 +13,11 @@ const icons = {
   bad: IconCircleX,
 };
 
-export function VerdictGlyph({ tone }: { tone: Tone }) {
+export function VerdictGlyph({ tone }: { tone: DatacenterTone }) {
   return <Glyph tone={toneOf[tone]} icon={icons[tone]} size="lg" />;
 }
 
-type Props = { tone: Tone; headline: ReactNode; sentence: string | Phrase; children?: ReactNode };
+type Props = { tone: DatacenterTone; headline: ReactNode; sentence: string | Phrase; children?: ReactNode };
 
 /** The status as the header of the page, with its buttons. Screen readers announce a new headline. */
 export function VerdictHead({ tone, headline, sentence, children }: Props) {

@@ -1,5 +1,5 @@
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
-import type { DatacenterPage, Timeline } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 
 /**
  * The snapshot beside the timeline: the user's choice, the last one with the searched key, or the server's choice. null
@@ -8,7 +8,7 @@ import type { DatacenterPage, Timeline } from "#core/monitoring/datacenters/cont
 export function chooseShownSnapshotId(
   url: DatacenterUrl,
   page: DatacenterPage | undefined,
-  timeline: Timeline | undefined,
+  timeline: TimelinePage | undefined,
 ): string | null {
   if (timeline?.key?.versions !== undefined) return null;
   if (url.snapshot !== null) return url.snapshot;

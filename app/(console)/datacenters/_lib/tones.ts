@@ -1,5 +1,5 @@
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
-import type { Fact, Tone as StatusTone } from "#core/monitoring/datacenters/contract.ts";
+import type { Safeguard, DatacenterTone as StatusTone } from "#core/monitoring/datacenters/contract.ts";
 
 export const toneOf: Record<StatusTone, Tone> = {
   good: "good",
@@ -15,7 +15,7 @@ export const stateOfTone: Record<StatusTone, StateName> = {
   bad: "failed",
 };
 
-export const stateOfFact: Record<Fact["state"], StateName> = {
+export const stateOfFact: Record<Safeguard["state"], StateName> = {
   ok: "ok",
   gap: "warning",
   not_needed: "cancelled",

@@ -8,7 +8,7 @@ import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { NewerStale } from "#core/monitoring/datacenters/contract.ts";
+import type { NewerStaleSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import { isTargetEmpty } from "../_lib/preflight-words.ts";
@@ -58,7 +58,7 @@ export function WhichSnapshot({ dc, snapshot, target, hasNewServers, preflight }
   );
 }
 
-type StaleProps = { stale: NewerStale; isChosen: boolean; href: string };
+type StaleProps = { stale: NewerStaleSnapshot; isChosen: boolean; href: string };
 
 function StaleNote({ stale, isChosen, href }: StaleProps) {
   const times = useTimes();

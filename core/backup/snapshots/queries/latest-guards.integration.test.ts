@@ -43,7 +43,7 @@ it.each<[RestoreState, string, keyof typeof taken]>([
     const store = createSnapshotStore(db);
     expect((await store.lastGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
     expect(await store.newestVerified(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
-    expect(await createProtectionStore(db).latestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
+    expect(await createProtectionStore(db).listLatestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
   },
 );
 

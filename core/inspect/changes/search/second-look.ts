@@ -31,7 +31,7 @@ export function createSecondLooks(deps: {
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
   findLastWriteTime: (dc: Datacenter, since: Date) => Promise<Date | null>;
-  restoresFromOffers: (since: Date) => Promise<readonly (Datacenter & { appliedAt: Date | null })[]>;
+  listRestoresFromOffers: (since: Date) => Promise<readonly (Datacenter & { appliedAt: Date | null })[]>;
   /** When Snapkeep last found that the datacenter had gone back in time. */
   findWentBackTime: (dc: Datacenter) => Promise<Date | null>;
   everyMs?: number | undefined;
@@ -46,7 +46,7 @@ export function createSecondLooks(deps: {
     await store.forget(new Date(clock.seenMs() - keptMs));
     const since = new Date(clock.nowMs() - hourMs);
     const urgentLosses = await store.urgent(since);
-    const restores = await deps.restoresFromOffers(since);
+    const restores = await deps.listRestoresFromOffers(since);
     if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) secondLookSinceMs.clear();
     if (urgentLosses.length + restores.length === 0) return;
     const restoring = await deps.restoringDatacenters();

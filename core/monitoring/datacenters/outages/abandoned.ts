@@ -4,14 +4,14 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import type { OutageStore } from "./store.ts";
 
 /** What a datacenter had before the last fall of its raft index up to this snapshot. null: it never fell, or that is unreadable. */
-export async function findAbandoned(
+export async function findEarlierHistory(
   deps: IndexDeps & { store: OutageStore },
   dc: Datacenter,
   snapshotId: string,
 ): Promise<SnapshotHistory | null> {
-  const snapshot = await deps.store.taken(dc, snapshotId);
+  const snapshot = await deps.store.findTakenSnapshot(dc, snapshotId);
   if (snapshot === undefined) return null;
-  const fall = (await deps.store.withFindings(dc))
+  const fall = (await deps.store.listWithPossibleDataLoss(dc))
     .map(({ proof }) => proof)
     .filter((proof) => proof !== null)
     .find(

@@ -10,17 +10,17 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { pickNewerStaleSnapshot } from "./standing.ts";
-import { findComplete, isRefilled, type WreckDeps } from "./wrecks.ts";
+import { findLastCompleteSnapshotId, isRefilled, type DepletedSnapshotDeps } from "./wrecks.ts";
 
 export type AccidentDeps = IndexDeps &
-  WreckDeps & {
+  DepletedSnapshotDeps & {
     /** The warning and critical losses that nobody has marked as intended, and that hadn't ended before this time. */
     lossesSince: (at: Date, dc: Datacenter) => Promise<readonly LossOutline[]>;
   };
 type LaterSnapshot = TakenSnapshot & { isDepleted: boolean };
 
 /** The snapshot from before the latest loss that this one shows, and whose records have returned in the later data. */
-async function findBeforeLoss(
+async function findSnapshotBeforeLoss(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
@@ -28,7 +28,7 @@ async function findBeforeLoss(
 ): Promise<TakenSnapshot | undefined> {
   let latest: TakenSnapshot | undefined;
   for (const loss of await deps.lossesSince(snapshot.takenAt, dc)) {
-    const before = await deps.store.taken(dc, loss.snapshotId ?? "");
+    const before = await deps.store.findTakenSnapshot(dc, loss.snapshotId ?? "");
     if (before === undefined || before.seenMs >= snapshot.seenMs || before.seenMs <= (latest?.seenMs ?? 0))
       continue;
     if (await hasReturnedRecords(deps, loss, snapshot.id, later)) latest = before;
@@ -44,24 +44,24 @@ export async function isAccidentVisibleLive(
   live: ContentsIndex,
   seenMs: number,
 ): Promise<boolean> {
-  const latest = await deps.store.endedBefore(dc, seenMs);
-  return latest?.id === snapshotId && (await findBeforeLoss(deps, dc, latest, live)) !== undefined;
+  const latest = await deps.store.findLatestSnapshotEndedBy(dc, seenMs);
+  return latest?.id === snapshotId && (await findSnapshotBeforeLoss(deps, dc, latest, live)) !== undefined;
 }
 
 /** @returns the ID of the snapshot from before the latest accident that this one shows. null: it shows none. */
-export async function findBeforeAccident(
+export async function findSnapshotIdBeforeAccident(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
   later: LaterSnapshot,
 ): Promise<string | null> {
-  const latest = await findBeforeLoss(deps, dc, snapshot, await openIndex(deps, later.id));
+  const latest = await findSnapshotBeforeLoss(deps, dc, snapshot, await openIndex(deps, later.id));
   if (latest !== undefined) return latest.id;
   const counts = (await deps.readRecordCounts(snapshot.id)) ?? {};
   const laterCounts = (await deps.readRecordCounts(later.id)) ?? {};
   // After a cleanup, both can be depleted, and the earlier one is then an ordinary snapshot.
   const isAsDepleted = later.isDepleted && counts.keys !== 0 && !isRefilled(counts, laterCounts);
-  return isAsDepleted ? null : findComplete(deps, dc, snapshot);
+  return isAsDepleted ? null : findLastCompleteSnapshotId(deps, dc, snapshot);
 }
 
 /**
@@ -78,10 +78,11 @@ export async function hasOwnWrites(
   if (comparison === null) return snapshot.raftIndex > before.raftIndex;
   if (comparison.wentBack)
     return (
-      (await findComplete(deps, dc, snapshot)) === null && hasWritesSinceLoss(deps, dc, before, snapshot)
+      (await findLastCompleteSnapshotId(deps, dc, snapshot)) === null &&
+      hasWritesSinceLoss(deps, dc, before, snapshot)
     );
   // A stale snapshot is offered in its place, and has later writes.
-  for (const outage of await deps.store.between(dc, snapshot.takenAt, until))
+  for (const outage of await deps.store.listStartedBetween(dc, snapshot.takenAt, until))
     if (pickNewerStaleSnapshot(await deps.store.readOutageSnapshots(outage)) !== null) return true;
   return comparison.hasWrites();
 }
@@ -99,7 +100,7 @@ async function hasWritesSinceLoss(
   const loss = (await deps.lossesSince(snapshot.takenAt, dc)).find(
     ({ snapshotId }) => snapshotId === before.id,
   );
-  const first = await deps.store.taken(dc, loss?.missingInId ?? "");
+  const first = await deps.store.findTakenSnapshot(dc, loss?.missingInId ?? "");
   const comparison = first && (await compareSnapshots(deps, first, snapshot));
   return comparison?.hasWrites() ?? true;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { judgeOutageEnding } from "./ending.ts";
-import { withEarlier } from "./standing.ts";
+import { mergeWithEarlierSighting } from "./standing.ts";
 
 const snapshot = (id: string, raftIndex: number) => ({
   id,
@@ -59,5 +59,5 @@ it.each<[string, string[], Story, string]>([
 );
 
 it.each([null, 120])("keeps a survivor's first index if it later reports %s", (index) => {
-  expect(withEarlier({ id: "a", httpAddress: null, index }, outage.survivors).index).toBe(90);
+  expect(mergeWithEarlierSighting({ id: "a", httpAddress: null, index }, outage.survivors).index).toBe(90);
 });

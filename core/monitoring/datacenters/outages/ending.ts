@@ -2,12 +2,12 @@ import type { OfferKind } from "../names.ts";
 import {
   computeForkIndex,
   judgeSurvivors,
-  mayDropEntries,
+  mayDropConfigEntries,
   type OutageSnapshots,
   pickMostAdvancedSnapshot,
   pickNewerStaleSnapshot,
   type Survivor,
-  withEarlier,
+  mergeWithEarlierSighting,
 } from "./standing.ts";
 
 export type OutageFacts = {
@@ -17,7 +17,7 @@ export type OutageFacts = {
   /** A check found no leader after the first minute. An address that doesn't respond says nothing about the leader. */
   wasLeaderless: boolean;
 };
-export type Ending = {
+export type OutageEnding = {
   offer: OfferKind | null;
   /** The latest snapshot of the earlier data. A later proof can still offer it. */
   snapshotId: string | null;
@@ -37,19 +37,21 @@ export function judgeOutageEnding(
   oldIds: readonly string[],
   snapshots: OutageSnapshots,
   consulVersion: string | null,
-): Ending {
+): OutageEnding {
   const snapshotId = pickMostAdvancedSnapshot(snapshots)?.id ?? null;
   const hasNewerStale = pickNewerStaleSnapshot(snapshots) !== null;
-  const nothing: Ending = { offer: null, snapshotId, forkIndex: null, mayHaveDropped: false };
+  const nothing: OutageEnding = { offer: null, snapshotId, forkIndex: null, mayHaveDropped: false };
   // Without a newer stale snapshot, `status/rebuilt.ts` already offers the right one.
   if (oldIds.length === 0) return hasNewerStale ? { ...nothing, offer: "new_servers" } : nothing;
-  const returned = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
+  const returned = oldIds.map((id) =>
+    mergeWithEarlierSighting({ id, httpAddress: null, index: null }, survivors),
+  );
   const standing = judgeSurvivors(returned, snapshots);
   const forked = { ...nothing, forkIndex: computeForkIndex(returned, snapshots) };
   if (standing === "behind") return { ...forked, offer: "behind" };
   // A majority needs no peers.json.
   if (2 * serverIds.filter((id) => oldIds.includes(id)).length > serverIds.length) return nothing;
   if (standing === "unknown") return wasLeaderless ? { ...nothing, offer: "maybe_behind" } : nothing;
-  if (!mayDropEntries(consulVersion)) return nothing;
+  if (!mayDropConfigEntries(consulVersion)) return nothing;
   return hasNewerStale ? { ...forked, offer: "maybe_behind" } : { ...forked, mayHaveDropped: true };
 }

@@ -32,7 +32,7 @@ const raftColumns = {
 } as const;
 
 /** What the snapshots and restores of a datacenter say about its outages. */
-export function createHistoryStore({ prisma }: Database) {
+export function createOutageHistoryStore({ prisma }: Database) {
   type SnapshotFilter =
     | { id: string }
     | { OR: ({ state: "stale" } | { mode: "file" })[]; takenAt: { gt: Date } };
@@ -91,10 +91,10 @@ export function createHistoryStore({ prisma }: Database) {
   }
 
   return {
-    taken: async (dc: Datacenter, id: string): Promise<TakenSnapshot | undefined> =>
+    findTakenSnapshot: async (dc: Datacenter, id: string): Promise<TakenSnapshot | undefined> =>
       (await listTakenSnapshots(dc, { id }))[0],
     /** The latest snapshot that had ended by this running time. Of two that overlap, either can have the later data. */
-    async endedBefore(dc: Datacenter, untilMs: number): Promise<TakenSnapshot | undefined> {
+    async findLatestSnapshotEndedBy(dc: Datacenter, untilMs: number): Promise<TakenSnapshot | undefined> {
       const started = await listTakenSnapshots(dc, { seenAt: { lt: new Date(untilMs) } });
       return started.find(({ seenMs, durationMs }) => seenMs + durationMs <= untilMs);
     },
@@ -117,13 +117,13 @@ export function createHistoryStore({ prisma }: Database) {
       });
     },
     /** The partial restores of all datacenters that have written something since then. */
-    partialRestoresSince: (since: Date) =>
+    listPartialRestoresSince: (since: Date) =>
       prisma.recovery.findMany({
         where: { appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
         select: { clusterId: true, datacenter: true, snapshotId: true, appliedAt: true },
       }),
-    restorable: findRestorableSnapshot,
-    goodAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
+    findRestorableSnapshot: findRestorableSnapshot,
+    findGoodSnapshotAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
     async readOutageSnapshots(
       outage: OutageKey & { serverIds: readonly string[] },
     ): Promise<OutageSnapshots> {
@@ -142,7 +142,10 @@ export function createHistoryStore({ prisma }: Database) {
      * Those of these servers that an earlier snapshot lists. Autopilot removes a server that is down from later ones. An
      * upload doesn't count, because a user can assign any file to a datacenter.
      */
-    async formerAmong(serverIds: readonly string[], { since, ...dc }: OutageKey): Promise<string[]> {
+    async filterFormerServerIds(
+      serverIds: readonly string[],
+      { since, ...dc }: OutageKey,
+    ): Promise<string[]> {
       const formerIds: string[] = [];
       for (const id of serverIds) {
         const rows = await prisma.$queryRawUnsafe<{ id: string }[]>(

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { withOutageHolds } from "./offers.ts";
+import { addOutageHolds } from "./offers.ts";
 import { createOutageStore } from "./store.ts";
 
 const openFixture = prepareDeletionFixtures();
@@ -87,8 +87,8 @@ it.each<[string, Story, string[]]>([
     if (endedDaysAgo)
       await store.end(outage, { offer: "new_servers", snapshotId: "stale" }, daysAgo(endedDaysAgo));
     if (proof) await store.putProof(outage, { ...sighting, ...proof }, null, db.prisma);
-    if (isWithdrawn) await store.withdraw(dc1, "stale");
-    if (isDismissed) await store.dismiss(dc1, "stale", db.prisma);
+    if (isWithdrawn) await store.withdrawOffers(dc1, "stale");
+    if (isDismissed) await store.dismissOffer(dc1, "stale", db.prisma);
     const restore = (id: string, snapshotId: string, returnOf: string | null) =>
       db.prisma.restore.create({
         data: restoreRow(id, {
@@ -101,7 +101,7 @@ it.each<[string, Story, string[]]>([
       });
     if (restoredId) await restore("r-1", restoredId, null);
     if (rollbackId) await restore("r-2", rollbackId, "r-1");
-    const getHold = await withOutageHolds(async () => () => null, { store, clock })(dc1);
+    const getHold = await addOutageHolds(async () => () => null, { store, clock })(dc1);
     expect(Object.keys(rows).filter((id) => getHold(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
   },
 );

@@ -5,7 +5,7 @@ import type { OfferDeps } from "./offers.ts";
 
 export type LeaderReading = Datacenter & { sinceMs: number; raftIndex: number | null; indexAskedMs?: number };
 type Recovered = Datacenter & Pick<DatacenterHealth, "raftIndex" | "recoveredAt">;
-type Watched = {
+type LeaderWatchState = {
   snapshot: TakenSnapshot | undefined;
   /** The snapshot had ended by then. */
   knownMs: number;
@@ -25,11 +25,11 @@ const autopilotLagMs = 10_000;
  * repeats its last index if it can't reach a server, so a check is only low if the index has fallen, too.
  */
 export function createLeaderWatch({ store, clock }: OfferDeps) {
-  const watches = new Map<string, Watched>();
+  const watches = new Map<string, LeaderWatchState>();
 
-  async function loadWatchState(reading: LeaderReading): Promise<Watched> {
+  async function loadWatchState(reading: LeaderReading): Promise<LeaderWatchState> {
     const before = watches.get(toScopeKey(reading));
-    const snapshot = await store.endedBefore(reading, clock.seenMs());
+    const snapshot = await store.findLatestSnapshotEndedBy(reading, clock.seenMs());
     const isSame = before !== undefined && before.snapshot?.id === snapshot?.id;
     // A snapshot of a leader that was low begins another history.
     const soundIndex = before?.lowChecks.size === 0 ? before.soundIndex : 0;
@@ -45,9 +45,11 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
 
   return {
     /** @returns the snapshot that the leader is below, or null. `isCertain`: two checks in a row have shown that. */
-    async judge(reading: LeaderReading): Promise<{ snapshot: TakenSnapshot; isCertain: boolean } | null> {
+    async detectLeaderBelowSnapshot(
+      reading: LeaderReading,
+    ): Promise<{ snapshot: TakenSnapshot; isCertain: boolean } | null> {
       const { raftIndex, indexAskedMs, sinceMs } = reading;
-      const isLow = ({ snapshot, soundIndex }: Watched): boolean =>
+      const isLow = ({ snapshot, soundIndex }: LeaderWatchState): boolean =>
         indexAskedMs !== undefined && (raftIndex ?? 0) < Math.min(snapshot?.raftIndex ?? 0, soundIndex);
       const cachedWatch = watches.get(toScopeKey(reading));
       const watched =

@@ -3,16 +3,16 @@ import { lossKeptMs } from "#core/inspect/changes/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
-import type { OutageOffer, Proof } from "../contract.ts";
+import type { OutageOffer, WentBackProof } from "../contract.ts";
 import { pickNewerStaleSnapshot } from "./standing.ts";
-import { isOpen, type Outage, type OutageStore } from "./store.ts";
+import { isOutageOpen, type Outage, type OutageStore } from "./store.ts";
 
 export type OfferDeps = { store: OutageStore; clock: SeenClock };
 type ReadHolds = (scope?: Scope) => Promise<LossHolds>;
 
 const offeredForMs = 3 * dayMs;
 
-export const isExpired = ({ endedSeenAt }: Outage, clock: SeenClock): boolean =>
+export const isOfferExpired = ({ endedSeenAt }: Outage, clock: SeenClock): boolean =>
   endedSeenAt !== null && clock.seenMs() - endedSeenAt.getTime() > offeredForMs;
 
 /**
@@ -26,8 +26,8 @@ export async function listOpenOffers(
   const offers: OutageOffer[] = [];
   for (const outage of outages) {
     const { offer: kind, snapshotId, proof } = outage;
-    if (kind === null || snapshotId === null || isExpired(outage, clock)) continue;
-    const snapshot = await store.restorable(outage, snapshotId);
+    if (kind === null || snapshotId === null || isOfferExpired(outage, clock)) continue;
+    const snapshot = await store.findRestorableSnapshot(outage, snapshotId);
     if (snapshot !== null && !(await store.isRestored(outage, snapshotId)))
       offers.push({ kind, snapshotId, takenAt: snapshot.takenAt, ...(proof && { proof }) });
   }
@@ -38,14 +38,14 @@ const toDatacenter = (scope?: Scope): Datacenter | undefined =>
   scope && { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" };
 
 const listRecentlyOfferedOutages = ({ store, clock }: OfferDeps, scope?: Scope): Promise<Outage[]> =>
-  store.offeredAfter(new Date(clock.seenMs() - lossKeptMs), toDatacenter(scope));
+  store.listOfferedAfter(new Date(clock.seenMs() - lossKeptMs), toDatacenter(scope));
 
 /** The partial restores since a time from a snapshot that is offered, or recently was. */
 export async function listRestoresFromOffers(
   deps: OfferDeps,
   since: Date,
 ): Promise<(Datacenter & { appliedAt: Date | null })[]> {
-  const restores = await deps.store.partialRestoresSince(since);
+  const restores = await deps.store.listPartialRestoresSince(since);
   const outages = restores.length === 0 ? [] : await listRecentlyOfferedOutages(deps);
   return outages.flatMap(({ clusterId, datacenter, snapshotId }) =>
     restores
@@ -62,11 +62,11 @@ export async function listOutageSnapshotIds(
   deps: OfferDeps,
   scope?: Scope,
 ): Promise<Set<string | undefined>> {
-  const outages = await deps.store.list(toDatacenter(scope));
+  const outages = await deps.store.listOpenOrOffered(toDatacenter(scope));
   const keptIds = new Set<string | undefined>(
     (await listOpenOffers(deps, outages)).map(({ snapshotId }) => snapshotId),
   );
-  for (const outage of outages.filter(isOpen)) {
+  for (const outage of outages.filter(isOutageOpen)) {
     const snapshots = await deps.store.readOutageSnapshots(outage);
     keptIds.add(snapshots.good?.id).add(pickNewerStaleSnapshot(snapshots)?.id);
   }
@@ -77,15 +77,16 @@ export async function listOutageSnapshotIds(
  * An old password can go unnoticed for weeks, so the snapshots of a proof stay as long as that of a loss. But a datacenter
  * that is reset every night would fill the disk with them.
  */
-export const keepsSnapshots = (proof: Proof | null | undefined): boolean => proof?.isRecurring === false;
+export const shouldKeepProofSnapshots = (proof: WentBackProof | null | undefined): boolean =>
+  proof?.isRecurring === false;
 
 /** Makes retention keep the snapshots of outages and proofs, too. */
-export const withOutageHolds =
+export const addOutageHolds =
   (readLossHolds: ReadHolds, deps: OfferDeps): ReadHolds =>
   async (scope) => {
     const keptIds = await listOutageSnapshotIds(deps, scope);
     for (const { snapshotId, proof } of await listRecentlyOfferedOutages(deps, scope))
-      if (keepsSnapshots(proof)) keptIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
+      if (shouldKeepProofSnapshots(proof)) keptIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
     const getLossHold = await readLossHolds(scope);
     return (dc, snapshot) => {
       const hold = getLossHold(dc, snapshot);

@@ -8,7 +8,7 @@ import {
   type SnapshotChange,
 } from "#testing/fixtures/deletion-fixture.ts";
 import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
-import type { Sighting } from "./proofs.ts";
+import type { WentBackSighting } from "./proofs.ts";
 
 const openFixture = prepareDeletionFixtures();
 type RestoreChange = Parameters<typeof restoreRow>[1];
@@ -22,12 +22,16 @@ async function openScene(laterIds = allIds) {
     a: snapshotOf(allIds, 6, 100),
     b: snapshotOf(laterIds, 4, 60),
   });
-  async function prove(laterId = "b", more: Partial<Sighting> = {}): Promise<void> {
-    const later = (await store.taken(dc1, laterId)) ?? expect.unreachable();
-    await tracker.prove(dc1, (await store.endedBefore(dc1, later.seenMs)) ?? expect.unreachable(), {
-      ...later,
-      ...more,
-    });
+  async function prove(laterId = "b", more: Partial<WentBackSighting> = {}): Promise<void> {
+    const later = (await store.findTakenSnapshot(dc1, laterId)) ?? expect.unreachable();
+    await tracker.recordProof(
+      dc1,
+      (await store.findLatestSnapshotEndedBy(dc1, later.seenMs)) ?? expect.unreachable(),
+      {
+        ...later,
+        ...more,
+      },
+    );
   }
   return { ...scene, prove };
 }
@@ -98,7 +102,7 @@ it.each<[string, SnapshotChange, string[]]>([
 it("a second proof against a snapshot neither repeats the audit entry nor undoes a dismissal", async () => {
   const { db, store, prove, offeredIds, auditActions } = await openScene();
   await prove();
-  await store.dismiss(dc1, "a", db.prisma);
+  await store.dismissOffer(dc1, "a", db.prisma);
   await prove();
   expect([await offeredIds(), auditActions]).toEqual([[], ["datacenter.went_back"]]);
 });
@@ -108,9 +112,9 @@ it("an outage that ended with all old IDs still gets an offer, of its newer stal
   await addSnapshots({ stale: { ...snapshotOf(allIds, 4.5, 120), state: "stale" } });
   await check({ state: "no_leader" });
   await check({ state: "ok" });
-  expect(await store.list()).toEqual([]);
+  expect(await store.listOpenOrOffered()).toEqual([]);
   await prove();
-  expect(await store.list()).toMatchObject([
+  expect(await store.listOpenOrOffered()).toMatchObject([
     { snapshotId: "stale", forkIndex: null, proof: { followsOutage: true } },
   ]);
 });
@@ -119,8 +123,8 @@ it("the good snapshot of an outage doesn't replace an earlier one, because it ca
   const { store, tracker, check, offeredIds } = await openScene();
   await check({ state: "no_leader" });
   await check({ state: "ok" });
-  const taken = async (id: string) => (await store.taken(dc1, id)) ?? expect.unreachable();
-  await tracker.prove(dc1, await taken("first"), await taken("b"));
+  const taken = async (id: string) => (await store.findTakenSnapshot(dc1, id)) ?? expect.unreachable();
+  await tracker.recordProof(dc1, await taken("first"), await taken("b"));
   expect(await offeredIds()).toEqual(["first"]);
 });
 
@@ -134,7 +138,11 @@ it.each([
   await addSnapshots({ c: snapshotOf(allIds, 0.5 - days, 55), d: snapshotOf(allIds, -days, 50) });
   await prove("c");
   await prove("d");
-  expect((await store.list()).map(({ proof }) => proof?.isRecurring)).toEqual([isRecurring, false, false]);
+  expect((await store.listOpenOrOffered()).map(({ proof }) => proof?.isRecurring)).toEqual([
+    isRecurring,
+    false,
+    false,
+  ]);
 });
 
 it.each([
@@ -147,9 +155,9 @@ it.each([
     const outage = { ...dc1, since: daysAgo(5) };
     await store.begin(outage, allIds);
     await store.end(outage, { offer: "behind", snapshotId: "a", forkIndex: 40 }, daysAgo(0));
-    await store.dismiss(dc1, "a", db.prisma);
-    const taken = async (id: string) => (await store.taken(dc1, id)) ?? expect.unreachable();
-    await tracker.prove(dc1, await taken("a"), { ...(await taken("b")), highestFork });
+    await store.dismissOffer(dc1, "a", db.prisma);
+    const taken = async (id: string) => (await store.findTakenSnapshot(dc1, id)) ?? expect.unreachable();
+    await tracker.recordProof(dc1, await taken("a"), { ...(await taken("b")), highestFork });
     expect(await offeredIds()).toEqual(offered);
   },
 );

@@ -5,7 +5,7 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Proof } from "../contract.ts";
+import type { WentBackProof } from "../contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OfferDeps } from "./offers.ts";
 import type { Outage } from "./store.ts";
@@ -16,7 +16,7 @@ export type ProofDeps = OfferDeps & {
   clusters: Pick<ClusterService, "get">;
 };
 /** A later snapshot or a health check that contradicts a snapshot. */
-export type Sighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs"> & {
+export type WentBackSighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs"> & {
   highestFork?: number | undefined;
   /** It is a snapshot that has keys and isn't depleted. */
   hasData?: boolean;
@@ -32,10 +32,10 @@ const recurringWithinMs = 30 * dayMs;
 /** One deliberate restore must not silence a colleague's mistake. */
 const recurringAfter = 2;
 
-export const possibleCauses =
+export const wentBackCausesText =
   "Possible causes are peers.json, deleted raft folders, a reverted virtual machine, a restore from the command line, or a move to new servers with consul kv import.";
 
-export const describeWentBackProof = ({ raftIndex, laterIndex }: Proof): string =>
+export const describeWentBackProof = ({ raftIndex, laterIndex }: WentBackProof): string =>
   laterIndex < raftIndex
     ? `Its raft index fell from ${formatCount(raftIndex)} to ${formatCount(laterIndex)}.`
     : `Its records no longer match what it had written up to raft index ${formatCount(raftIndex)}.`;
@@ -43,18 +43,18 @@ export const describeWentBackProof = ({ raftIndex, laterIndex }: Proof): string 
 /** The datacenter went back further than in an outage whose offer is closed, so that outage doesn't explain it. */
 const hasGoneBackFurther = (
   { isClosed, forkIndex }: Outage,
-  { highestFork = Number.POSITIVE_INFINITY }: Sighting,
+  { highestFork = Number.POSITIVE_INFINITY }: WentBackSighting,
 ): boolean => isClosed && highestFork < (forkIndex ?? 0);
 
 /** Whether Snapkeep knows already why the datacenter doesn't continue this snapshot. */
-export async function isExplained(
+export async function isWentBackExplained(
   { store }: OfferDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
-  later: Sighting,
+  later: WentBackSighting,
 ): Promise<boolean> {
   if (
-    (await store.withFindings(dc)).some(
+    (await store.listWithPossibleDataLoss(dc)).some(
       (outage) => outage.proof?.snapshotId === snapshot.id && !hasGoneBackFurther(outage, later),
     )
   )
@@ -63,7 +63,9 @@ export async function isExplained(
   if (await store.hasRestoreBetween(dc, snapshot, until)) return true;
   // `status/rebuilt.ts` deals with new servers until they have data.
   if (later.hasData || later.serverIds.length === 0) return false;
-  return (await store.formerAmong(later.serverIds, { ...dc, since: snapshot.takenAt })).length === 0;
+  return (
+    (await store.filterFormerServerIds(later.serverIds, { ...dc, since: snapshot.takenAt })).length === 0
+  );
 }
 
 /** The offers that one sighting leads to count as one time. */
@@ -81,24 +83,25 @@ async function findSnapshotToOffer(
   snapshot: TakenSnapshot,
   outage?: Outage,
 ): Promise<string> {
-  if (!outage?.snapshotId || (await store.taken(outage, outage.snapshotId)) !== undefined) return snapshot.id;
-  const stale = await store.restorable(outage, outage.snapshotId);
+  if (!outage?.snapshotId || (await store.findTakenSnapshot(outage, outage.snapshotId)) !== undefined)
+    return snapshot.id;
+  const stale = await store.findRestorableSnapshot(outage, outage.snapshotId);
   return stale !== null && stale.raftIndex > snapshot.raftIndex ? stale.id : snapshot.id;
 }
 
 /** Stores that a datacenter went back behind a snapshot, with the offer and an audit entry. */
-export async function saveProof(
+export async function saveWentBackProof(
   deps: ProofDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
-  later: Sighting,
+  later: WentBackSighting,
 ): Promise<void> {
   const { store, db, audit, clock } = deps;
-  const earlierOutages = await store.withFindings(dc);
+  const earlierOutages = await store.listWithPossibleDataLoss(dc);
   const newer = earlierOutages.find(
     ({ proof }) => proof !== null && later.newerIds?.includes(proof.snapshotId),
   );
-  const outages = (await store.between(dc, snapshot.takenAt, later.takenAt)).filter(
+  const outages = (await store.listStartedBetween(dc, snapshot.takenAt, later.takenAt)).filter(
     (outage) => newer === undefined && outage.proof === null && !hasGoneBackFurther(outage, later),
   );
   const outage = outages.findLast(({ offer }) => offer !== null) ?? outages[0];
@@ -107,7 +110,7 @@ export async function saveProof(
     isRecurring:
       outage === undefined && countRecentSightings(earlierOutages, clock.seenMs()) >= recurringAfter,
   };
-  const proof: Proof = {
+  const proof: WentBackProof = {
     snapshotId: snapshot.id,
     raftIndex: snapshot.raftIndex,
     foundAt: later.takenAt.toISOString(),
@@ -122,7 +125,7 @@ export async function saveProof(
   const isKnown = outage?.offer === "behind" && outage.snapshotId === snapshotId;
   const forkIndex = (outage ?? newer)?.forkIndex ?? null;
   const offer = isKnown ? null : { snapshotId, forkIndex, endedSeenAt: new Date(clock.seenMs()) };
-  const key = outage ?? (await store.freeKey(newer ?? { ...dc, since: later.takenAt }));
+  const key = outage ?? (await store.findFreeKey(newer ?? { ...dc, since: later.takenAt }));
   const target = await loadDatacenterTarget(deps.clusters, dc);
   const subject = createSystemSubject({ action: "datacenter.went_back", by: "snapkeep", target });
   await db.transaction(async (tx) => {
@@ -130,7 +133,7 @@ export async function saveProof(
     await audit.write(
       subject,
       "ok",
-      `${describeWentBackProof(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${possibleCauses}`,
+      `${describeWentBackProof(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${wentBackCausesText}`,
       tx,
     );
   });

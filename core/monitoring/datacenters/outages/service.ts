@@ -7,22 +7,22 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import type { Aftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
+import type { OutageAftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { listSurvivors, type Quorum } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
-import type { Situation } from "../situation.ts";
-import { findAbandoned } from "./abandoned.ts";
+import type { DatacenterSituation } from "../situation.ts";
+import { findEarlierHistory } from "./abandoned.ts";
 import { type AccidentDeps, isAccidentVisibleLive } from "./accidents.ts";
 import { listOpenOffers, listOutageSnapshotIds, listRestoresFromOffers } from "./offers.ts";
-import { describeWentBackProof, possibleCauses } from "./proofs.ts";
-import { isOpen, type Outage } from "./store.ts";
+import { describeWentBackProof, wentBackCausesText } from "./proofs.ts";
+import { isOutageOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
-import { judgeHistory } from "./went-back.ts";
+import { detectGoingBack } from "./went-back.ts";
 
-export type Outages = ReturnType<typeof createOutages>;
+export type OutageService = ReturnType<typeof createOutageService>;
 type Deps = {
   health: Pick<HealthMonitor, "lastReadings">;
   clusters: Pick<ClusterService, "client">;
@@ -36,7 +36,7 @@ const quorumKeptMs = minuteMs;
 const askEveryMs = 20_000;
 
 /** Follows each outage, even if its page isn't open: after `peers.json`, no server tells how far it was. */
-export function createOutages(deps: Deps) {
+export function createOutageService(deps: Deps) {
   const { store, clusters, clock, log } = deps;
   const tracker = createOutageTracker(deps);
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
@@ -84,14 +84,17 @@ export function createOutages(deps: Deps) {
     failure: "outages could not be tracked",
   });
 
-  async function readOutageDetails(health: Health, outages: readonly Outage[]): Promise<Situation["outage"]> {
+  async function readOutageDetails(
+    health: Health,
+    outages: readonly Outage[],
+  ): Promise<DatacenterSituation["outage"]> {
     const unsaved = findRestoreObstacle(health) && {
       ...health,
       since: new Date(health.since ?? 0),
       serverIds: [],
       survivors: [],
     };
-    const open = outages.find(isOpen) ?? unsaved;
+    const open = outages.find(isOutageOpen) ?? unsaved;
     return open === null
       ? undefined
       : { ...(await store.readOutageSnapshots(open)), survivors: open.survivors };
@@ -110,21 +113,21 @@ export function createOutages(deps: Deps) {
           isCertain: kind === "behind",
           isRecurring: proof?.isRecurring ?? false,
           showsAccident: proof?.showsAccident ?? false,
-          proofText: proof === undefined ? null : `${describeWentBackProof(proof)} ${possibleCauses}`,
+          proofText: proof === undefined ? null : `${describeWentBackProof(proof)} ${wentBackCausesText}`,
         });
     return offers;
   }
 
   return {
     /** @param only without it, datacenters that are down add no queries, because a list shows no steps. */
-    async read(
+    async loadOutageStates(
       only?: Datacenter,
     ): Promise<
       (
         health: Health,
-      ) => Promise<Pick<Situation, "isBackBelow" | "nextOffer" | "offer" | "outage" | "quorum">>
+      ) => Promise<Pick<DatacenterSituation, "isBackBelow" | "nextOffer" | "offer" | "outage" | "quorum">>
     > {
-      const byDatacenter = groupBy(await store.list(only), toScopeKey);
+      const byDatacenter = groupBy(await store.listOpenOrOffered(only), toScopeKey);
       return async (health) => {
         const outages = byDatacenter.get(toScopeKey(health)) ?? [];
         const [offer, ...others] = await listOpenOffers(deps, outages);
@@ -148,16 +151,20 @@ export function createOutages(deps: Deps) {
     /** The search for losses calls this once for each snapshot. */
     async judgeHistory(dc: Datacenter, snapshotId: string): Promise<void> {
       tracker.onSnapshot(dc);
-      await judgeHistory(deps, dc, snapshotId, tracker.prove);
+      await detectGoingBack(deps, dc, snapshotId, tracker.recordProof);
     },
-    offers: async (): Promise<AlertOffer[]> => listAlertOffers(await store.list()),
+    listOffers: async (): Promise<AlertOffer[]> => listAlertOffers(await store.listOpenOrOffered()),
     listKeptSnapshotIds: (dc: Datacenter) => listOutageSnapshotIds(deps, dc),
-    async readAftermath(dc: Datacenter, since: Date): Promise<Aftermath> {
+    async readAftermath(dc: Datacenter, since: Date): Promise<OutageAftermath> {
       await tracker.update();
       // An alert can begin a little after its outage.
-      const recent = await store.between(dc, new Date(since.getTime() - minuteMs), new Date(clock.nowMs()));
+      const recent = await store.listStartedBetween(
+        dc,
+        new Date(since.getTime() - minuteMs),
+        new Date(clock.nowMs()),
+      );
       return {
-        offers: await listAlertOffers(await store.list(dc)),
+        offers: await listAlertOffers(await store.listOpenOrOffered(dc)),
         hasClosedOffer: recent.some(({ isClosed }) => isClosed),
         isInDoubt: tracker.isInDoubt(dc),
         mayHaveDropped: recent.some(({ mayHaveDropped, offer }) => mayHaveDropped && offer === null),
@@ -165,26 +172,27 @@ export function createOutages(deps: Deps) {
     },
     /** The raft index from which a datacenter went on instead of continuing an offered snapshot, if that is known. */
     findForkIndex: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
-      (await store.list(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ?? null,
-    abandonedBefore: (dc: Datacenter, snapshotId: string) => findAbandoned(deps, dc, snapshotId),
+      (await store.listOpenOrOffered(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ??
+      null,
+    findEarlierHistory: (dc: Datacenter, snapshotId: string) => findEarlierHistory(deps, dc, snapshotId),
     /** Whether a snapshot that is or was offered shows an accident. */
     showsAccident: async (dc: Datacenter, offeredId: string, live?: ContentsIndex): Promise<boolean> =>
-      (await store.withFindings(dc)).some(
+      (await store.listWithPossibleDataLoss(dc)).some(
         ({ snapshotId, proof }) => proof?.showsAccident && [snapshotId, proof.snapshotId].includes(offeredId),
       ) ||
       (live !== undefined && isAccidentVisibleLive(deps, dc, offeredId, live, clock.seenMs())),
     /** The time of the latest proof whose offer is still open. */
     async findWentBackTime(dc: Datacenter): Promise<Date | null> {
-      const times = (await store.list(dc))
+      const times = (await store.listOpenOrOffered(dc))
         .map(({ proof }) => proof)
         .filter((proof) => proof !== null)
         .map(({ foundAt }) => Date.parse(foundAt));
       return times.length === 0 ? null : new Date(Math.max(...times));
     },
-    restoresFromOffers: (since: Date) => listRestoresFromOffers(deps, since),
-    withFindings: store.withFindings,
-    async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
-      if (!(await store.dismiss(dc, snapshotId, tx)))
+    listRestoresFromOffers: (since: Date) => listRestoresFromOffers(deps, since),
+    listWithPossibleDataLoss: store.listWithPossibleDataLoss,
+    async dismissOffer(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
+      if (!(await store.dismissOffer(dc, snapshotId, tx)))
         throw createConflictError("This snapshot is no longer offered.");
     },
     runRound,

@@ -20,7 +20,7 @@ export type OutageSnapshots = { good: RaftSnapshot | null; stale: readonly RaftS
 export type Survivor = { id: string; httpAddress: string | null; index: number | null };
 
 /** Whether some servers have all writes that Snapkeep has in a snapshot. */
-export type Standing = "current" | "behind" | "unknown";
+export type SurvivorStanding = "current" | "behind" | "unknown";
 
 export function pickNewerStaleSnapshot({ good, stale: [highest] }: OutageSnapshots): RaftSnapshot | null {
   return highest !== undefined && highest.raftIndex > (good?.raftIndex ?? 0) ? highest : null;
@@ -33,7 +33,7 @@ const filterTakenFromAddress = (snapshots: readonly RaftSnapshot[], address: str
   snapshots.filter(({ takenFrom }) => address !== null && takenFrom === address);
 
 /** One current survivor is enough, because raft prefers the longer log in an election. */
-export function judgeSurvivors(survivors: readonly Survivor[], snapshots: OutageSnapshots): Standing {
+export function judgeSurvivors(survivors: readonly Survivor[], snapshots: OutageSnapshots): SurvivorStanding {
   const neededIndex = pickMostAdvancedSnapshot(snapshots)?.raftIndex ?? 0;
   const indexes = survivors
     .map(
@@ -59,7 +59,7 @@ export function computeForkIndex(survivors: readonly Survivor[], { stale }: Outa
  * Adds what was seen earlier in the outage, because a restarted server may not tell its index. The first index counts:
  * a log only grows under a leader, which after `peers.json` writes other entries with the same indexes.
  */
-export function withEarlier(survivor: Survivor, earlier: readonly Survivor[]): Survivor {
+export function mergeWithEarlierSighting(survivor: Survivor, earlier: readonly Survivor[]): Survivor {
   const before = earlier.find(({ id }) => id === survivor.id);
   return {
     id: survivor.id,
@@ -69,7 +69,7 @@ export function withEarlier(survivor: Survivor, earlier: readonly Survivor[]): S
 }
 
 /** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
-export function mayDropEntries(consulVersion: string | null): boolean {
+export function mayDropConfigEntries(consulVersion: string | null): boolean {
   const version = parseConsulVersion(consulVersion);
   return version === null || !isOlder(version, [1, 22, 0]);
 }

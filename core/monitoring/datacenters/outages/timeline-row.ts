@@ -1,8 +1,8 @@
-import { droppedEntries } from "#core/monitoring/alerts/index.ts";
+import { droppedConfigEntriesAdvice } from "#core/monitoring/alerts/index.ts";
 import type { TimelineRow } from "../contract.ts";
-import { joinSentences, say } from "../phrase.ts";
+import { joinSentences, buildPhrase } from "../phrase.ts";
 import { createTimelineRow } from "../timeline-rows.ts";
-import { describeWentBackProof, possibleCauses } from "./proofs.ts";
+import { describeWentBackProof, wentBackCausesText } from "./proofs.ts";
 import type { Outage } from "./store.ts";
 
 /** @param keptIds the snapshots that can still be picked */
@@ -15,9 +15,9 @@ export function buildLostWritesRow(
     return createTimelineRow({
       ...common,
       at: since,
-      title: say("The datacenter may have dropped config entries"),
-      detail: droppedEntries.text,
-      action: droppedEntries.action,
+      title: buildPhrase("The datacenter may have dropped config entries"),
+      detail: droppedConfigEntriesAdvice.text,
+      action: droppedConfigEntriesAdvice.action,
     });
   return createTimelineRow({
     ...common,
@@ -25,11 +25,11 @@ export function buildLostWritesRow(
     hasTime: false,
     ...(proof.newestSnapshotId === undefined
       ? {
-          title: say("The datacenter went back in time"),
-          detail: joinSentences(describeWentBackProof(proof), possibleCauses),
+          title: buildPhrase("The datacenter went back in time"),
+          detail: joinSentences(describeWentBackProof(proof), wentBackCausesText),
         }
       : {
-          title: say("The datacenter also went back behind an earlier snapshot"),
+          title: buildPhrase("The datacenter also went back behind an earlier snapshot"),
           detail: describeWentBackProof(proof),
         }),
     ...(keptIds.has(snapshotId ?? "") && { snapshotId, focus: { view: "lost" } }),

@@ -14,7 +14,7 @@ it.each([
   await addSnapshots({ between: snapshotOf(serverIds, 4, 110) });
   await check();
   await check();
-  expect(await store.list()).toMatchObject([{ offer: null }]);
+  expect(await store.listOpenOrOffered()).toMatchObject([{ offer: null }]);
 
   await addSnapshots({ afterPeersJson: snapshotOf(["s1"], 2, 140) });
   await check({ state: "ok" });
@@ -48,7 +48,7 @@ it("a second outage before the next snapshot doesn't move the fork", async () =>
     await tracker.addSurvivors(dc1, [{ id: "s1", httpAddress: null, index }]);
     await check({ state: "ok", servers: [], serverIds: ["s1"] });
   }
-  expect(await store.list()).toMatchObject([{ offer: "behind", forkIndex: 40 }]);
+  expect(await store.listOpenOrOffered()).toMatchObject([{ offer: "behind", forkIndex: 40 }]);
 });
 
 it.each<[string, [seconds: number, raftIndex: number][], string[]]>([

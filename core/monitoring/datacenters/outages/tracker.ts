@@ -7,12 +7,17 @@ import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { judgeOutageEnding } from "./ending.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { createLeaderWatch } from "./leader-watch.ts";
-import { isExpired } from "./offers.ts";
-import { isExplained, type ProofDeps, type Sighting, saveProof } from "./proofs.ts";
-import { pickMostAdvancedSnapshot, type RaftSnapshot, type Survivor, withEarlier } from "./standing.ts";
-import { isOpen, type Outage } from "./store.ts";
+import { isOfferExpired } from "./offers.ts";
+import { isWentBackExplained, type ProofDeps, type WentBackSighting, saveWentBackProof } from "./proofs.ts";
+import {
+  pickMostAdvancedSnapshot,
+  type RaftSnapshot,
+  type Survivor,
+  mergeWithEarlierSighting,
+} from "./standing.ts";
+import { isOutageOpen, type Outage } from "./store.ts";
 
-export type Reading = Pick<
+export type OutageHealthReading = Pick<
   ReturnType<HealthMonitor["lastReadings"]>[number],
   | keyof Datacenter
   | "state"
@@ -25,7 +30,7 @@ export type Reading = Pick<
   | "consulVersion"
 >;
 export type TrackerDeps = ProofDeps & {
-  health: { lastReadings: () => readonly Reading[] };
+  health: { lastReadings: () => readonly OutageHealthReading[] };
   clusters: Pick<ClusterService, "exists">;
 };
 
@@ -43,20 +48,21 @@ export function createOutageTracker(deps: TrackerDeps) {
   const { inTurn } = createTurns();
 
   /** Having been seen during the outage doesn't make a server old: new ones respond before their first election, too. */
-  async function endOutage(outage: Outage, reading: Reading): Promise<void> {
+  async function endOutage(outage: Outage, reading: OutageHealthReading): Promise<void> {
     // Without operator:read, only the next good snapshot shows which servers have the leader.
-    const ids = (await store.goodAfter(outage))?.serverIds ?? (reading.servers && reading.serverIds);
+    const ids =
+      (await store.findGoodSnapshotAfter(outage))?.serverIds ?? (reading.servers && reading.serverIds);
     if (ids === undefined) return;
     const snapshots = await store.readOutageSnapshots(outage);
     const serverIds =
       outage.serverIds.length > 0 ? outage.serverIds : (pickMostAdvancedSnapshot(snapshots)?.serverIds ?? []);
-    const formerIds = [...serverIds, ...(await store.formerAmong(ids, outage))];
+    const formerIds = [...serverIds, ...(await store.filterFormerServerIds(ids, outage))];
     const oldIds = ids.filter((id) => formerIds.includes(id));
     const ending = judgeOutageEnding({ ...outage, serverIds }, oldIds, snapshots, reading.consulVersion);
     // An open outage keeps its snapshots.
     if (ending.offer === null && doubtfulDatacenters.has(toScopeKey(outage))) return;
     // After an earlier outage has gone back, the servers' indexes are from another history than the snapshot's.
-    const earlier = await store.between(
+    const earlier = await store.listStartedBetween(
       outage,
       new Date(snapshots.good?.takenAt ?? outage.since),
       outage.since,
@@ -72,36 +78,39 @@ export function createOutageTracker(deps: TrackerDeps) {
    * A leader can come and go between two health checks. A good snapshot from that time ends one outage, and is the one
    * that the survivors of the next outage may be behind.
    */
-  async function findGoodSnapshotSince(since: Date, reading: Reading): Promise<RaftSnapshot | null> {
-    const good = await store.goodAfter({ ...reading, since });
+  async function findGoodSnapshotSince(
+    since: Date,
+    reading: OutageHealthReading,
+  ): Promise<RaftSnapshot | null> {
+    const good = await store.findGoodSnapshotAfter({ ...reading, since });
     return good !== null && good.takenAt < (reading.checkedAt ?? "") ? good : null;
   }
 
-  async function begin(reading: Reading): Promise<void> {
+  async function begin(reading: OutageHealthReading): Promise<void> {
     const good = await findGoodSnapshotSince(new Date(reading.sinceMs), reading);
     const since = new Date(good?.takenAt ?? reading.sinceMs);
     await store.begin({ ...reading, since }, (good ?? reading).serverIds);
   }
 
-  async function noteLeaderless(outage: Outage, { state, checkedAt }: Reading): Promise<void> {
+  async function noteLeaderless(outage: Outage, { state, checkedAt }: OutageHealthReading): Promise<void> {
     const lastedMs = Date.parse(checkedAt ?? "") - outage.since.getTime();
     if (state === "no_leader" && lastedMs >= minuteMs && !outage.wasLeaderless)
       await store.setLeaderless(outage);
   }
 
-  async function followOutages(healthReadings: readonly Reading[]): Promise<void> {
+  async function followOutages(healthReadings: readonly OutageHealthReading[]): Promise<void> {
     const readings = new Map(healthReadings.map((reading) => [toScopeKey(reading), reading]));
     const troubled = [...readings.values()].filter((reading) => findRestoreObstacle(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
-    const outages = await store.list();
+    const outages = await store.listOpenOrOffered();
     mayHaveRows = outages.length + troubled.length > 0;
     const openKeys = new Set<string>();
     for (const outage of outages) {
       const reading = readings.get(toScopeKey(outage));
       const isRemoved = reading === undefined && !(await clusters.exists(outage.clusterId));
       if (isRemoved) await store.remove(outage);
-      else if (isExpired(outage, clock)) await store.close(outage);
-      else if (isOpen(outage) && reading !== undefined) {
+      else if (isOfferExpired(outage, clock)) await store.closeOffer(outage);
+      else if (isOutageOpen(outage) && reading !== undefined) {
         const hasEnded =
           reading.state === "ok" || (await findGoodSnapshotSince(outage.since, reading)) !== null;
         if (hasEnded) await endOutage(outage, reading);
@@ -114,20 +123,24 @@ export function createOutageTracker(deps: TrackerDeps) {
     for (const reading of troubled) if (!openKeys.has(toScopeKey(reading))) await begin(reading);
   }
 
-  async function recordProof(dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> {
-    if (await isExplained(deps, dc, snapshot, later)) return;
+  async function recordProof(
+    dc: Datacenter,
+    snapshot: TakenSnapshot,
+    later: WentBackSighting,
+  ): Promise<void> {
+    if (await isWentBackExplained(deps, dc, snapshot, later)) return;
     // The outage ends first, because only it knows the fork.
     const reading = health.lastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
     doubtfulDatacenters.delete(toScopeKey(dc));
-    for (const outage of await store.between(dc, snapshot.takenAt, later.takenAt))
-      if (reading !== undefined && isOpen(outage)) await endOutage(outage, reading);
+    for (const outage of await store.listStartedBetween(dc, snapshot.takenAt, later.takenAt))
+      if (reading !== undefined && isOutageOpen(outage)) await endOutage(outage, reading);
     mayHaveRows = true;
-    await saveProof(deps, dc, snapshot, later);
+    await saveWentBackProof(deps, dc, snapshot, later);
     await store.removeEndedBefore(new Date(clock.seenMs() - keptMs));
   }
 
-  async function judgeLeader(reading: Reading): Promise<void> {
-    const below = await leaders.judge(reading);
+  async function judgeLeader(reading: OutageHealthReading): Promise<void> {
+    const below = await leaders.detectLeaderBelowSnapshot(reading);
     const { raftIndex, serverIds } = reading;
     const sighting = {
       raftIndex: raftIndex ?? 0,
@@ -148,18 +161,18 @@ export function createOutageTracker(deps: TrackerDeps) {
   }
 
   async function addSurvivors(dc: Datacenter, running: readonly Survivor[]): Promise<void> {
-    const outage = (await store.list(dc)).find(isOpen);
+    const outage = (await store.listOpenOrOffered(dc)).find(isOutageOpen);
     if (outage === undefined) return;
     const byId = new Map(outage.survivors.map((survivor) => [survivor.id, survivor]));
     for (const survivor of running)
-      if (survivor.id !== "") byId.set(survivor.id, withEarlier(survivor, outage.survivors));
+      if (survivor.id !== "") byId.set(survivor.id, mergeWithEarlierSighting(survivor, outage.survivors));
     if (!isDeepStrictEqual([...byId.values()], outage.survivors))
       await store.setSurvivors(outage, [...byId.values()]);
   }
 
   return {
     update: (): Promise<void> => inTurn(update),
-    prove: (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> =>
+    recordProof: (dc: Datacenter, snapshot: TakenSnapshot, later: WentBackSighting): Promise<void> =>
       inTurn(() => recordProof(dc, snapshot, later)),
     onSnapshot: leaders.onSnapshot,
     isBackBelow: leaders.isBackBelow,

@@ -7,7 +7,7 @@ import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
 import { listOpenOffers } from "./offers.ts";
-import { judgeHistory } from "./went-back.ts";
+import { detectGoingBack } from "./went-back.ts";
 
 const openFixture = prepareDeletionFixtures();
 const newIds = ["s8", "s9"];
@@ -50,7 +50,7 @@ async function judgeInTurn(
   for (const [at, { raftIndex }] of states.entries()) {
     if (at === states.length - 1) await beforeLast?.(scene);
     await scene.addSnapshots({ [at]: snapshotOf(at === 0 ? allIds : serverIds, 6 - at, raftIndex) });
-    await judgeHistory(deps, dc1, String(at), scene.tracker.prove);
+    await detectGoingBack(deps, dc1, String(at), scene.tracker.recordProof);
     if (at === 0) await afterFirst?.(scene);
   }
   return scene;
@@ -113,7 +113,7 @@ it("the raft index of empty servers isn't used as the fork index of the file tha
       await scene.store.end(outage, { offer: "behind", snapshotId: "0", forkIndex: 1 }, daysAgo(0));
     },
   });
-  expect(await store.list()).toMatchObject([{ snapshotId: "0", forkIndex: null }]);
+  expect(await store.listOpenOrOffered()).toMatchObject([{ snapshotId: "0", forkIndex: null }]);
 });
 
 const folder = (name: string, value: number | null): Write[] =>
@@ -148,7 +148,7 @@ const webLoss = [lossOf("web")];
 
 /** The offers in their order. `!` marks a snapshot that shows an accident. */
 async function offersIn(scene: Scene): Promise<string> {
-  const offers = await listOpenOffers(scene, await scene.store.list());
+  const offers = await listOpenOffers(scene, await scene.store.listOpenOrOffered());
   return offers.map(({ snapshotId, proof }) => `${snapshotId}${proof?.showsAccident ? "!" : ""}`).join(" ");
 }
 
@@ -193,11 +193,18 @@ it.each([
       losses: webLoss,
       async beforeLast({ store, tracker }) {
         const check = { raftIndex: file.length, serverIds: allIds, takenAt: daysAgo(4.5), durationMs: 0 };
-        await tracker.prove(dc1, (await store.taken(dc1, "1")) ?? expect.unreachable(), check);
+        await tracker.recordProof(
+          dc1,
+          (await store.findTakenSnapshot(dc1, "1")) ?? expect.unreachable(),
+          check,
+        );
       },
     });
     expect(await offersIn(scene)).toBe(offers);
-    expect((await scene.store.list())[0]?.proof).toMatchObject({ snapshotId: "0", newestSnapshotId: "1" });
+    expect((await scene.store.listOpenOrOffered())[0]?.proof).toMatchObject({
+      snapshotId: "0",
+      newestSnapshotId: "1",
+    });
   },
 );
 
@@ -220,7 +227,12 @@ it("two offers count as one time of going back", async () => {
     ...[200, 190, 180].map((index) => restored(file, index)),
   ];
   const { store } = await judgeInTurn(states, allIds, { losses: webLoss });
-  expect((await store.list()).map(({ proof }) => proof?.isRecurring)).toEqual([true, false, false, false]);
+  expect((await store.listOpenOrOffered()).map(({ proof }) => proof?.isRecurring)).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
 });
 
 it.each([

@@ -1,12 +1,12 @@
 import { isFull } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { type AccidentDeps, findBeforeAccident, hasOwnWrites } from "./accidents.ts";
+import { type AccidentDeps, findSnapshotIdBeforeAccident, hasOwnWrites } from "./accidents.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
-import type { Sighting } from "./proofs.ts";
-import { findComplete, isRefilled } from "./wrecks.ts";
+import type { WentBackSighting } from "./proofs.ts";
+import { findLastCompleteSnapshotId, isRefilled } from "./wrecks.ts";
 
-type Prove = (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting) => Promise<void>;
+type RecordProof = (dc: Datacenter, snapshot: TakenSnapshot, later: WentBackSighting) => Promise<void>;
 
 /**
  * Compares a new snapshot with the latest one that had ended before it began, and calls `recordProof` for each snapshot whose
@@ -17,15 +17,15 @@ type Prove = (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting) => Promi
  * Only the snapshot of the accident has the revocation, and only the complete one before it has the password.
  * @throws ContentsIndexError if an index is damaged
  */
-export async function judgeHistory(
+export async function detectGoingBack(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshotId: string,
-  recordProof: Prove,
+  recordProof: RecordProof,
 ): Promise<void> {
   const { store } = deps;
-  const taken = await store.taken(dc, snapshotId);
-  const previous = taken && (await store.endedBefore(dc, taken.seenMs));
+  const taken = await store.findTakenSnapshot(dc, snapshotId);
+  const previous = taken && (await store.findLatestSnapshotEndedBy(dc, taken.seenMs));
   if (taken === undefined || previous === undefined) return;
   const readCountsOrEmpty = async ({ id }: TakenSnapshot) => (await deps.readRecordCounts(id)) ?? {};
   const newCounts = await readCountsOrEmpty(taken);
@@ -33,7 +33,7 @@ export async function judgeHistory(
   // Checking for depletion reads the counts of a month, which an ordinary snapshot doesn't need.
   if (!direct?.wentBack && !isRefilled(await readCountsOrEmpty(previous), newCounts)) return;
 
-  const isDepleted = (await findComplete(deps, dc, taken)) !== null;
+  const isDepleted = (await findLastCompleteSnapshotId(deps, dc, taken)) !== null;
   const later = { ...taken, isDepleted, hasData: !isDepleted && newCounts.keys !== 0 };
 
   /** @param newer the snapshots of the accidents after this snapshot, newest first */
@@ -41,19 +41,19 @@ export async function judgeHistory(
     const comparison = snapshot === previous ? direct : await compareSnapshots(deps, snapshot, later);
     const sighting = { ...later, highestFork: comparison?.highestFork, newerIds: newer.map(({ id }) => id) };
     const { keys } = await readCountsOrEmpty(snapshot);
-    const beforeId = await findBeforeAccident(deps, dc, snapshot, later);
+    const beforeId = await findSnapshotIdBeforeAccident(deps, dc, snapshot, later);
     if (beforeId === null) {
       const isRepaired =
         comparison !== null && newer.length > 0 && !isDepleted && isFull(newCounts.keys ?? 0, keys ?? 0);
       if (comparison?.wentBack) await recordProof(dc, snapshot, sighting);
-      else if (isRepaired) await store.withdraw(dc, snapshot.id);
+      else if (isRepaired) await store.withdrawOffers(dc, snapshot.id);
       return;
     }
     // The leader's raft index can have led to an offer before any snapshot showed the repair.
     await store.markAccident(dc, snapshot.id);
     // The index of empty servers says nothing about the data that they got afterwards.
     if (keys === 0) await store.forgetFork(dc, beforeId);
-    const before = await store.taken(dc, beforeId);
+    const before = await store.findTakenSnapshot(dc, beforeId);
     const next = newer.at(-1);
     const until = (next ?? later).takenAt;
     const isOffered =
@@ -65,7 +65,7 @@ export async function judgeHistory(
     // The complete snapshot is found by the wall clock, which may have been set back.
     if (before && !newer.some(({ id }) => id === beforeId)) await judgeSnapshot(before, [...newer, snapshot]);
     // This comes last, so that an open alert always has an offer.
-    if (!isOffered) await store.withdraw(dc, snapshot.id);
+    if (!isOffered) await store.withdrawOffers(dc, snapshot.id);
   }
   await judgeSnapshot(previous, []);
 }

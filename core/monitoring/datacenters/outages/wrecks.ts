@@ -6,7 +6,7 @@ import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OutageStore } from "./store.ts";
 
-export type WreckDeps = {
+export type DepletedSnapshotDeps = {
   store: OutageStore;
   findToRestore: FindToRestore;
   /** null: the snapshot can't be read. */
@@ -22,8 +22,8 @@ export const isRefilled = (earlier: LastingRecordCounts, later: LastingRecordCou
   ["keys", "acl", "config"].some((name) => isLargeFall(later[name] ?? 0, earlier[name] ?? 0));
 
 /** @returns the ID of the last complete snapshot before a depleted one. null: this snapshot isn't depleted. */
-export async function findComplete(
-  { store, findToRestore, readRecordCounts }: WreckDeps,
+export async function findLastCompleteSnapshotId(
+  { store, findToRestore, readRecordCounts }: DepletedSnapshotDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
 ): Promise<string | null> {
@@ -34,7 +34,7 @@ export async function findComplete(
   for (let count = 0; candidate !== undefined && count < keylessMax; count += 1) {
     if ((await readRecordCounts(candidate.id))?.keys !== 0)
       return candidate === snapshot ? null : candidate.id;
-    candidate = await store.endedBefore(dc, candidate.seenMs - 1);
+    candidate = await store.findLatestSnapshotEndedBy(dc, candidate.seenMs - 1);
   }
   return null;
 }

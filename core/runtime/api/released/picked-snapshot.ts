@@ -7,7 +7,7 @@ import { pluralize } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
 import {
   type createDatacenterOperations,
-  say,
+  buildPhrase,
   stripFolderPrefix,
   toNamePhrase,
 } from "#core/monitoring/datacenters/index.ts";
@@ -22,7 +22,7 @@ export const createReleasedPickOperations = (
   "datacenters.pick": withAnswer(today, {
     output: today.output.extend({ reverted: z.array(pickGroup) }),
     async run(_, input) {
-      const { changed, existing, ...picked } = await datacenters.pick(input);
+      const { changed, existing, ...picked } = await datacenters.readPickedSnapshot(input);
       const groups = changed
         ? [...changed.keyPaths.map(toChangedKeyGroup), ...toChangedEntryGroups(changed.configEntries)]
         : [];
@@ -53,7 +53,7 @@ function toChangedEntryGroups(identities: readonly string[]): PickGroup[] {
   const batches = groupBy(restorable.entries(), ([at]) => Math.floor(at / selectionsMax));
   return [...batches].map(([batch, entries]) => ({
     id: `changed:${kind}:${batch}`,
-    title: say("Config entries"),
+    title: buildPhrase("Config entries"),
     count: entries.length,
     countText: formatLossCounts([{ kind, count: entries.length }]),
     note: "",

@@ -6,7 +6,7 @@ import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/da
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatAndList, formatShortList } from "#core/kernel/words.ts";
 import { type AlertView, alertList } from "#core/monitoring/alerts/contract.ts";
-import { joinSentences, withoutStop } from "#core/monitoring/datacenters/index.ts";
+import { joinSentences, stripFullStop } from "#core/monitoring/datacenters/index.ts";
 import type { Services } from "../../services.ts";
 
 const namesMax = 3;
@@ -36,7 +36,7 @@ export const createSchedulesAnswerOperations = ({ alerts, clock, schedules }: De
     target: () => ({ kind: "cluster", id: null, label: "clusters" }),
     async run({ caller, reach }) {
       const viewer = caller.kind === "system" ? null : caller;
-      return buildSchedulesAnswer(await schedules.list(reach), await alerts.open(viewer), clock.nowMs());
+      return buildSchedulesAnswer(await schedules.list(reach), await alerts.listOpen(viewer), clock.nowMs());
     },
   }),
 });
@@ -65,7 +65,7 @@ export function buildSchedulesAnswer(
         ? `The last run of ${labelDatacenter(first)} failed`
         : `The last runs of ${failed.length} datacenters failed`;
     const at = formatUtcShort(first.lastRun?.dueAt, now);
-    const detail = [`${why === "" ? "It failed" : withoutStop(why)} at ${at}.`, onTime, next];
+    const detail = [`${why === "" ? "It failed" : stripFullStop(why)} at ${at}.`, onTime, next];
     return { ...nothing, tone: "bad", title, detail: joinDetail(detail), alarm: findOpenAlert(first) };
   }
   const [worst] = open.filter(({ severity, clusterId }) => severity === "critical" || clusterId !== null);
@@ -74,7 +74,7 @@ export function buildSchedulesAnswer(
     return {
       ...nothing,
       tone,
-      title: withoutStop(worst.title),
+      title: stripFullStop(worst.title),
       detail: joinDetail([worst.detail, next]),
       alarm: worst,
     };

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type SnapshotSummary, snapshotRow, snapshotSummary } from "#core/backup/snapshots/contract.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { findLastGood } from "#core/monitoring/datacenters/index.ts";
+import { findLastGoodSnapshot } from "#core/monitoring/datacenters/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { canReadForeignMessages } from "#core/platform/access/contract.ts";
 import type { Services } from "../../services.ts";
@@ -13,7 +13,7 @@ async function readSummary(deps: Deps, reach: Reach): Promise<SnapshotSummary> {
   for (const row of summary.datacenters) {
     const { clusterId, datacenter, lastGood } = row;
     if (clusterId === null || lastGood === null) continue;
-    const { id } = await findLastGood(deps, { clusterId, datacenter }, lastGood);
+    const { id } = await findLastGoodSnapshot(deps, { clusterId, datacenter }, lastGood);
     if (id !== lastGood.id) row.lastGood = snapshotRow.parse(await deps.snapshots.get(id));
   }
   return summary;

@@ -15,7 +15,7 @@ import { weekdays } from "#app/_ui/text/times.ts";
 import { renderSnapshotLeader, renderSnapshotStaleness } from "#app/(console)/snapshots/index.ts";
 import type { DatacenterCard, FleetRow, Week } from "#core/monitoring/datacenters/contract.ts";
 import { daysPerWeek } from "#core/monitoring/datacenters/names.ts";
-import { factLabels } from "#core/monitoring/protection/names.ts";
+import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { AlertLine } from "../fleet/alert-line.tsx";
 import { isInStatus, type Line } from "../fleet/alert-lines.ts";
 import { PhraseText } from "../phrase-text.tsx";
@@ -129,7 +129,7 @@ function Safeguards({ facts }: Pick<FleetRow, "facts">) {
 }
 
 function renderSafeguardText({ name, state, title, short, at }: FleetRow["facts"][number]): ReactNode {
-  if (state === "not_needed") return `${factLabels[name]} not needed`;
+  if (state === "not_needed") return `${safeguardLabels[name]} not needed`;
   if (state === "ok" && name === "schedule") return `Schedule: ${short.toLowerCase()}`;
   if (state === "ok" && name === "drill")
     return (

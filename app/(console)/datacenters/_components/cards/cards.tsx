@@ -10,7 +10,7 @@ import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { cardsQuery } from "../../queries.ts";
 import { Approvals } from "../approvals.tsx";
 import { AlertGroups } from "../fleet/alert-groups.tsx";
@@ -22,7 +22,7 @@ import { Card } from "./card.tsx";
 import css from "./cards.module.css";
 
 /** The overview of a few datacenters: the shared alerts, their cards with the worst first, and the latest snapshots. */
-export function Cards({ list, demo }: { list: VerdictList; demo: string | null }) {
+export function Cards({ list, demo }: { list: FleetOverviewData; demo: string | null }) {
   const [{ key, since }] = useUrlState(datacenterParams);
   const cards = useQuery(cardsQuery(useTimes().timeZone));
   const error = pickPanelError(cards);

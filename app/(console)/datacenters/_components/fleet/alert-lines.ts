@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { AlertGroup, FleetRow, VerdictKind } from "#core/monitoring/datacenters/contract.ts";
+import type { AlertGroup, FleetRow, DatacenterStatusKind } from "#core/monitoring/datacenters/contract.ts";
 
 /** What the overview says about one cause. `alerts` are those that its button silences. */
 export type Line = AlertView & { alerts: readonly AlertView[] };
@@ -43,7 +43,7 @@ export function lacksLine({ kind, isInTrouble }: FleetRow["verdict"], lines: rea
   return isLoss(kind) ? !lines.some(({ condition }) => isLoss(condition)) : isInTrouble && lines.length === 0;
 }
 
-const conditionOfKind: Partial<Record<VerdictKind, Line["condition"]>> = {
+const conditionOfKind: Partial<Record<DatacenterStatusKind, Line["condition"]>> = {
   unreachable: "unreachable",
   no_leader: "no-leader",
   none: "no-snapshot",
@@ -52,7 +52,7 @@ const conditionOfKind: Partial<Record<VerdictKind, Line["condition"]>> = {
 
 /** Whether a card's status already says this. The status `warning` names the worst alert, and counts the others. */
 export function isInStatus(
-  kind: VerdictKind,
+  kind: DatacenterStatusKind,
   { condition, severity }: Pick<Line, "condition" | "severity">,
 ): boolean {
   if (kind === "warning") return severity !== "notice";

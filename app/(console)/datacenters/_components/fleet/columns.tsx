@@ -8,8 +8,8 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, useTicking } from "#app/_ui/text/time.tsx";
 import { formatElapsedTime } from "#core/kernel/time-words.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
-import { tones } from "#core/monitoring/datacenters/names.ts";
-import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
+import { statusTones } from "#core/monitoring/datacenters/names.ts";
+import { type SafeguardName, safeguardLabels, safeguardNames } from "#core/monitoring/protection/names.ts";
 import { stateOfTone } from "../../_lib/tones.ts";
 import { isLoss } from "./alert-lines.ts";
 import { findSafeguard } from "./filters.ts";
@@ -23,7 +23,7 @@ const safeguardOrder: Record<Fact["state"], number> = { gap: 0, not_needed: 1, o
 /** @param afterHead renders the number of datacenters that lack a safeguard, in its heading */
 export const buildFleetColumns = (
   url: Partial<DatacenterUrl>,
-  afterHead: (name: FactName) => ReactNode,
+  afterHead: (name: SafeguardName) => ReactNode,
 ): Column<FleetRow>[] => [
   {
     head: "Datacenter",
@@ -40,7 +40,7 @@ export const buildFleetColumns = (
     phone: "side",
     sortFirst: "descending",
     // Within a tone, the rows keep the server's order.
-    sortBy: ({ verdict }) => tones.indexOf(verdict.tone),
+    sortBy: ({ verdict }) => statusTones.indexOf(verdict.tone),
     cell: ({ verdict: { kind, tone, label, headline } }) => (
       <span className={css.state} data-tone={tone} title={headline}>
         <StateIcon state={stateOfTone[tone]} />
@@ -59,11 +59,11 @@ export const buildFleetColumns = (
     sortBy: ({ lastGoodAt }) => (lastGoodAt === null ? 0 : -Date.parse(lastGoodAt)),
     cell: ({ lastGoodAt }) => (lastGoodAt === null ? "None" : <Age at={lastGoodAt} />),
   },
-  ...factNames.map(
+  ...safeguardNames.map(
     (name): Column<FleetRow> => ({
       id: name,
       // A real restore counts as a test, too.
-      head: name === "drill" ? "Restore tested" : factLabels[name],
+      head: name === "drill" ? "Restore tested" : safeguardLabels[name],
       afterHead: afterHead(name),
       className: css.factCell,
       sortBy: (row) => {

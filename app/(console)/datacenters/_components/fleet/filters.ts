@@ -1,7 +1,7 @@
 import { datacenterParams } from "#app/_client/datacenter-url.ts";
 import { createEnumParam, textParam } from "#app/_client/url-params.ts";
-import type { FleetRow, Tone } from "#core/monitoring/datacenters/contract.ts";
-import { type FactName, factNames } from "#core/monitoring/protection/names.ts";
+import type { FleetRow, DatacenterTone } from "#core/monitoring/datacenters/contract.ts";
+import { type SafeguardName, safeguardNames } from "#core/monitoring/protection/names.ts";
 
 /** The tones of statuses, worst first, with their names in the address and on the page. */
 export const standings = [
@@ -9,19 +9,21 @@ export const standings = [
   { name: "warnings", tone: "warning", label: "With warnings" },
   { name: "unchecked", tone: "neutral", label: "Not checked" },
   { name: "protected", tone: "good", label: "Protected" },
-] as const satisfies readonly { name: string; tone: Tone; label: string }[];
+] as const satisfies readonly { name: string; tone: DatacenterTone; label: string }[];
 export type Standing = (typeof standings)[number]["name"];
 
 /** `key` and `since` come from a link to a key's history that names no datacenter. The user chooses one here. */
 export const fleetParams = {
   state: createEnumParam(standings.map(({ name }) => name)),
   cluster: textParam,
-  gap: createEnumParam(factNames),
+  gap: createEnumParam(safeguardNames),
   key: datacenterParams.key,
   since: datacenterParams.since,
 };
 
-export const findSafeguard = (row: FleetRow, name: FactName) => row.facts.find((fact) => fact.name === name);
-export const hasGap = (row: FleetRow, name: FactName): boolean => findSafeguard(row, name)?.state === "gap";
+export const findSafeguard = (row: FleetRow, name: SafeguardName) =>
+  row.facts.find((fact) => fact.name === name);
+export const hasGap = (row: FleetRow, name: SafeguardName): boolean =>
+  findSafeguard(row, name)?.state === "gap";
 export const hasStanding = (row: FleetRow, standing: Standing): boolean =>
   standings.some(({ name, tone }) => name === standing && tone === row.verdict.tone);

@@ -10,7 +10,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
-import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
+import { type SafeguardName, safeguardLabels, safeguardNames } from "#core/monitoring/protection/names.ts";
 import { AlertLine, VerdictLine } from "./alert-line.tsx";
 import { groupLinesByDatacenter, lacksLine } from "./alert-lines.ts";
 import { buildFleetColumns } from "./columns.tsx";
@@ -44,13 +44,13 @@ export function FleetTable({
     [inCluster, state, gap],
   );
   // As a text, so that new data with the same counts keeps the columns, and only changed rows render again.
-  const gapCounts = factNames.map((name) => inCluster.filter((row) => hasGap(row, name)).length).join();
+  const gapCounts = safeguardNames.map((name) => inCluster.filter((row) => hasGap(row, name)).length).join();
   const columns = useMemo(
     () =>
       buildFleetColumns({ key, since }, (name) => (
         <GapCount
           name={name}
-          count={Number(gapCounts.split(",")[factNames.indexOf(name)])}
+          count={Number(gapCounts.split(",")[safeguardNames.indexOf(name)])}
           isOn={gap === name}
           onClick={() => change({ gap: gap === name ? null : name, state: null }, "push")}
         />
@@ -87,7 +87,7 @@ export function FleetTable({
       )}
       {gap !== null && (
         <ToggleChip
-          label={`Needs attention: ${factLabels[gap]}`}
+          label={`Needs attention: ${safeguardLabels[gap]}`}
           on
           onChange={() => change({ gap: null }, "push")}
         />
@@ -137,11 +137,11 @@ function Standings({ rows, value, onChange }: StandingsProps) {
   );
 }
 
-type GapProps = { name: FactName; count: number; isOn: boolean; onClick: () => void };
+type GapProps = { name: SafeguardName; count: number; isOn: boolean; onClick: () => void };
 
 function GapCount({ name, count, isOn, onClick }: GapProps) {
   if (count === 0) return null;
-  const label = `${formatNumber(count)} ${count === 1 ? "needs" : "need"} attention: ${factLabels[name]}`;
+  const label = `${formatNumber(count)} ${count === 1 ? "needs" : "need"} attention: ${safeguardLabels[name]}`;
   return (
     <button
       type="button"

@@ -2,7 +2,7 @@
 
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";
 import { LateTryIt } from "../late-try-it.tsx";
 import { VerdictHead } from "../verdict-head.tsx";
@@ -11,7 +11,7 @@ import { isShared } from "./alert-lines.ts";
 import { FleetTable } from "./fleet-table.tsx";
 import { SilencedLink } from "./silenced-link.tsx";
 
-type Props = { list: VerdictList; demo: string | null };
+type Props = { list: FleetOverviewData; demo: string | null };
 
 /** One status for several datacenters, the shared alerts, and a table with everything else. */
 export function Fleet({ list, demo }: Props) {

@@ -11,7 +11,7 @@ import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtc } from "#app/_ui/text/server-times.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { LiveKey, KeyVersions as Versions } from "#core/monitoring/datacenters/contract.ts";
+import type { LiveKeyComparison, KeyVersionList as Versions } from "#core/monitoring/datacenters/contract.ts";
 import { liveKeyQuery } from "../../queries.ts";
 import { VersionList } from "./version-list.tsx";
 import { toVersionRows } from "./version-rows.ts";
@@ -96,7 +96,11 @@ type Options = {
 };
 
 /** What Consul has now, or null until that is known. After an error, the previous answer no longer counts. */
-function useLiveKey(dc: Datacenter, name: string, { isEnabled, existsNow }: Options): LiveKey | null {
+function useLiveKey(
+  dc: Datacenter,
+  name: string,
+  { isEnabled, existsNow }: Options,
+): LiveKeyComparison | null {
   const { data, error } = useQuery({ ...liveKeyQuery(dc, name), enabled: isEnabled, gcTime: 0 });
   if (error !== null) return { state: "unknown", versionId: null, text: getErrorMessage(error) };
   return data ?? (existsNow === false ? { state: "missing", versionId: null, text: "" } : null);

@@ -14,7 +14,7 @@ import { markUtc } from "#app/_ui/text/server-times.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.ts";
+import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
 import { usePlan } from "../../_lib/use-plan.ts";
 import type { VersionRow } from "./version-rows.ts";
 import { VersionValue } from "./version-value.tsx";
@@ -24,11 +24,11 @@ type Props = {
   dc: Datacenter;
   keyId: string;
   row: VersionRow;
-  live: LiveKey | null;
+  live: LiveKeyComparison | null;
   onSelect: (id: string | null) => void;
 };
 
-const liveTitles: Record<LiveKey["state"] | "checking", string> = {
+const liveTitles: Record<LiveKeyComparison["state"] | "checking", string> = {
   checking: "Checking the key in Consul…",
   unchanged: "The key is unchanged",
   changed: "The key has changed",

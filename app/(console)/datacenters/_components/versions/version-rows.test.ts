@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.ts";
+import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
 import { toVersionRows } from "./version-rows.ts";
 
 const versions = (["removed", "added", "removed", "changed", "added"] as const).map(
@@ -14,7 +14,7 @@ const versions = (["removed", "added", "removed", "changed", "added"] as const).
   }),
 );
 
-const toLive = (state: LiveKey["state"], versionId: string | null = null): LiveKey => ({
+const toLive = (state: LiveKeyComparison["state"], versionId: string | null = null): LiveKeyComparison => ({
   state,
   versionId,
   text: "",

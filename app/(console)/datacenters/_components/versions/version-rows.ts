@@ -1,4 +1,4 @@
-import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.ts";
+import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
 
 export type VersionRow = {
   id: string;
@@ -12,7 +12,7 @@ export type VersionRow = {
   earlierId: string | null;
 };
 
-const liveLooks: Record<LiveKey["state"] | "checking", Pick<VersionRow, "label" | "tone">> = {
+const liveLooks: Record<LiveKeyComparison["state"] | "checking", Pick<VersionRow, "label" | "tone">> = {
   checking: { label: "Checking…", tone: "plain" },
   unchanged: { label: "Unchanged", tone: "plain" },
   changed: { label: "Changed", tone: "changed" },
@@ -22,7 +22,7 @@ const liveLooks: Record<LiveKey["state"] | "checking", Pick<VersionRow, "label" 
 };
 
 /** The rows of a key's history: now, and then its versions, newest first. @param live null until it is known. */
-export function toVersionRows(versions: readonly KeyVersion[], live: LiveKey | null): VersionRow[] {
+export function toVersionRows(versions: readonly KeyVersion[], live: LiveKeyComparison | null): VersionRow[] {
   const findVersionIdWithValue = (from: number): string | null =>
     versions.slice(from).find(({ change }) => change !== "removed")?.id ?? null;
   const rows = versions.map((version, index): VersionRow => {
