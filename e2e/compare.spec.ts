@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import type { Comparison, DifferencesPage } from "#core/inspect/comparisons/contract.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { chooseAction, ended, moreAction, send, stored, take } from "./support/acts.ts";
@@ -212,7 +212,7 @@ test("a preflight's comparison looks like any comparison with now, and is repeat
 }) => {
   const input = { snapshotId: a, clusterId: "c-environment", datacenter: "dc1" };
   const { id } = await send<{ id: string }>(page, "post", "/restores/preflights", input);
-  const { impact } = await ended<Preflight>(page, `/restores/preflights/${id}`);
+  const { impact } = await ended<PreflightView>(page, `/restores/preflights/${id}`);
   await page.goto(`/comparisons?a=${a}&b=live&id=${impact?.comparisonId}`);
   await search(page).fill(`${root}/config/gone`);
   await expect(options(page)).toHaveCount(1);

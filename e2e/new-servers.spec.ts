@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import {
@@ -98,7 +98,7 @@ test("repairs that a restore has left open are two actions on its page", async (
   const token = await createToken(restored(), "newer", 'acl = "write" node_prefix "" { policy = "read" }');
   await send(page, "put", `/clusters/${clusterId}`, { name: "prod", addresses: addressesOf(rebuilt), token });
   const target = { snapshotId, clusterId, datacenter: "dc1" };
-  const { id: preflightId } = await send<Preflight>(page, "post", "/restores/preflights", target);
+  const { id: preflightId } = await send<PreflightView>(page, "post", "/restores/preflights", target);
   await ended(page, `/restores/preflights/${preflightId}`);
   const input = {
     ...target,

@@ -3,7 +3,7 @@ import path from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "@playwright/test";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { untilComplete } from "./support/accessible.ts";
@@ -261,7 +261,7 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   });
   await ended(page, `/comparisons/${comparison.id}`);
   const preflight = await send<{ id: string }>(page, "post", "/restores/preflights", into);
-  const { lines } = await ended<Preflight>(page, `/restores/preflights/${preflight.id}`);
+  const { lines } = await ended<PreflightView>(page, `/restores/preflights/${preflight.id}`);
   const restore = await send<{ id: string }>(page, "post", "/restores", {
     ...into,
     preflightId: preflight.id,

@@ -7,10 +7,10 @@ import { storedObjectives } from "#core/backup/schedules/objectives-in-force.ts"
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
 import { storedLesson, storedRestored } from "#core/inspect/changes/losses/ages-store.ts";
 import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
-import { storedCheck } from "#core/inspect/changes/losses/search-store.ts";
+import { storedDeletionCheck } from "#core/inspect/changes/losses/search-store.ts";
 import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
-import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
-import { parseKinds, toPaths } from "#core/inspect/changes/rows.ts";
+import { storedFormerLossReport } from "#core/inspect/changes/losses/upgrade.ts";
+import { parseKindChanges, parsePathChanges } from "#core/inspect/changes/rows.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
 import { parseStoredMessage } from "#core/monitoring/alerts/ended.ts";
 import { parseChosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
@@ -25,7 +25,7 @@ import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-words.
 import { summarizeRemovedRecords } from "#core/restore/full/run/removed.ts";
 import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
 import { storedResult } from "#core/restore/partial/plan-files/results.ts";
-import { parseFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
+import { parseStoredPlanFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const filesIn = (folder: string, ending: string): string[] =>
@@ -89,9 +89,9 @@ it.each<[string, (text: string) => unknown]>([
   ["Cluster.addressesJson", parseTexts],
   ["Cluster.watchedJson", parseTexts],
   ["User.grantsJson", parseGrants],
-  ["SnapshotChange.kindsJson", parseKinds],
-  ["SnapshotChange.mostlyInJson", toPaths],
-  ["SnapshotChange.removedFromJson", toPaths],
+  ["SnapshotChange.kindsJson", parseKindChanges],
+  ["SnapshotChange.mostlyInJson", parsePathChanges],
+  ["SnapshotChange.removedFromJson", parsePathChanges],
   ["SnapshotChange.countsJson", storedCounts.read],
   [
     "SnapshotAges.agesJson",
@@ -114,12 +114,12 @@ it.each<[string, (text: string) => unknown]>([
   ["Loss.fallsJson", storedLostCounts.read],
   ["Loss.countsJson", storedCounts.read],
   ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
-  ["LossReport.checkJson", storedCheck.read],
+  ["LossReport.checkJson", storedDeletionCheck.read],
   ["Outage.proofJson", (text) => wentBackProof.parse(JSON.parse(text))],
   ["RestorePreflight.linesJson", (linesJson) => parsePreflightChecks({ linesJson })],
   ["Restore.acceptedJson", (acceptedJson) => parseAcceptedWarningNames({ acceptedJson })],
   ["Recovery.selectionJson", (selectionJson) => parseSelections({ selectionJson })],
-  ["Recovery.countsJson", (countsJson) => JSON.parse(toFactsJson(parseFacts({ countsJson })))],
+  ["Recovery.countsJson", (countsJson) => JSON.parse(toFactsJson(parseStoredPlanFacts({ countsJson })))],
   ["*.items", parsePlanItem],
   ["*.results", storedResult.read],
 ])("%s of every release is read with all its fields", (source, read) => {
@@ -140,5 +140,5 @@ it("the restores of 1.2.0 keep the numbers of removed and reverted records", () 
 
 it("the losses of 1.0.0 can be read for their upgrade", () => {
   const reports = released("LossReport.foundJson").filter((text) => text !== "null");
-  expect(reports.flatMap((text) => storedReport.read(text).pieces)).not.toEqual([]);
+  expect(reports.flatMap((text) => storedFormerLossReport.read(text).pieces)).not.toEqual([]);
 });

@@ -1,11 +1,11 @@
-import type { Selection } from "#core/restore/partial/contract.ts";
+import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 
 /** The same selections without some tokens. Their policies and roles then only come back if they are selected. */
 export const withoutTokens = (
-  selections: readonly Selection[],
+  selections: readonly PartialRestoreSelection[],
   accessorIds: readonly string[],
-): Selection[] =>
-  selections.flatMap((selection): Selection[] => {
+): PartialRestoreSelection[] =>
+  selections.flatMap((selection): PartialRestoreSelection[] => {
     if (accessorIds.length === 0 || !("kind" in selection) || selection.kind !== "acl-token")
       return [selection];
     if ("identity" in selection) return accessorIds.includes(selection.identity) ? [] : [selection];

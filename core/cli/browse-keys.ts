@@ -6,7 +6,11 @@ import type {
 } from "#core/engine/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
-import { formatNamespace, isElsewhere, isOneOfSeveral } from "#core/inspect/contents/names.ts";
+import {
+  formatNamespace,
+  isOutsideDefaultNamespace,
+  isNamespacedKeyId,
+} from "#core/inspect/contents/names.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openContents } from "./contents.ts";
@@ -92,7 +96,7 @@ export async function listMatches(
 
 /** The partition and namespace of a key in Enterprise, unless they are the default. */
 function formatNamespaceSuffix(entry: IndexedKvEntry | undefined): string {
-  if (entry === undefined || !(isElsewhere(entry) || isOneOfSeveral(entry.keyId))) return "";
+  if (entry === undefined || !(isOutsideDefaultNamespace(entry) || isNamespacedKeyId(entry.keyId))) return "";
   return `  (${escapeForTerminal(formatNamespace(entry))})`;
 }
 

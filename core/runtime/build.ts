@@ -177,7 +177,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     followOutages: services.outages.runRound,
     sweep: scheduler.sweep,
     watch: scheduler.watch,
-    summarize: services.summarizer.work,
+    summarize: services.summarizer.compareAllNow,
     checkRemovals: scheduler.checkRemovals,
     checkLive: scheduler.checkLive,
     copy: scheduler.copy,

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { restorableKinds, type Selection } from "#core/restore/partial/contract.ts";
+import { restorableKinds, type PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -90,7 +90,7 @@ it("restores each kind of record alone, and undoes it", async () => {
   const file = fileURLToPath(new URL("../../testing/consul-snapshots/1.8.7/full.snap", import.meta.url));
   const id = await uploadArchive(snapkeep, readFileSync(file), { clusterId, datacenter: "dc1" });
   await snapkeep.waitForSnapshot(id);
-  const selections: Selection[] = [{ prefix: "" }];
+  const selections: PartialRestoreSelection[] = [{ prefix: "" }];
   for (const kind of restorableKinds) {
     const { rows } = await snapkeep.execute("contents.records", { id, kind, limit: 500 });
     selections.push(...rows.map(({ identity }) => ({ kind, identity })));

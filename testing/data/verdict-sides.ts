@@ -1,7 +1,7 @@
 // Small archives for tests of the verdict.
 import { Readable } from "node:stream";
 import { toKindAndIdentityKey } from "#core/engine/archive/identity/index.ts";
-import type { Side } from "#core/restore/verdict/index.ts";
+import type { RestoreComparisonSide } from "#core/restore/verdict/index.ts";
 import { kvsEntry, type TestRecord, writeArchive } from "./archive-writer.ts";
 
 export const key = (name: string, value: string, index: number): TestRecord => ({
@@ -18,10 +18,13 @@ export const aclToken: TestRecord = {
 };
 
 /** @param tokenExpiresMs when `aclToken` expires. */
-export function sideOf(records: readonly TestRecord[], tokenExpiresMs = Number.POSITIVE_INFINITY): Side {
+export function sideOf(
+  records: readonly TestRecord[],
+  tokenExpiresMs = Number.POSITIVE_INFINITY,
+): RestoreComparisonSide {
   return {
     open: async () => Readable.from([writeArchive({ records })]),
-    endsByItself: async (beforeMs) =>
+    listExpiringRecords: async (beforeMs) =>
       tokenExpiresMs < beforeMs ? [toKindAndIdentityKey("acl-token", "accessor")] : [],
   };
 }

@@ -1,7 +1,7 @@
 // The user reads every warning, and knows the right values. No restore may make a record older without a warning.
 import { withoutTokens } from "#app/_client/without-tokens.ts";
-import { type Impact, preflightNames } from "#core/restore/full/contract.ts";
-import type { Selection } from "#core/restore/partial/contract.ts";
+import { type RestoreImpact, preflightNames } from "#core/restore/full/contract.ts";
+import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { waitFor } from "../wait-for.ts";
 import { accessorOf, nameIn, type Records, tokens, typeOf } from "./records.ts";
 import { dc1, type Scene } from "./scene.ts";
@@ -77,8 +77,12 @@ export async function openDifferences(scene: Scene, snapshotId: string, view?: "
 }
 
 /** If the plan warns of tokens that were revoked, the user leaves them out. If it advises a comparison, she makes one. */
-export async function restoreLoss(scene: Scene, snapshotId: string, selections: Selection[]): Promise<void> {
-  const plan = (chosen: Selection[]) =>
+export async function restoreLoss(
+  scene: Scene,
+  snapshotId: string,
+  selections: PartialRestoreSelection[],
+): Promise<void> {
+  const plan = (chosen: PartialRestoreSelection[]) =>
     scene.snapkeep.execute("recoveries.plan", { ...dc1, snapshotId, selections: chosen });
   const first = await readPlan(scene, (await plan(selections)).id);
   const revokedIds = tokens
@@ -99,7 +103,7 @@ export async function restoreLoss(scene: Scene, snapshotId: string, selections: 
 }
 
 /** The preview only counts the config entries that revert, and links to the comparison with their names. */
-async function readRevertedEntries({ snapkeep }: Scene, impact: Impact | null): Promise<string[]> {
+async function readRevertedEntries({ snapkeep }: Scene, impact: RestoreImpact | null): Promise<string[]> {
   if (!impact?.groups.some(({ group, reverts }) => group === "config" && reverts > 0)) return [];
   const id = impact.comparisonId;
   await untilEnded(() => snapkeep.execute("comparisons.get", { id }));

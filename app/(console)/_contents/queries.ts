@@ -6,7 +6,7 @@ import type {
   ContentsSummary,
   KeyValue,
   RecordsInput,
-  RecordsPage,
+  ContentsRecordsPage,
   SearchInput,
   SearchPage,
 } from "#core/inspect/contents/contract.ts";
@@ -30,7 +30,10 @@ export const keySearchQuery = ({ id, ...input }: SearchInput) => ({
 });
 
 export const recordsQuery = ({ id, ...input }: RecordsInput) => ({
-  ...apiPagesQuery<RecordsPage>("contents", apiPath`/snapshots/${id}/records`, { ...input, masked: true }),
+  ...apiPagesQuery<ContentsRecordsPage>("contents", apiPath`/snapshots/${id}/records`, {
+    ...input,
+    masked: true,
+  }),
   ...neverRefetch,
 });
 

@@ -1,12 +1,12 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import type { Comparison, RecordDifference, ValueDifference } from "#core/inspect/comparisons/contract.ts";
+import type { Comparison, ComparedRecord, ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type {
   DifferenceFocus,
   DifferenceList,
   FolderRows,
-  Outline,
+  DifferenceOutline,
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
 
@@ -29,7 +29,7 @@ export const comparisonQuery = (id: string) => ({
 });
 
 export const outlineQuery = ({ id, ...input }: OutlineInput) => ({
-  ...apiQuery<Outline>("comparisons", apiPath`/comparisons/${id}/outline`, { input, every: false }),
+  ...apiQuery<DifferenceOutline>("comparisons", apiPath`/comparisons/${id}/outline`, { input, every: false }),
   ...neverRefetch,
 });
 
@@ -55,7 +55,7 @@ export const valueDifferenceQuery = (id: string, keyId: string) => ({
 });
 
 export const recordDifferenceQuery = (id: string, kind: string, identity: string, identityNow?: string) => ({
-  ...apiQuery<RecordDifference>("comparisons", apiPath`/comparisons/${id}/record`, {
+  ...apiQuery<ComparedRecord>("comparisons", apiPath`/comparisons/${id}/record`, {
     input: { kind, identity, identityNow, masked: true },
     every: false,
   }),

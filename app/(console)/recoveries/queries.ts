@@ -2,7 +2,7 @@ import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api
 import { choosePollInterval } from "#app/_client/changes.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import type {
-  ItemValues,
+  PlanItemValues,
   LatestSnapshotCheck,
   PartialRestoreDetail,
   PartialRestoreItemsPage,
@@ -36,7 +36,7 @@ export const partialRestoreItemsQuery = (id: string, show: string) =>
 
 /** Dropped when its row closes, so that opening it again asks Consul again. */
 export const itemValuesQuery = (id: string, item: string) => ({
-  ...apiQuery<ItemValues>("recoveries", apiPath`/recoveries/${id}/value`, {
+  ...apiQuery<PlanItemValues>("recoveries", apiPath`/recoveries/${id}/value`, {
     input: { item, masked: true },
     every: false,
   }),

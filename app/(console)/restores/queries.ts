@@ -3,7 +3,7 @@ import { choosePollInterval } from "#app/_client/changes.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
 import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
-import type { AuthMethodsCheck, Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
+import type { AuthMethodsCheck, PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 
 const movingMs = 1_000;
 const waitingMs = 2_000;
@@ -23,7 +23,7 @@ function choosePollIntervalMs(row: RestoreDetail | undefined): number {
 
 /** The server reports every new result. Only the progress bar of a long comparison is polled. */
 export const preflightQuery = (id: string) =>
-  apiQuery<Preflight>("preflights", apiPath`/restores/preflights/${id}`, {
+  apiQuery<PreflightView>("preflights", apiPath`/restores/preflights/${id}`, {
     every: (preflight) => {
       if (preflight?.state !== "running") return choosePollInterval(quietMs);
       return preflight.progress === null ? choosePollInterval(movingMs) : movingMs;

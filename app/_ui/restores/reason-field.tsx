@@ -1,8 +1,8 @@
 import { Textarea } from "@mantine/core";
-import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
+import { restoreReasonCharsMax, restoreReasonCharsMin } from "#core/restore/full/names.ts";
 
 export const validateReason = (reason: string): string | null =>
-  reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
+  reason.trim().length < restoreReasonCharsMin ? "Enter a reason" : null;
 
 type Props = { value: string; onChange: (reason: string) => void };
 
@@ -13,7 +13,7 @@ export function ReasonField({ value, onChange }: Props) {
       description="Saved in the audit log."
       rows={2}
       resize="vertical"
-      maxLength={reasonCharsMax}
+      maxLength={restoreReasonCharsMax}
       value={value}
       onChange={(event) => onChange(event.currentTarget.value)}
     />

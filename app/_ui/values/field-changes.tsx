@@ -1,7 +1,7 @@
 "use client";
 import { IconArrowRight } from "@tabler/icons-react";
 import { Fragment, useMemo, useState } from "react";
-import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
+import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import classes from "./field-changes.module.css";
 import { toLeaves } from "./field-leaves.ts";
@@ -9,7 +9,7 @@ import { FieldValue, isShort } from "./field-value.tsx";
 import { showUnseen } from "./show-unseen.ts";
 
 type Props = {
-  fields: readonly FieldDifference[];
+  fields: readonly ComparedField[];
   /** The record was written again, so at least its index has changed. */
   isRewritten?: boolean;
 };
@@ -50,7 +50,7 @@ export function FieldChanges({ fields, isRewritten = false }: Props) {
   );
 }
 
-function Field({ field }: { field: FieldDifference }) {
+function Field({ field }: { field: ComparedField }) {
   const { before, after } = field;
   const short = (before === undefined || isShort(before)) && (after === undefined || isShort(after));
   return (

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
+import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import { toLeaves } from "./field-leaves.ts";
 
 it("splits a record into its values and skips empty ones", () => {
@@ -22,7 +22,7 @@ it("splits a record into its values and skips empty ones", () => {
 
 it("keeps secrets, bytes and changed fields whole", () => {
   const secret = { redacted: true, bytes: 36, fingerprint: "3f9a" };
-  const fields: FieldDifference[] = [
+  const fields: ComparedField[] = [
     { path: "SecretID", before: secret, churn: false },
     { path: "Hash", before: { base64: "AAE=" }, churn: false },
     { path: "Rules", before: { a: 1 }, after: { a: 2 }, churn: false },

@@ -1,6 +1,6 @@
-import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
+import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 
-type Value = NonNullable<FieldDifference["before"]> | null;
+type Value = NonNullable<ComparedField["before"]> | null;
 type Map = { [name: string]: Value };
 
 const depthMax = 6;
@@ -11,8 +11,8 @@ const indexNames = /(?:^|\.)(?:CreateIndex|ModifyIndex)$/;
  * Splits the fields of a record on only one side down to single values, because a whole service as one block of JSON is
  * unreadable. Leaves out empty, false and zero values, which Consul adds automatically, and indexes.
  */
-export function toLeaves(fields: readonly FieldDifference[]): FieldDifference[] {
-  const leaves: FieldDifference[] = [];
+export function toLeaves(fields: readonly ComparedField[]): ComparedField[] {
+  const leaves: ComparedField[] = [];
   for (const field of fields) {
     if (field.before !== undefined && field.after !== undefined) leaves.push(field);
     else if (field.after !== undefined) addLeaves(leaves, field, field.path, field.after, "after", 0);
@@ -22,8 +22,8 @@ export function toLeaves(fields: readonly FieldDifference[]): FieldDifference[] 
 }
 
 function addLeaves(
-  leaves: FieldDifference[],
-  field: FieldDifference,
+  leaves: ComparedField[],
+  field: ComparedField,
   path: string,
   value: Value,
   side: "before" | "after",

@@ -1,11 +1,11 @@
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
-import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
-import type { RedactedValue } from "#core/inspect/contents/contract.ts";
+import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
+import type { RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { formatBytes, formatDigest } from "../text/format.ts";
 import { showUnseenInLine } from "./show-unseen.ts";
 import { fromBase64 } from "./value-view-text.ts";
 
-type Value = NonNullable<FieldDifference["before"]> | null;
+type Value = NonNullable<ComparedField["before"]> | null;
 
 const shortChars = 36;
 const shownChars = 20_000;
@@ -60,7 +60,7 @@ function describeBinaryValue(base64: string): string {
   return formatDigest([...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join(""));
 }
 
-function isRedacted(value: Value): value is RedactedValue {
+function isRedacted(value: Value): value is RedactedValueView {
   return typeof value === "object" && value !== null && "redacted" in value && value.redacted === true;
 }
 

@@ -3,7 +3,7 @@ import { Button, TextInput } from "@mantine/core";
 import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { reasonCharsMax, reasonCharsMin } from "#core/inspect/contents/names.ts";
+import { revealReasonCharsMax, revealReasonCharsMin } from "#core/inspect/contents/names.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import { Tip } from "../popups/tip.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
@@ -28,7 +28,7 @@ type Props = {
 export function RevealForm({ title, what, scopes, pending, error, onReveal }: Props) {
   const verdict = useCanAll("secret.reveal", scopes);
   const [reason, setReason] = useState("");
-  const ready = reason.trim().length >= reasonCharsMin;
+  const ready = reason.trim().length >= revealReasonCharsMin;
   return (
     <form
       className={css.form}
@@ -49,7 +49,7 @@ export function RevealForm({ title, what, scopes, pending, error, onReveal }: Pr
             className="grow"
             aria-label="Reason"
             placeholder="Reason, e.g. incident number"
-            maxLength={reasonCharsMax}
+            maxLength={revealReasonCharsMax}
             autoComplete="off"
             disabled={!verdict.allowed}
             value={reason}

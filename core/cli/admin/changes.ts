@@ -1,4 +1,4 @@
-import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
+import type { DatacenterLosses, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
@@ -125,7 +125,7 @@ function toLossRows({ parts, firstSeenAt, snapshot }: Loss, label: string): stri
   });
 }
 
-function describeIncompleteCheck({ check }: LiveState, label: string): string[] {
+function describeIncompleteCheck({ check }: DatacenterLosses, label: string): string[] {
   return check.problem === null
     ? []
     : [

@@ -6,18 +6,18 @@ import { areDisjointServerIds, extractServerIds, type RaftServerIds } from "#cor
 import { AppError } from "#core/kernel/errors.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import {
-  type ExaminationResult,
-  type Examined,
-  examine,
-  type Side,
-  type Unexamined,
+  type RestoreVerification,
+  type RestoreVerificationInput,
+  verifyRestoredData,
+  type RestoreComparisonSide,
+  type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import { readFile, withScratchFile } from "./scratch-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
 export type CheckOptions = Omit<
-  Examined,
+  RestoreVerificationInput,
   "fresh" | "readPrimary" | "sent" | "before" | "settleMs" | "inProcess"
 > & {
   readonly target: RestoreTarget;
@@ -37,7 +37,7 @@ export const checkRestore = (options: CheckOptions) =>
 function examineWithScratchFile(
   file: string,
   options: CheckOptions,
-): Promise<ExaminationResult | Unexamined> {
+): Promise<RestoreVerification | FailedRestoreComparison> {
   const { target, open, safetyFile, serverIds, say, ...restoreDetails } = options;
   const newSnapshot = {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
@@ -53,7 +53,7 @@ function examineWithScratchFile(
   const before = safetyFile === null ? null : createComparisonSide(() => readFile(safetyFile));
   const { settleMs } = target.timeouts;
   const { signal } = new AbortController();
-  return examine(
+  return verifyRestoredData(
     {
       ...restoreDetails,
       fresh: newSnapshot,
@@ -67,11 +67,11 @@ function examineWithScratchFile(
   );
 }
 
-function createComparisonSide(read: () => AsyncIterable<Buffer>): Side {
+function createComparisonSide(read: () => AsyncIterable<Buffer>): RestoreComparisonSide {
   const open = async () => explainReadErrors(read());
   return {
     open,
-    async endsByItself(endsBeforeMs) {
+    async listExpiringRecords(endsBeforeMs) {
       const { signal } = new AbortController();
       const facts = await readRestoreFacts({ open, inThread: false, signal, sampleKeys: 1, endsBeforeMs });
       return [...facts.endsByItself, ...facts.issuedTokens];

@@ -3,14 +3,14 @@ import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import {
-  type Archived,
+  type ArchivedNodeFacts,
   buildNodeRepairPlan,
-  createArchived,
-  findReplaced,
-  type RepairPlan,
+  createArchivedFactsCollector,
+  findReplacedNodes,
+  type StaleNodeRepairPlan,
   type ReplacedNode,
-  repairNodes,
-  type Where,
+  repairStaleNodes,
+  type DatacenterAccess,
 } from "#core/restore/new-servers/index.ts";
 import { findWorstNodeProblem, unsyncedText } from "#core/restore/new-servers/names.ts";
 import type { NextStep } from "#core/restore/verdict/index.ts";
@@ -18,7 +18,7 @@ import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
 
 /** The nodes in the archive, and those that the target has replaced since. Read before the restore. */
-export type NodesBefore = { archived: Archived; replaced: ReplacedNode[] };
+export type NodesBefore = { archived: ArchivedNodeFacts; replaced: ReplacedNode[] };
 
 /** The nodes after the restore, also a part of the JSON. */
 export type NodesResult = {
@@ -30,19 +30,22 @@ export type NodesResult = {
   problem: string | null;
 };
 
-export async function readNodesBefore(archive: ArchiveFile, connection: Where): Promise<NodesBefore> {
-  const collector = createArchived();
+export async function readNodesBefore(
+  archive: ArchiveFile,
+  connection: DatacenterAccess,
+): Promise<NodesBefore> {
+  const collector = createArchivedFactsCollector();
   await verifySnapshotArchive(archive.open(), {
-    visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
+    visitor: { kv: collector.addLockedKey, other: (record) => collector.addRecord(record.kind, record) },
   });
-  const archived = collector.result();
-  const replacements = await findReplaced(connection, archived).catch(nullIfExpected);
+  const archived = collector.getFacts();
+  const replacements = await findReplacedNodes(connection, archived).catch(nullIfExpected);
   return { archived, replaced: replacements?.replaced ?? [] };
 }
 
 /** Repairs the nodes if that was asked for, and finds out what is left to do. */
 export async function checkNodes(
-  connection: Where,
+  connection: DatacenterAccess,
   nodesBefore: NodesBefore,
   { repair, endSessions }: Pick<RestoreOptions, "repair" | "endSessions">,
 ): Promise<{ nodes: NodesResult; steps: NextStep[] }> {
@@ -52,7 +55,10 @@ export async function checkNodes(
     return null;
   };
   if (repair !== "no")
-    Object.assign(nodes, await repairNodes(connection, nodesBefore, { endSessions }).catch(recordProblem));
+    Object.assign(
+      nodes,
+      await repairStaleNodes(connection, nodesBefore, { endSessions }).catch(recordProblem),
+    );
   const remainingPlan = await buildNodeRepairPlan(connection, nodesBefore).catch(recordProblem);
   if (remainingPlan === null)
     return {
@@ -76,7 +82,7 @@ function toRepairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" 
   ];
 }
 
-function toPlanSteps({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
+function toPlanSteps({ stale, unsynced, sessions, members }: StaleNodeRepairPlan): NextStep[] {
   const locks = sessions.flatMap((session) => session.locks);
   const waitStep: NextStep = {
     title: `Wait for the agents of ${formatShortList(unsynced)}`,

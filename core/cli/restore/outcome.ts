@@ -4,7 +4,7 @@ import { quoteForShell } from "#core/kernel/words.ts";
 import {
   buildDeletedTokenSteps,
   buildWorkloadSteps,
-  type CheckResult,
+  type PreflightCheckResult,
   decidePeeringAndCaSteps,
   type RemovedCounts,
   type WorkloadImpact,
@@ -12,12 +12,12 @@ import {
 import {
   describeFailedComparison,
   describeRestoreProof,
-  type ExaminationResult,
+  type RestoreVerification,
   type NextStep,
-  type Proof,
+  type RestoreProof,
   type RestoreVerdict,
   toNextSteps,
-  type Unexamined,
+  type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -26,7 +26,7 @@ import type { NodesResult } from "./nodes.ts";
 import type { Warning } from "./warnings.ts";
 
 /** The outcome of a restore. `restored` requires a matching comparison with a new snapshot. */
-export type RestoreEnd = Proof["end"] | "not_sent" | "refused";
+export type RestoreEnd = RestoreProof["end"] | "not_sent" | "refused";
 
 /** The result of `snapkeep restore`, also its JSON. */
 export type RestoreResult = {
@@ -65,7 +65,7 @@ export function fromRefusal({ state, text }: SendArchiveOutcome): OutcomeSummary
 export function fromCheck(
   datacenter: string,
   { state, text: before, consulStatus, cutBy, isAllSent = false }: SendArchiveOutcome,
-  examination: ExaminationResult | Unexamined,
+  examination: RestoreVerification | FailedRestoreComparison,
   hasSafety: boolean,
 ): OutcomeSummary {
   const mayServersDiffer = isAllSent && examination.isMissingOnNewLeader === true;
@@ -140,7 +140,7 @@ type ReplacedFacts = {
   isSecondary: boolean;
   hasOtherCa: boolean;
   /** The checks of the preflight. */
-  lines?: readonly CheckResult[];
+  lines?: readonly PreflightCheckResult[];
   nodeSteps: readonly NextStep[];
   workloads?: WorkloadImpact | undefined;
 };

@@ -1,6 +1,6 @@
 import { compareArchives } from "#core/engine/archive/compare/index.ts";
 import {
-  describeReplaced,
+  describeReplacedRecords,
   type RemovedCounts,
   toReplacedCounts,
 } from "#core/restore/full/preflight/index.ts";
@@ -18,5 +18,5 @@ export async function countRemoved(
     () => archive.open(),
     { withoutCatalog: true },
   ).catch(() => null);
-  return comparison?.summary ? describeReplaced(toReplacedCounts(comparison.summary.kinds)) : null;
+  return comparison?.summary ? describeReplacedRecords(toReplacedCounts(comparison.summary.kinds)) : null;
 }

@@ -5,7 +5,7 @@ import { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "#c
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
-import { joinSteps } from "#core/restore/verdict/index.ts";
+import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFree, toUnreadableFileError } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -166,7 +166,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   const nodeCheck =
     outcome.outcome === "restored" ? await checkNodes(connection, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
-  const joinClientSteps = joinSteps(before.lines, {
+  const joinClientSteps = buildAgentJoinSteps(before.lines, {
     isOriginUnknown: before.origin.kind === "unknown",
     keepsCommand: true,
   });

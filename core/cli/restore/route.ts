@@ -2,14 +2,14 @@ import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts
 import { extractServerIds } from "#core/kernel/consul-servers.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { determineSnapshotOrigin, type Route } from "#core/restore/origin/index.ts";
+import { determineSnapshotOrigin, type OriginContext } from "#core/restore/origin/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /** Where a file is from. The command knows no labels, and no cluster but its target. */
 export async function fetchRestoreRoute(
   facts: ArchiveRestoreFacts,
   { client, datacenter }: RestoreTarget,
-): Promise<Route> {
+): Promise<OriginContext> {
   const noCluster = { clusterId: null, clusterName: "" };
   const label = { ...noCluster, datacenter: facts.datacenter };
   const file = {
@@ -25,6 +25,6 @@ export async function fetchRestoreRoute(
     origin: determineSnapshotOrigin({ label, file }, target, [target]),
     label,
     target,
-    labelOf: createDatacenterLabeler([]),
+    formatLabel: createDatacenterLabeler([]),
   };
 }

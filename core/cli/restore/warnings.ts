@@ -1,14 +1,14 @@
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import type { PreflightLine, PreflightName } from "#core/restore/full/contract.ts";
-import { type CheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
+import type { PreflightCheckView, PreflightCheckName } from "#core/restore/full/contract.ts";
+import { type PreflightCheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import type { RestoreOptions } from "./options.ts";
 
-export type Warning = Pick<PreflightLine, "name" | "title" | "detail" | "todo">;
+export type Warning = Pick<PreflightCheckView, "name" | "title" | "detail" | "todo">;
 
 /** Advice for the command line. It replaces a check's own advice where that refers to the web console. */
-const todos: Partial<Record<PreflightName, string>> = {
+const todos: Partial<Record<PreflightCheckName, string>> = {
   token: "Restore with a management token, and pass a token from FILE with --token-after.",
   auth_methods:
     'Save each auth method with "consul acl auth-method read" first, and create it again after the restore.',
@@ -18,7 +18,7 @@ const todos: Partial<Record<PreflightName, string>> = {
 };
 
 /** All checks that didn't pass. A blocker that the command can't be certain of counts as a warning. */
-export const selectPreflightWarnings = (lines: readonly CheckResult[]): Warning[] =>
+export const selectPreflightWarnings = (lines: readonly PreflightCheckResult[]): Warning[] =>
   lines
     .filter(({ result }) => result !== "pass")
     .map(({ name, title, detail, todo }) => ({ name, title, detail, todo: todos[name] ?? todo }));
@@ -32,7 +32,7 @@ export const toText = ({ title, detail, todo }: Warning): string =>
  * @param lines the checks whose blockers are certain.
  * @throws AppError `archive_invalid`
  */
-export function assertLoadable(lines: readonly CheckResult[]): void {
+export function assertLoadable(lines: readonly PreflightCheckResult[]): void {
   const blockers = lines.filter(({ result }) => result === "block");
   if (blockers.length > 0)
     throw new AppError({

@@ -1,14 +1,14 @@
 import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
-import { fewerLeast, isLargeFall } from "#core/inspect/changes/index.ts";
+import { lostRecordsMin, isLargeFall } from "#core/inspect/changes/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import {
-  type Candidate,
+  type RestoreCandidate,
   chooseSnapshot,
-  describeChoice,
+  describeSnapshotChoice,
   missedForMs,
 } from "#core/restore/full/choice/index.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
@@ -155,7 +155,7 @@ async function assertNotEmptied(
       throw new UsageError(
         `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${formatArchiveChoice(latest, latestRecords)}\n${formatArchiveChoice(earlierArchive, earlierRecords)}`,
       );
-    if (earlierRecords >= fewerLeast) return;
+    if (earlierRecords >= lostRecordsMin) return;
   }
 }
 
@@ -171,7 +171,7 @@ async function chooseInFolder(
   earlier: readonly FolderArchive[],
   open: (file: string) => Promise<ArchiveFile>,
 ): Promise<SnapshotChoice> {
-  async function readCandidate({ file, takenMs }: FolderArchive): Promise<Candidate> {
+  async function readCandidate({ file, takenMs }: FolderArchive): Promise<RestoreCandidate> {
     // An earlier copy may be damaged, or need another recovery kit.
     const outline = await open(file)
       .then((archive) => readArchiveOutline(archive.open(), createRunFingerprinter()))
@@ -181,7 +181,7 @@ async function chooseInFolder(
 
   const latestCandidate = await readCandidate(latest);
   const inMonth = earlier.filter(({ takenMs }) => takenMs >= latest.takenMs - missedForMs).length;
-  const sample: (Candidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
+  const sample: (RestoreCandidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
   let positionsToRead = pickSamplePositions(sample.length);
   for (let round = 0; ; round += 1) {
     for (const [at, archive] of earlier.entries())
@@ -194,7 +194,7 @@ async function chooseInFolder(
     // middle of that unread range, as in a binary search.
     const completeAt = choice.pick === "latest" ? 0 : sample.indexOf(choice.complete);
     const unreadAt = sample.slice(0, completeAt).findLastIndex((candidate) => candidate !== null) + 1;
-    if (unreadAt === completeAt || round === sampleSize) return describeChoice(choice);
+    if (unreadAt === completeAt || round === sampleSize) return describeSnapshotChoice(choice);
     positionsToRead = [Math.floor((unreadAt + completeAt) / 2)];
   }
 }

@@ -17,7 +17,7 @@ export function createFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
   return async (clusterId: string, folders: readonly string[], reach: Reach): Promise<FolderCheck> => {
     const seesAll =
       reach?.some((scope) => scope.clusterId === clusterId && scope.datacenter === null) ?? true;
-    const datacenters = await store.datacenters(reach, undefined, clusterId);
+    const datacenters = await store.listDatacenters(reach, undefined, clusterId);
     const emptyFolders = new Set(seesAll && datacenters.length > 0 ? folders : []);
     const vaultFolders = new Set<string>();
     for (const datacenter of datacenters) {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { keyName } from "#core/inspect/contents/contract.ts";
+import { keyNameSchema } from "#core/inspect/contents/contract.ts";
 
 export * from "./loss-contract.ts";
 export * from "./names.ts";
@@ -9,7 +9,7 @@ const counts = { added: z.number(), changed: z.number(), removed: z.number() };
 const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
 
 /** A key, or a folder with its "/". The folder with an empty name contains all keys. */
-export const pathChange = keyName.extend({ isFolder: z.boolean(), ...counts });
+export const pathChange = keyNameSchema.extend({ isFolder: z.boolean(), ...counts });
 export type PathChange = z.infer<typeof pathChange>;
 
 const kindChange = z.object({
@@ -43,7 +43,7 @@ export const snapshotChange = snapshotMoment.extend({
 export type SnapshotChange = z.infer<typeof snapshotChange>;
 
 /** Keys that were removed and that the latest good snapshot lacks. */
-export const missingPath = keyName.extend({
+export const missingPath = keyNameSchema.extend({
   isFolder: z.boolean(),
   keys: z.number(),
   /** How many keys the folder had in `last`. */
@@ -56,7 +56,7 @@ export const missingPath = keyName.extend({
   modifyIndex: z.number(),
 });
 export type MissingPath = z.infer<typeof missingPath>;
-export const missingKeys = z.object({
+export const stillMissingKeys = z.object({
   /** Most keys first, at most 100. */
   places: z.array(missingPath),
   keys: z.number(),
@@ -65,7 +65,7 @@ export const missingKeys = z.object({
   /** False: there may be more, because some snapshots were not searched, or `places` is full. */
   isWhole: z.boolean(),
 });
-export type MissingKeys = z.infer<typeof missingKeys>;
+export type StillMissingKeys = z.infer<typeof stillMissingKeys>;
 
 export const findKeysInput = z.object({
   /** A part of a name, or a pattern with `*` and `?`. */
@@ -76,7 +76,7 @@ export const findKeysInput = z.object({
   datacenter: z.string().max(200).optional(),
   cursor: z.string().max(400).optional(),
 });
-export const foundKey = keyName.extend({
+export const foundKey = keyNameSchema.extend({
   clusterId: z.string(),
   datacenter: z.string(),
   isFolder: z.boolean(),
@@ -100,10 +100,10 @@ export type FoundKeys = z.infer<typeof foundKeys>;
 
 export const suggestFoldersInput = z.object({ clusterId: z.string().min(1).max(60) });
 /** Folders worth watching, largest first. `hiddenBy`: the folder with most of the datacenter's keys. */
-export const suggestedFolders = z.object({
+export const folderSuggestions = z.object({
   folders: z.array(z.object({ folder: z.string(), keys: z.number(), hiddenBy: z.string() })),
 });
-export type SuggestedFolders = z.infer<typeof suggestedFolders>;
+export type FolderSuggestions = z.infer<typeof folderSuggestions>;
 
 export const folderCheckInput = suggestFoldersInput.extend({
   /** One per line. */
@@ -139,6 +139,6 @@ export const changesPage = z.object({
   /** Good snapshots of this period without a comparison yet. `rows` doesn't include them. */
   waiting: z.number(),
   /** Only on the first page for a single datacenter. Also null if the latest snapshot can't be read. */
-  missing: missingKeys.nullable(),
+  missing: stillMissingKeys.nullable(),
 });
 export type ChangesPage = z.infer<typeof changesPage>;

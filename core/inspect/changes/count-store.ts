@@ -3,7 +3,7 @@ import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts"
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { defineStoredJson, parseTransientJson } from "#core/kernel/stored-json.ts";
-import type { Counted } from "./rule/counts.ts";
+import type { TimedCounts } from "./rule/counts.ts";
 
 export const storedCounts = defineStoredJson(
   "the record counts of a datacenter",
@@ -12,7 +12,7 @@ export const storedCounts = defineStoredJson(
 
 export type CountStore = ReturnType<typeof createCountStore>;
 /** A snapshot with its counts. */
-export type CountedSnapshot = Counted & { id: string };
+export type CountedSnapshot = TimedCounts & { id: string };
 
 const verifiedPageSize = 500;
 
@@ -65,7 +65,10 @@ export function createCountStore({ prisma, dialect }: Database) {
      * Snapkeep's snapshots between two times, newest first, that can have the usual counts.
      * @param restoreId the latest restore. Snapshots that it explains are included.
      */
-    history: (dc: Datacenter, { since, until, restoreId }: { since: Date; until: Date; restoreId: string }) =>
+    listCountsInPeriod: (
+      dc: Datacenter,
+      { since, until, restoreId }: { since: Date; until: Date; restoreId: string },
+    ) =>
       queryCountedSnapshots(
         buildCountsSql(
           dialect,
@@ -74,14 +77,17 @@ export function createCountStore({ prisma, dialect }: Database) {
         [dc.clusterId, dc.datacenter, since, until, restoreId],
       ),
     /** The latest of these snapshots up to a time. */
-    latestUntil: (dc: Datacenter, until: Date) =>
+    listLatestCountsUntil: (dc: Datacenter, until: Date) =>
       queryCountedSnapshots(`${buildCountsSql(dialect, `change."takenAt" <= ? AND ${isUsual}`)} LIMIT 1`, [
         dc.clusterId,
         dc.datacenter,
         until,
       ]),
     /** The snapshots with a good archive, newest first. */
-    async *kept({ clusterId, datacenter }: Datacenter): AsyncGenerator<CountedSnapshot> {
+    async *streamVerifiedSnapshotCounts({
+      clusterId,
+      datacenter,
+    }: Datacenter): AsyncGenerator<CountedSnapshot> {
       // The first one is usually wanted, and a full page would search the summaries of a whole year.
       for (let offset = 0, size = 1; ; offset += size, size = verifiedPageSize) {
         const params = [clusterId, datacenter, size, offset];
@@ -94,7 +100,7 @@ export function createCountStore({ prisma, dialect }: Database) {
       }
     },
     /** For each datacenter that has both: its latest verified snapshot, and the counts of one from a period. */
-    async latestWithSample(
+    async listLatestCountsWithSample(
       datacenters: readonly Datacenter[],
       { since, until }: { since: Date; until: Date },
     ) {

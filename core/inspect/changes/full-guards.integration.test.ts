@@ -53,7 +53,7 @@ const rows: Record<string, Row> = {
 
 const newFixture = prepareRetentionFixtures();
 const toDatacenter = (datacenter: string) => ({ clusterId: "c", datacenter });
-let found: Awaited<ReturnType<UsualCounts["latestFull"]>>;
+let found: Awaited<ReturnType<UsualCounts["findLatestFullSnapshots"]>>;
 
 // Each row is a datacenter, and all are read at once, as for the forecast.
 beforeAll(async () => {
@@ -74,10 +74,10 @@ beforeAll(async () => {
   await fixture.addLoss({ id: "m-back", endedAt: daysAgo(1) });
   const restored = { id: "restore", snapshotId: "it was as low only before the month 5", at: daysAgo(6) };
   const unused = () => Promise.reject(new Error("Stored counts are enough."));
-  const { latestFull } = createUsualCounts({
+  const { findLatestFullSnapshots } = createUsualCounts({
     store: createCountStore(fixture.db),
     lossStore: createLossStore(fixture.db),
-    contents: { openWhole: unused },
+    contents: { openForSinglePass: unused },
     snapshots: { earlyCountsOf: () => null },
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
@@ -85,7 +85,7 @@ beforeAll(async () => {
       deletions: [],
     }),
   });
-  found = await latestFull(Object.keys(rows).map(toDatacenter), daysAgo(0));
+  found = await findLatestFullSnapshots(Object.keys(rows).map(toDatacenter), daysAgo(0));
 });
 
 it.each(Object.entries(rows))("retention keeps the full snapshots if %s", (name, { kept }) => {

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { detectSteadyGrowth, type Sized } from "./growth-rule.ts";
+import { detectSteadyGrowth, type TimedArchiveSize } from "./growth-rule.ts";
 
 /** The days on which the alert is open at some time, with hourly snapshots. */
 async function alertDays(days: number, megabytesAt: (day: number) => number): Promise<number[]> {
-  const sizeAt = async (atMs: number): Promise<Sized> => {
+  const sizeAt = async (atMs: number): Promise<TimedArchiveSize> => {
     const takenMs = Math.max(0, atMs - (atMs % hourMs));
     return { atMs: takenMs, bytes: megabytesAt(takenMs / dayMs) * 1e6 };
   };

@@ -1,7 +1,7 @@
 import { dayMs } from "#core/kernel/durations.ts";
 
 /** The size of an archive, and the time of its snapshot. */
-export type Sized = { atMs: number; bytes: number };
+export type TimedArchiveSize = { atMs: number; bytes: number };
 /** An archive that is much larger than earlier ones. `sinceMs`: when steady growth began; null: it jumped. */
 export type SizeChange = { bytes: number; earlierBytes: number; sinceMs: number | null };
 
@@ -11,7 +11,7 @@ const sizesNeeded = 4;
 const spansMs = [7 * dayMs, 30 * dayMs];
 
 /** Whether an archive is larger than its ordinary variation explains. */
-const hasGrown = (from: Sized, to: Sized): boolean =>
+const hasGrown = (from: TimedArchiveSize, to: TimedArchiveSize): boolean =>
   to.bytes >= Math.max(from.bytes * 1.2, from.bytes + growthBytesMin / 10);
 
 /**
@@ -31,8 +31,8 @@ export function detectSizeJump([bytes, ...before]: readonly number[]): SizeChang
  * @param findArchiveSize finds the latest archive up to a time, or the first one if all are later
  */
 export async function detectSteadyGrowth(
-  now: Sized,
-  findArchiveSize: (atMs: number) => Promise<Sized | null>,
+  now: TimedArchiveSize,
+  findArchiveSize: (atMs: number) => Promise<TimedArchiveSize | null>,
 ): Promise<SizeChange | null> {
   for (const spanMs of spansMs) {
     const start = await findArchiveSize(now.atMs - spanMs);

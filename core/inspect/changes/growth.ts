@@ -6,28 +6,33 @@ import { listChildFolders } from "./folders.ts";
 import { detectSteadyGrowth, type SizeChange } from "./growth-rule.ts";
 import type { ChangeStore } from "./store.ts";
 
-export type Growth = ReturnType<typeof createGrowth>;
+export type GrowthDetector = ReturnType<typeof createGrowthDetector>;
 /** The record type that takes the most space. `folder`: the deepest one with most of the keys' bytes. */
-export type Largest = { kind: RecordKind; count: number; percent: number; folder: IndexedKeyName | null };
+export type LargestRecordType = {
+  kind: RecordKind;
+  count: number;
+  percent: number;
+  folder: IndexedKeyName | null;
+};
 type LatestSnapshot = Datacenter & { id: string; takenAt: string; archiveBytes: number | null };
 
 const depthMax = 4;
 
 /** Finds archives that grow steadily, and what fills them. Each snapshot is examined once. */
-export function createGrowth(deps: {
+export function createGrowthDetector(deps: {
   store: Pick<ChangeStore, "findArchiveSize">;
-  contents: Pick<ContentsService, "openWhole">;
+  contents: Pick<ContentsService, "openForSinglePass">;
 }) {
   return {
-    of: memoizePerSnapshot(
+    findSteadyGrowth: memoizePerSnapshot(
       (latest): Promise<SizeChange | null> =>
         detectSteadyGrowth({ atMs: Date.parse(latest.takenAt), bytes: latest.archiveBytes ?? 0 }, (atMs) =>
           deps.store.findArchiveSize(latest, new Date(atMs)),
         ),
     ),
     /** Returns null if the snapshot's index can't be read. */
-    largestIn: memoizePerSnapshot(async ({ id }): Promise<Largest | null> => {
-      const index = await deps.contents.openWhole(id, null).catch(() => null);
+    findLargestRecordType: memoizePerSnapshot(async ({ id }): Promise<LargestRecordType | null> => {
+      const index = await deps.contents.openForSinglePass(id, null).catch(() => null);
       return index === null ? null : findLargestPart(index);
     }),
   };
@@ -47,7 +52,7 @@ function memoizePerSnapshot<T>(
 }
 
 /** At least half of an archive that has doubled is new, so its largest part is the one that grew. */
-async function findLargestPart(index: ContentsIndex): Promise<Largest | null> {
+async function findLargestPart(index: ContentsIndex): Promise<LargestRecordType | null> {
   const [largest] = index.kinds();
   if (largest === undefined) return null;
   const { kind, count, bytes } = largest;

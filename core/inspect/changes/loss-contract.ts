@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { keyName } from "#core/inspect/contents/contract.ts";
-import { liveCheckStates, lossKinds } from "./names.ts";
+import { keyNameSchema } from "#core/inspect/contents/contract.ts";
+import { deletionCheckStates, lossKinds } from "./names.ts";
 
 const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
 const onlyMissing = z.literal(true);
@@ -21,7 +21,7 @@ const missingSelection = z.union([
 export const missingPart = z.object({
   kind: z.enum(lossKinds),
   /** Only for keys. The folder with an empty name contains all keys. */
-  place: keyName.extend({ isFolder: z.boolean() }).nullable(),
+  place: keyNameSchema.extend({ isFolder: z.boolean() }).nullable(),
   count: z.number(),
   /** How many the snapshot has in this folder, or of this type. */
   of: z.number(),
@@ -87,8 +87,8 @@ export const loss = z.object({
 });
 export type Loss = z.infer<typeof loss>;
 
-export const liveCheck = z.object({
-  state: z.enum(liveCheckStates),
+export const deletionCheckSchema = z.object({
+  state: z.enum(deletionCheckStates),
   /** When names were last read from Consul, or null. */
   checkedAt: z.string().nullable(),
   /** How many keys Consul listed then, or null. */
@@ -97,20 +97,20 @@ export const liveCheck = z.object({
   problem: z.string().nullable(),
   notChecked: z.array(z.enum(lossKinds)),
 });
-export type LiveCheck = z.infer<typeof liveCheck>;
+export type DeletionCheck = z.infer<typeof deletionCheckSchema>;
 
 /** What is missing in a datacenter now. */
-export const liveState = z.object({
+export const datacenterLosses = z.object({
   clusterId: z.string(),
   datacenter: z.string(),
-  check: liveCheck,
+  check: deletionCheckSchema,
   /** Those that lead come first, then the most severe, then the newest. A failed check leaves them as they were last seen. */
   losses: z.array(loss),
 });
-export type LiveState = z.infer<typeof liveState>;
+export type DatacenterLosses = z.infer<typeof datacenterLosses>;
 
 /** The records of a snapshot that the datacenter lacks. */
-export const comingBack = z.object({
+export const restorableMissingRecords = z.object({
   /** live: the names that the deletion check read. snapshot: the latest snapshot, because there are no such names. */
   comparedWith: z.enum(["live", "snapshot"]),
   /** The sum of the parts. */
@@ -120,13 +120,13 @@ export const comingBack = z.object({
   /** The keys that the datacenter has and the snapshot lacks. null: there are no live names. */
   newerKeys: z.number().nullable(),
 });
-export type ComingBack = z.infer<typeof comingBack>;
+export type RestorableMissingRecords = z.infer<typeof restorableMissingRecords>;
 
 export const lossesInput = z.object({
   clusterId: z.string().min(1).max(60).optional(),
   datacenter: z.string().trim().min(1).max(200).optional(),
 });
-export const lossesAnswer = z.object({ datacenters: z.array(liveState) });
+export const lossesAnswer = z.object({ datacenters: z.array(datacenterLosses) });
 
 export const markIntendedInput = z.object({
   id: z.string().min(1).max(60),

@@ -26,7 +26,7 @@ export type LossKind = (typeof lossKinds)[number];
  * off: by the cluster's setting. waiting: there is no current result, or no snapshot to compare with. checked: every
  * list was read. partial: the token can't read every list. failed: Consul or the snapshot's index could not be read.
  */
-export const liveCheckStates = ["off", "waiting", "checked", "partial", "failed"] as const;
+export const deletionCheckStates = ["off", "waiting", "checked", "partial", "failed"] as const;
 
 const lossNouns: Record<LossKind, readonly [one: string, many: string]> = {
   kv: ["key", "keys"],

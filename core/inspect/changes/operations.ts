@@ -9,7 +9,7 @@ import {
   folderCheck,
   folderCheckInput,
   foundKeys,
-  suggestedFolders,
+  folderSuggestions,
   suggestFoldersInput,
 } from "./contract.ts";
 import type { ChangeService } from "./service.ts";
@@ -39,13 +39,13 @@ export function createChangeOperations(deps: {
       output: changesPage,
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
-      run: (context, input) => changes.page(input, context.reach),
+      run: (context, input) => changes.listPage(input, context.reach),
     }),
     "changes.suggestFolders": defineOperation({
       api: ["GET /suggested-folders", "List the folders of a cluster whose loss a larger folder would hide"],
       uses: "contents",
       input: suggestFoldersInput,
-      output: suggestedFolders,
+      output: folderSuggestions,
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
       run: (context, { clusterId }) => changes.suggestFolders(clusterId, context.reach),

@@ -19,6 +19,6 @@ it.each([
   await addSnapshots({ [id]: { recordChangesJson: "{}" } });
   await addSummary({ id, takenAt: daysAgo(1), countsJson });
 
-  await store.countAlso(dc1.clusterId, [plain, odd], daysAgo(2));
-  expect(await store.due(1)).toMatchObject(isDue ? [{ id }] : []);
+  await store.markForRecount(dc1.clusterId, [plain, odd], daysAgo(2));
+  expect(await store.listUncompared(1)).toMatchObject(isDue ? [{ id }] : []);
 });

@@ -22,7 +22,7 @@ const kindChanges = z.object({
 const storedKinds = defineStoredJson("the changes in a snapshot", z.array(kindChanges));
 
 /** Also reads the rows of earlier versions, which have all counts. */
-export const parseKinds = (json: string): KindChanges[] => storedKinds.readOr(json, []);
+export const parseKindChanges = (json: string): KindChanges[] => storedKinds.readOr(json, []);
 
 export const sumChanges = (kinds: readonly KindChanges[]) => ({
   added: kinds.reduce((sum, { added }) => sum + added, 0),
@@ -32,11 +32,11 @@ export const sumChanges = (kinds: readonly KindChanges[]) => ({
 
 const storedPaths = defineStoredJson("the changed folders of a snapshot", z.array(pathChange));
 
-export const toPaths = (json: string): PathChange[] => storedPaths.readOr(json, []);
+export const parsePathChanges = (json: string): PathChange[] => storedPaths.readOr(json, []);
 
 /** @param keptIds the snapshots that still exist */
-export function toChange(row: ChangeRecord, keptIds: ReadonlySet<string>): SnapshotChange {
-  const kinds = parseKinds(row.kindsJson);
+export function toSnapshotChange(row: ChangeRecord, keptIds: ReadonlySet<string>): SnapshotChange {
+  const kinds = parseKindChanges(row.kindsJson);
   return {
     snapshotId: row.id,
     takenAt: row.takenAt.toISOString(),
@@ -48,8 +48,8 @@ export function toChange(row: ChangeRecord, keptIds: ReadonlySet<string>): Snaps
         : { snapshotId: row.beforeId, takenAt: row.beforeAt.toISOString() },
     ...sumChanges(kinds),
     kinds,
-    mostlyIn: toPaths(row.mostlyInJson),
-    removedFrom: toPaths(row.removedFromJson),
+    mostlyIn: parsePathChanges(row.mostlyInJson),
+    removedFrom: parsePathChanges(row.removedFromJson),
     // The column can also name a restore that explains the missing records.
     removalId: row.removalId?.startsWith("m-") ? row.removalId : null,
     isComparable: row.beforeId !== null && keptIds.has(row.beforeId) && keptIds.has(row.id),

@@ -7,8 +7,8 @@ import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import type { IndexAccess } from "./earlier-snapshots.ts";
 import { createKeyFinder } from "./key-search/find-keys.ts";
-import { toChange } from "./rows.ts";
-import { createStillMissing } from "./still-missing.ts";
+import { toSnapshotChange } from "./rows.ts";
+import { createStillMissingKeyFinder } from "./still-missing.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";
 
@@ -24,13 +24,13 @@ export function createChangeService(
   },
 ) {
   const { store, clock } = deps;
-  const findMissing = createStillMissing(deps);
+  const findMissing = createStillMissingKeyFinder(deps);
   const findKeys = createKeyFinder(deps);
 
   async function toChanges(rows: readonly ChangeRecord[]): Promise<SnapshotChange[]> {
     const ids = rows.flatMap(({ id, beforeId }) => (beforeId === null ? [id] : [id, beforeId]));
-    const keptIds = await store.goodAmong(ids);
-    return rows.map((row) => toChange(row, keptIds));
+    const keptIds = await store.filterGoodIds(ids);
+    return rows.map((row) => toSnapshotChange(row, keptIds));
   }
 
   return {
@@ -42,12 +42,12 @@ export function createChangeService(
       return changeRecord === null ? null : ((await toChanges([changeRecord]))[0] ?? null);
     },
 
-    async page(input: z.output<typeof changesInput>, reach: Reach): Promise<ChangesPage> {
+    async listPage(input: z.output<typeof changesInput>, reach: Reach): Promise<ChangesPage> {
       const { clusterId, datacenter, cursor, limit } = input;
       const filter = { clusterId, datacenter, reach, since: parseSince(input.since, clock.nowMs()) };
-      const changeRecords = await store.page(filter, parseTimeCursor(cursor), limit);
+      const changeRecords = await store.listPage(filter, parseTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(changeRecords, limit, ({ takenAt }) => takenAt);
-      const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter) };
+      const page = { rows: await toChanges(rows), nextCursor, waiting: await store.countUncompared(filter) };
       const dc = findSingleDatacenter(input, reach);
       return { ...page, missing: dc && (await findMissing({ ...filter, ...dc })) };
     },

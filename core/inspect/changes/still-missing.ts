@@ -1,18 +1,23 @@
 import { type MissingKeySearch, findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { createAnswers } from "./answers.ts";
-import type { MissingKeys } from "./contract.ts";
-import { createEarlierSnapshots, type Good, type IndexAccess, toHeldBy } from "./earlier-snapshots.ts";
+import type { StillMissingKeys } from "./contract.ts";
+import {
+  createPreDeletionSnapshotFinder,
+  type GoodSnapshotRow,
+  type IndexAccess,
+  toGoodSnapshotMoment,
+} from "./earlier-snapshots.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 
 const pathsMax = 100;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
-export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
-  const getCachedAnswer = createAnswers<MissingKeySearch<Good>>(({ isWhole }) => isWhole);
-  const findEarlierSnapshots = createEarlierSnapshots(deps);
+export function createStillMissingKeyFinder(deps: IndexAccess & { store: ChangeStore }) {
+  const getCachedAnswer = createAnswers<MissingKeySearch<GoodSnapshotRow>>(({ isWhole }) => isWhole);
+  const findEarlierSnapshots = createPreDeletionSnapshotFinder(deps);
 
-  return async (filter: ChangeFilter & Datacenter): Promise<MissingKeys | null> => {
+  return async (filter: ChangeFilter & Datacenter): Promise<StillMissingKeys | null> => {
     const snapshots = await findEarlierSnapshots(filter);
     if (snapshots === null) return null;
     const { latest, earlier, openLatest } = snapshots;
@@ -25,10 +30,10 @@ export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
     return {
       places: lastHolders.keyPaths.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
         ...keyPath,
-        last: { ...toHeldBy(source), raftIndex: lastIndex },
+        last: { ...toGoodSnapshotMoment(source), raftIndex: lastIndex },
       })),
       keys: lastHolders.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
-      from: toHeldBy(latest),
+      from: toGoodSnapshotMoment(latest),
       isWhole: lastHolders.isWhole && snapshots.isWhole && lastHolders.keyPaths.length <= pathsMax,
     };
   };

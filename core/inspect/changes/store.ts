@@ -7,7 +7,7 @@ import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 export type ChangeRecord = SnapshotChange;
 export type LossRecord = Loss;
 export type ChangeStore = ReturnType<typeof createChangeStore>;
-export type Waiting = Pick<ChangeRecord, "id" | "clusterId" | "datacenter" | "takenAt">;
+export type UncomparedSnapshot = Pick<ChangeRecord, "id" | "clusterId" | "datacenter" | "takenAt">;
 
 export type ChangeFilter = {
   clusterId?: string | undefined;
@@ -58,7 +58,12 @@ export function createChangeStore({ prisma, dialect }: Database) {
   return {
     find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...comparedFilter } }),
     /** For a snapshot without a good one before it: the damaged, missing or deleted one that it was never compared with. */
-    async uncomparedWith({ id, clusterId, datacenter, takenAt }: Waiting): Promise<string | null> {
+    async findUncomparedPredecessorId({
+      id,
+      clusterId,
+      datacenter,
+      takenAt,
+    }: UncomparedSnapshot): Promise<string | null> {
       const summary = await prisma.snapshotChange.findUnique({ where: { id } });
       if (summary !== null) return summary.beforeAt === null ? summary.beforeId : null;
       const damaged = await prisma.snapshot.findFirst({
@@ -71,7 +76,10 @@ export function createChangeStore({ prisma, dialect }: Database) {
     put: (row: Prisma.SnapshotChangeUncheckedCreateInput, tx: Tx) =>
       tx.snapshotChange.upsert({ where: { id: row.id }, create: row, update: row }),
     /** Whether this is the latest good snapshot that Snapkeep took there. */
-    isLatestTaken: async ({ id, clusterId, datacenter, takenAt }: Waiting, now: Date): Promise<boolean> =>
+    isLatestTaken: async (
+      { id, clusterId, datacenter, takenAt }: UncomparedSnapshot,
+      now: Date,
+    ): Promise<boolean> =>
       (await prisma.snapshot.count({
         where: {
           clusterId,
@@ -86,7 +94,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
       })) === 0,
 
     /** The latest snapshots that need a comparison. */
-    async due(limit: number): Promise<Waiting[]> {
+    async listUncompared(limit: number): Promise<UncomparedSnapshot[]> {
       const snapshots = await prisma.snapshot.findMany({
         where: uncomparedFilter,
         orderBy: newestFirst,
@@ -98,7 +106,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
       );
     },
     /** The previous good snapshot. */
-    before: ({ id, clusterId, datacenter, takenAt }: Waiting) =>
+    findPreviousGood: ({ id, clusterId, datacenter, takenAt }: UncomparedSnapshot) =>
       prisma.snapshot.findFirst({
         where: {
           AND: [{ clusterId, datacenter, ...goodArchive }, toCursorFilter("takenAt", { at: takenAt, id })],
@@ -107,7 +115,10 @@ export function createChangeStore({ prisma, dialect }: Database) {
         select: { id: true, takenAt: true },
       }),
     /** The next good snapshot has to be compared again, unless it was compared with this one. */
-    async compareNextAgain({ id, clusterId, datacenter, takenAt }: Waiting, tx: Tx): Promise<void> {
+    async compareNextAgain(
+      { id, clusterId, datacenter, takenAt }: UncomparedSnapshot,
+      tx: Tx,
+    ): Promise<void> {
       const next = await tx.snapshot.findFirst({
         where: {
           clusterId,
@@ -136,7 +147,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     },
 
     /** Counts recent snapshots again if they lack one of these counts. */
-    async countAlso(clusterId: string, names: readonly string[], since: Date): Promise<void> {
+    async markForRecount(clusterId: string, names: readonly string[], since: Date): Promise<void> {
       const labels = names.map((name) => `${JSON.stringify(name)}:`);
       for (;;) {
         const params = [clusterId, since, JSON.stringify(labels)];
@@ -146,7 +157,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
       }
     },
 
-    page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
+    listPage: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
         where: {
           AND: [
@@ -160,7 +171,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         take: limit + 1,
       }),
     /** The datacenters that have good snapshots, by name. */
-    async datacenters(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
+    async listDatacenters(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
       const groups = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
         where: {
@@ -175,7 +186,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
       );
     },
     /** The good ones of these snapshots. */
-    async goodAmong(ids: string[]): Promise<ReadonlySet<string>> {
+    async filterGoodIds(ids: string[]): Promise<ReadonlySet<string>> {
       const snapshots = await prisma.snapshot.findMany({
         where: { id: { in: ids }, ...goodArchive },
         select: { id: true },
@@ -206,7 +217,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         select: { id: true, beforeId: true, removedFromJson: true },
       }),
     /** Removed keys of a datacenter with their times and folders, newest first. */
-    removals: (filter: ChangeFilter & Datacenter, limit: number) =>
+    listKeyRemovals: (filter: ChangeFilter & Datacenter, limit: number) =>
       prisma.snapshotChange.findMany({
         where: { ...toChangeWhere(filter), removedFromJson: { not: "[]" } },
         orderBy: newestFirst,
@@ -214,7 +225,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         select: { beforeAt: true, removedFromJson: true },
       }),
     /** The counts of a datacenter, oldest first. */
-    counts: (filter: ChangeFilter & Datacenter) =>
+    listKindChanges: (filter: ChangeFilter & Datacenter) =>
       prisma.snapshotChange.findMany({
         where: { ...toChangeWhere(filter), beforeAt: { not: null } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
@@ -232,7 +243,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         })) ?? (await prisma.snapshotChange.findFirst({ where, orderBy: { takenAt: "asc" }, select }));
       return change && { atMs: change.takenAt.getTime(), bytes: Number(change.archiveBytes) };
     },
-    waiting: (filter: ChangeFilter) =>
+    countUncompared: (filter: ChangeFilter) =>
       prisma.snapshot.count({
         where: { AND: [toChangeWhere(filter), toReachFilter(filter.reach), uncomparedFilter] },
       }),

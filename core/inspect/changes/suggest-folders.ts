@@ -3,14 +3,14 @@ import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import type { SuggestedFolders } from "./contract.ts";
+import type { FolderSuggestions } from "./contract.ts";
 import { type IndexAccess, openSnapshotIndex } from "./earlier-snapshots.ts";
 import { listChildFolders } from "./folders.ts";
-import { toPaths } from "./rows.ts";
-import { fewerLeast } from "./rule/counts.ts";
+import { parsePathChanges } from "./rows.ts";
+import { lostRecordsMin } from "./rule/counts.ts";
 import type { ChangeStore } from "./store.ts";
 
-type Suggestion = SuggestedFolders["folders"][number];
+type Suggestion = FolderSuggestions["folders"][number];
 
 const datacentersMax = 20;
 const suggestionsMax = 6;
@@ -24,15 +24,17 @@ const turnoversMin = 3;
 export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
   const { store, clock } = deps;
 
-  return async (clusterId: string, reach: Reach): Promise<SuggestedFolders> => {
+  return async (clusterId: string, reach: Reach): Promise<FolderSuggestions> => {
     const since = new Date(clock.nowMs() - 7 * dayMs);
     const suggestionsByFolder = new Map<string, Suggestion>();
-    for (const datacenter of await store.datacenters(reach, datacentersMax, clusterId)) {
+    for (const datacenter of await store.listDatacenters(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
       const [latest] = await store.listGoodSnapshots(datacenter, 1);
       const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
       if (index === null) continue;
-      const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));
+      const removals = (await store.listKeyRemovals(filter, 200)).map((row) =>
+        parsePathChanges(row.removedFromJson),
+      );
       const hasTurnover = ({ folder }: Suggestion): boolean =>
         removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
         turnoversMin;
@@ -61,6 +63,6 @@ async function findOvershadowedFolders(index: ContentsIndex): Promise<Suggestion
   const largeSubfolder = subfolders.find(hasMost);
   const hiddenBy = (largeSubfolder ?? largeFolder).path.text;
   return [...topFolders, ...(largeSubfolder === undefined ? [] : subfolders)]
-    .filter((child) => !hasMost(child) && child.keys >= fewerLeast)
+    .filter((child) => !hasMost(child) && child.keys >= lostRecordsMin)
     .map(({ path, keys }) => ({ folder: path.text, keys, hiddenBy }));
 }

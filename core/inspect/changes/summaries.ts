@@ -19,9 +19,9 @@ import type { ClusterService, HealthMonitor } from "#core/platform/clusters/inde
 import { isMislabelled } from "#core/restore/origin/index.ts";
 import { toWatchedPrefixes } from "./names.ts";
 import { sumChanges, toKindsJson } from "./rows.ts";
-import { learnedMs } from "./rule/ages.ts";
+import { lessonKeptMs } from "./rule/ages.ts";
 import { getUsualPeriod } from "./rule/counts.ts";
-import type { ChangeStore, Waiting } from "./store.ts";
+import type { ChangeStore, UncomparedSnapshot } from "./store.ts";
 
 const checkEveryMs = 15_000;
 /** A summary stays after its snapshot is deleted, like the retention history. */
@@ -36,7 +36,7 @@ const emptySummary: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] }
 export type SummariesDeps = {
   db: Database;
   store: ChangeStore;
-  contents: Pick<ContentsService, "openWhole">;
+  contents: Pick<ContentsService, "openForSinglePass">;
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
   health: HealthMonitor;
@@ -52,7 +52,7 @@ export type SummariesDeps = {
 };
 
 /** Compares every good snapshot with the previous one, wherever it came from, newest first and one at a time. */
-export function createSummaries(deps: SummariesDeps) {
+export function createSummaryWorker(deps: SummariesDeps) {
   const { db, store, contents, snapshots, clusters, bytesPerDay, clock, log } = deps;
   const stopping = new AbortController();
   /** Snapshots whose index could not be read, and when to try again. */
@@ -66,7 +66,7 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** null: the index is missing, and it can't be created yet. */
   async function openOrCreateIndex(id: string) {
-    const existingIndex = await contents.openWhole(id, null);
+    const existingIndex = await contents.openForSinglePass(id, null);
     if (existingIndex !== null) return existingIndex;
     const snapshot = await snapshots.get(id);
     // Only the search for losses is worth the download of a whole archive.
@@ -75,7 +75,7 @@ export function createSummaries(deps: SummariesDeps) {
     // The unused allowance of the last hour can still be used.
     const fromMs = Math.max(nextIndexCreationMs, clock.monotonicMs() - retryAfterMs);
     nextIndexCreationMs = fromMs + ((snapshot.archiveBytes ?? 0) / bytesPerDay) * dayMs;
-    return contents.openWhole(id, stopping.signal);
+    return contents.openForSinglePass(id, stopping.signal);
   }
 
   /** What another datacenter's file or a lagging follower's snapshot lacks would look like deletions. */
@@ -84,15 +84,17 @@ export function createSummaries(deps: SummariesDeps) {
     return snapshot.behindIndex != null || isMislabelled(deps.health, snapshot);
   }
 
-  async function findPreviousSnapshot(snapshot: Waiting): Promise<Pick<Waiting, "id" | "takenAt"> | null> {
-    const earlier = await store.before(snapshot);
+  async function findPreviousSnapshot(
+    snapshot: UncomparedSnapshot,
+  ): Promise<Pick<UncomparedSnapshot, "id" | "takenAt"> | null> {
+    const earlier = await store.findPreviousGood(snapshot);
     return earlier !== null && (await isOutOfSequence(earlier.id))
       ? findPreviousSnapshot({ ...snapshot, ...earlier })
       : earlier;
   }
 
   /** @returns false: an index isn't there. */
-  async function summarize(snapshot: Waiting): Promise<boolean> {
+  async function summarize(snapshot: UncomparedSnapshot): Promise<boolean> {
     if (await isOutOfSequence(snapshot.id)) {
       await db.transaction((tx) =>
         snapshots.setRecordChanges(snapshot.id, { ...sumChanges([]), isFirst: true }, tx),
@@ -121,7 +123,7 @@ export function createSummaries(deps: SummariesDeps) {
       archiveBytes,
       isTaken,
       // A period that wasn't checked stays so when its earlier snapshot is gone.
-      beforeId: earlier?.id ?? (await store.uncomparedWith(snapshot)),
+      beforeId: earlier?.id ?? (await store.findUncomparedPredecessorId(snapshot)),
       beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,
       kindsJson: toKindsJson(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),
@@ -148,7 +150,7 @@ export function createSummaries(deps: SummariesDeps) {
     const { since } = getUsualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
       if (watchedFolders.length > 0)
-        await store.countAlso(id, toWatchedPrefixes(watchedFolders).map(toFolderCountName), since);
+        await store.markForRecount(id, toWatchedPrefixes(watchedFolders).map(toFolderCountName), since);
   }
 
   async function compareAll(): Promise<void> {
@@ -157,7 +159,7 @@ export function createSummaries(deps: SummariesDeps) {
     for (;;) {
       const nowMs = clock.monotonicMs();
       for (const [id, untilMs] of unreadable) if (untilMs <= nowMs) unreadable.delete(id);
-      const dueSnapshots = (await store.due(batchSize + unreadable.size)).filter(
+      const dueSnapshots = (await store.listUncompared(batchSize + unreadable.size)).filter(
         ({ id }) => !unreadable.has(id),
       );
       if (dueSnapshots.length === 0 || stopping.signal.aborted) return;
@@ -197,7 +199,7 @@ export function createSummaries(deps: SummariesDeps) {
   async function isAllRestoring(): Promise<boolean> {
     const restoring = await deps.restoringDatacenters();
     if (restoring.size === 0) return false;
-    const dueSnapshots = await store.due(batchSize + unreadable.size);
+    const dueSnapshots = await store.listUncompared(batchSize + unreadable.size);
     return dueSnapshots.every(
       (snapshot) => unreadable.has(snapshot.id) || restoring.has(toScopeKey(snapshot)),
     );
@@ -208,7 +210,7 @@ export function createSummaries(deps: SummariesDeps) {
       if (againAtMs <= clock.monotonicMs()) await searchForLosses(dc);
     if (unsearched.size > 0) noteFailure();
     // `snapkeep import` writes from another process, so only the database shows its snapshots.
-    if (!hasChanges && unreadable.size === 0 && (await store.due(1)).length === 0) return;
+    if (!hasChanges && unreadable.size === 0 && (await store.listUncompared(1)).length === 0) return;
     if (await isAllRestoring()) return;
     hasChanges = false;
     await compareAllInTurn().catch((error: unknown) => {
@@ -216,7 +218,7 @@ export function createSummaries(deps: SummariesDeps) {
       throw error;
     });
     await store.removeBefore(getExpiryCutoff(clock, keptMs));
-    await store.removeAgesBefore(getExpiryCutoff(clock, learnedMs));
+    await store.removeAgesBefore(getExpiryCutoff(clock, lessonKeptMs));
   }
 
   const rounds = createRounds(runRound, {
@@ -240,7 +242,7 @@ export function createSummaries(deps: SummariesDeps) {
     retry(snapshotId: string): void {
       if (unreadable.delete(snapshotId)) hasChanges = true;
     },
-    work: compareAllInTurn,
+    compareAllNow: compareAllInTurn,
     start: rounds.start,
     stop(): Promise<void> {
       stopping.abort();

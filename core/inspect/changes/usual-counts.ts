@@ -4,17 +4,17 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
-import { isLarge, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
+import { isLargeLoss, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
-  type Explanation,
+  type LowerCountExplanation,
   findReferenceCounts,
   getUsualPeriod,
-  hasUsual,
+  hasUsualCounts,
   isCertainlyFull,
-  isFull,
-  type Lost,
-  scaling,
+  hasUsualCount,
+  type LostCount,
+  scalingCountNames,
 } from "./rule/counts.ts";
 
 /** Snapkeep's own writes into a datacenter, which explain missing records. */
@@ -31,7 +31,7 @@ export type OwnWrites = {
 const toScaledDownCounts = ({ lostCounts, counts }: StoredLoss): LastingRecordCounts =>
   Object.fromEntries(
     lostCounts
-      .filter(({ name }) => scaling.includes(name))
+      .filter(({ name }) => scalingCountNames.includes(name))
       .map(({ name, left }) => [name, counts[name] ?? left]),
   );
 
@@ -40,8 +40,8 @@ export type UsualCounts = ReturnType<typeof createUsualCounts>;
 /** Reads how many records a datacenter usually has, and which snapshot still has them. */
 export function createUsualCounts(deps: {
   store: CountStore;
-  lossStore: Pick<LossStore, "largeSince" | "lowering">;
-  contents: Pick<ContentsService, "openWhole">;
+  lossStore: Pick<LossStore, "listLargeSince" | "listLoweringCounts">;
+  contents: Pick<ContentsService, "openForSinglePass">;
   snapshots: Pick<SnapshotService, "earlyCountsOf">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
 }) {
@@ -51,26 +51,26 @@ export function createUsualCounts(deps: {
   async function readRecordCounts(snapshotId: string): Promise<LastingRecordCounts | null> {
     const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.earlyCountsOf(snapshotId);
     if (counts !== null) return counts;
-    const index = await contents.openWhole(snapshotId, null).catch(() => null);
+    const index = await contents.openForSinglePass(snapshotId, null).catch(() => null);
     return index === null ? null : countRecords(index);
   }
 
   /** The counts and explanations that give the usual counts at a time. The last explanation is that of `restoreId`, if there is one. */
-  async function usualBefore(dc: Datacenter, at: Date, counts: LastingRecordCounts | null = null) {
+  async function readCountHistory(dc: Datacenter, at: Date, counts: LastingRecordCounts | null = null) {
     const { since } = getUsualPeriod(at);
     const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
-    const recent = await store.history(dc, span);
-    const older = await store.latestUntil(dc, since);
-    const formerLargeLosses = (await deps.lossStore.largeSince(dc, since)).filter(
-      (loss) => loss.endedAt !== null || !isLarge(loss),
+    const recent = await store.listCountsInPeriod(dc, span);
+    const older = await store.listLatestCountsUntil(dc, since);
+    const formerLargeLosses = (await deps.lossStore.listLargeSince(dc, since)).filter(
+      (loss) => loss.endedAt !== null || !isLargeLoss(loss),
     );
     // A summary that was written after its search doesn't name the loss that it shows.
     const history = [...recent, ...older].filter(
       ({ atMs }) => !formerLargeLosses.some((loss) => wasLargeAtTime(loss, atMs)),
     );
-    const losses = await deps.lossStore.lowering(dc, since);
-    const explanations: Explanation[] = [
+    const losses = await deps.lossStore.listLoweringCounts(dc, since);
+    const explanations: LowerCountExplanation[] = [
       ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
       ...losses.map(toLossExplanation),
       ...formerLargeLosses
@@ -97,18 +97,19 @@ export function createUsualCounts(deps: {
     usual: LastingRecordCounts,
     mayLackFew = false,
   ): Promise<string | null> {
-    for await (const { id, counts } of store.kept(dc)) if (hasUsual(counts, usual, mayLackFew)) return id;
+    for await (const { id, counts } of store.streamVerifiedSnapshotCounts(dc))
+      if (hasUsualCounts(counts, usual, mayLackFew)) return id;
     return null;
   }
 
   /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
-  async function findBefore(dc: Datacenter, lostCounts: readonly Lost[], until: Date) {
+  async function findLastFullBefore(dc: Datacenter, lostCounts: readonly LostCount[], until: Date) {
     let nearlyFullSnapshot: CountedSnapshot | null = null;
-    for await (const snapshot of store.kept(dc)) {
+    for await (const snapshot of store.streamVerifiedSnapshotCounts(dc)) {
       if (snapshot.atMs > until.getTime()) continue;
       if (nearlyFullSnapshot !== null && nearlyFullSnapshot.atMs - snapshot.atMs > dayMs) break;
       if (lostCounts.every(({ name, usual }) => (snapshot.counts[name] ?? usual) >= usual)) return snapshot;
-      if (lostCounts.every(({ name, usual }) => isFull(snapshot.counts[name] ?? usual, usual)))
+      if (lostCounts.every(({ name, usual }) => hasUsualCount(snapshot.counts[name] ?? usual, usual)))
         nearlyFullSnapshot ??= snapshot;
     }
     return nearlyFullSnapshot;
@@ -118,13 +119,16 @@ export function createUsualCounts(deps: {
    * By `toScopeKey`: the latest good snapshot of each datacenter with the usual records, and the latest one that doesn't
    * even lack a few. Usually both are the latest of all, and one older snapshot proves it without reading a month.
    */
-  async function latestFull(datacenters: readonly Datacenter[], now: Date) {
+  async function findLatestFullSnapshots(datacenters: readonly Datacenter[], now: Date) {
     const latestByDatacenter = new Map<string, { latest: string | null; withoutLoss: string | null }>();
-    for (const { dc, id, counts, sample } of await store.latestWithSample(datacenters, getUsualPeriod(now)))
+    for (const { dc, id, counts, sample } of await store.listLatestCountsWithSample(
+      datacenters,
+      getUsualPeriod(now),
+    ))
       if (isCertainlyFull(counts, sample))
         latestByDatacenter.set(toScopeKey(dc), { latest: id, withoutLoss: id });
     for (const dc of datacenters.filter((candidate) => !latestByDatacenter.has(toScopeKey(candidate)))) {
-      const { history, explanations } = await usualBefore(dc, now);
+      const { history, explanations } = await readCountHistory(dc, now);
       const { usual } = findReferenceCounts(now.getTime(), history, explanations);
       latestByDatacenter.set(toScopeKey(dc), {
         latest: await findLatestWithUsualCounts(dc, usual, true),
@@ -134,5 +138,5 @@ export function createUsualCounts(deps: {
     return latestByDatacenter;
   }
 
-  return { readRecordCounts, usualBefore, findBefore, latestFull };
+  return { readRecordCounts, readCountHistory, findLastFullBefore, findLatestFullSnapshots };
 }

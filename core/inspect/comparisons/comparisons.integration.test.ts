@@ -3,7 +3,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul } from "#testing/consul-http.ts";
 import { clusterId, listArchiveFiles, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Comparison, StartInput } from "./contract.ts";
+import type { Comparison, StartComparisonInput } from "./contract.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -40,7 +40,7 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-async function compare(input: StartInput): Promise<Comparison> {
+async function compare(input: StartComparisonInput): Promise<Comparison> {
   const { id } = await snapkeep.execute("comparisons.start", input);
   return await waitFor("the comparison to end", async () => {
     const found = await snapkeep.execute("comparisons.get", { id });

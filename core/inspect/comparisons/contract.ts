@@ -3,7 +3,7 @@ import type { SnapshotSource, SnapshotState } from "#core/backup/snapshots/names
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import {
   fieldDifference,
-  keyName,
+  keyNameSchema,
   keyValue,
   maskedInput,
   revealReason,
@@ -27,8 +27,8 @@ export const comparisonSideInput = z.union([
 ]);
 
 /** Asking twice for the same two snapshots gives the same comparison. A live side is always fresh. */
-export const startInput = z.object({ a: comparisonSideInput, b: comparisonSideInput });
-export type StartInput = z.input<typeof startInput>;
+export const startComparisonInput = z.object({ a: comparisonSideInput, b: comparisonSideInput });
+export type StartComparisonInput = z.input<typeof startComparisonInput>;
 export const comparisonRef = z.object(idInput);
 
 export const comparisonSide = z.object({
@@ -105,7 +105,7 @@ export const differenceRow = z.object({
   /** The key's text, or the record's identity. */
   label: z.string(),
   /** Only for keys. */
-  name: keyName.nullable(),
+  name: keyNameSchema.nullable(),
   change: z.enum(differenceChanges),
   churn: z.boolean(),
   /** The differing parts of a key: value, flags, lockIndex, session. */
@@ -142,13 +142,13 @@ export const recordDifferenceInput = z.object({
   identityNow: z.string().max(20_000).optional(),
   ...maskedInput,
 });
-export type FieldDifference = z.infer<typeof fieldDifference>;
-export const recordDifference = z.object({ fields: z.array(fieldDifference) });
-export type RecordDifference = z.infer<typeof recordDifference>;
+export type ComparedField = z.infer<typeof fieldDifference>;
+export const comparedRecord = z.object({ fields: z.array(fieldDifference) });
+export type ComparedRecord = z.infer<typeof comparedRecord>;
 
 export const revealDifferenceInput = keyInput.extend({
   reason: revealReason,
 });
 
 /** A single-use URL for a JSON stream with the redactions of the page: `{"url": …}`. */
-export const exportTicket = z.object({ url: z.string(), expiresAt: z.string() });
+export const comparisonExportTicket = z.object({ url: z.string(), expiresAt: z.string() });

@@ -14,9 +14,9 @@ export type DifferenceQuery = {
   /** The start position in bytes within the section. Initially 0. */
   readonly from: number;
 };
-export type FoundLine = { readonly line: DifferenceLine; readonly at: number };
+export type PositionedDifferenceLine = { readonly line: DifferenceLine; readonly at: number };
 export type DifferencePage = {
-  readonly found: readonly FoundLine[];
+  readonly found: readonly PositionedDifferenceLine[];
   /** The start of the next page, or null at the end. */
   readonly next: number | null;
   readonly ended: "end" | "limit" | "budget";
@@ -28,7 +28,10 @@ export function createDifferencesReader(
   id: string,
   sections: readonly DifferenceSection[],
 ) {
-  async function* readLines(kind: RecordKind, from: number): AsyncGenerator<FoundLine & { next: number }> {
+  async function* readLines(
+    kind: RecordKind,
+    from: number,
+  ): AsyncGenerator<PositionedDifferenceLine & { next: number }> {
     const section = sections.find((candidate) => candidate.kind === kind);
     if (section === undefined || section.from + from >= section.to) return;
     const source = await store.open(id, { start: section.from + from, end: section.to - 1 });
@@ -50,8 +53,8 @@ export function createDifferencesReader(
   }
 
   return {
-    async page({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
-      const matchingLines: FoundLine[] = [];
+    async readPage({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
+      const matchingLines: PositionedDifferenceLine[] = [];
       let scannedLines = 0;
       let nameBytes = 0;
       for await (const { line, at, next } of readLines(kind, from)) {
@@ -66,7 +69,7 @@ export function createDifferencesReader(
       }
       return { found: matchingLines, next: null, ended: "end" };
     },
-    lines: readLines,
+    streamLines: readLines,
     kinds: sections.map((section) => section.kind),
   };
 }

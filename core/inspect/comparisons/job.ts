@@ -7,11 +7,11 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Job } from "#core/platform/jobs/index.ts";
-import type { StartInput } from "./contract.ts";
-import type { Entry } from "./register.ts";
+import type { StartComparisonInput } from "./contract.ts";
+import type { ComparisonEntry } from "./register.ts";
 import { runComparison } from "./run.ts";
 
-export type JobDeps = {
+export type ComparisonJobDeps = {
   snapshots: SnapshotService;
   clusters: ClusterService;
   log: Logger;
@@ -20,7 +20,7 @@ export type JobDeps = {
   /** For the differences. */
   results: RemovableStore;
 };
-export type LiveOptions = {
+export type LiveComparisonOptions = {
   /** Replaces the cluster's token. */
   token?: string | undefined;
   onOutline?: OnOutline;
@@ -29,12 +29,12 @@ export type LiveOptions = {
   /** Asked once both archives are there. If true, they are only compared when someone opens the comparison. */
   canWait?: () => boolean;
 };
-type ComparisonRequest = LiveOptions & { input: StartInput };
+type ComparisonRequest = LiveComparisonOptions & { input: StartComparisonInput };
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
-export function createComparisonJob({ snapshots, clusters, log, live, results }: JobDeps) {
+export function createComparisonJob({ snapshots, clusters, log, live, results }: ComparisonJobDeps) {
   async function obtainArchive(
-    { progress: entry, signal }: Job<Entry>,
+    { progress: entry, signal }: Job<ComparisonEntry>,
     side: "a" | "b",
     { input, token, onOutline, onServers }: ComparisonRequest,
   ): Promise<StoredArchive> {
@@ -79,7 +79,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     });
   }
 
-  async function compare(job: Job<Entry>, request: ComparisonRequest): Promise<string> {
+  async function compare(job: Job<ComparisonEntry>, request: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
     entry.archives ??= [await obtainArchive(job, "a", request), await obtainArchive(job, "b", request)];
     if (request.canWait?.()) {
@@ -106,7 +106,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
 
   /** @param subject null: the comparison has no audit entry of its own. */
   return async function run(
-    job: Job<Entry>,
+    job: Job<ComparisonEntry>,
     request: ComparisonRequest,
     subject: AuditSubject | null,
   ): Promise<void> {

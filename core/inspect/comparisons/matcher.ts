@@ -7,7 +7,12 @@ import { differenceChanges, type differencesInput } from "./contract.ts";
 type Filter = Pick<z.output<typeof differencesInput>, "kind" | "changes" | "pattern" | "churn">;
 
 /** Creates the filter of a page. @throws AppError `invalid_input`. */
-export function toMatcher({ kind, changes, pattern = "", churn }: Filter): (line: DifferenceLine) => boolean {
+export function createDifferenceMatcher({
+  kind,
+  changes,
+  pattern = "",
+  churn,
+}: Filter): (line: DifferenceLine) => boolean {
   const changeTypes = parseChangeTypes(changes);
   const isNamed = kind === "kv" ? createKeyMatcher(pattern) : createIdentityMatcher(pattern);
   return (line) =>

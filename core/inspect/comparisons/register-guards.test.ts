@@ -2,17 +2,17 @@ import { expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { ComparisonSide } from "./contract.ts";
-import { createRegister, type Entry } from "./register.ts";
+import { createComparisonRegister, type ComparisonEntry } from "./register.ts";
 
 const side = { snapshotId: "s" } as ComparisonSide;
 const log = createLogger("silent");
 const inputOf = (snapshotId: string) => ({ a: { snapshotId }, b: { snapshotId } });
 
-function registerWith(state: Entry["state"], phase: Entry["phase"] = "done") {
+function registerWith(state: ComparisonEntry["state"], phase: ComparisonEntry["phase"] = "done") {
   const time = { ms: 0 };
   const clock = { nowMs: () => time.ms, monotonicMs: () => time.ms };
   const removed: string[] = [];
-  const register = createRegister({ clock, log }, async ({ id }) => void removed.push(id));
+  const register = createComparisonRegister({ clock, log }, async ({ id }) => void removed.push(id));
   const add = (id: string) => register.add({ id, input: inputOf(id), a: side, b: side });
   Object.assign(add("first"), { state, phase });
   return { register, add, time, removed };

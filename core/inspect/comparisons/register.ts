@@ -6,16 +6,16 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { type AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Comparison, ComparisonSide, StartInput } from "./contract.ts";
+import type { Comparison, ComparisonSide, StartComparisonInput } from "./contract.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */
 const idleMsMax = 60 * 60_000;
 const sweepEveryMs = 60_000;
 const entriesMax = 12;
 
-export type Entry = {
+export type ComparisonEntry = {
   readonly id: string;
-  readonly input: StartInput;
+  readonly input: StartComparisonInput;
   a: ComparisonSide;
   b: ComparisonSide;
   state: Comparison["state"];
@@ -35,12 +35,12 @@ export type Entry = {
 };
 
 /** The comparisons of this process. `release` ends a running one and removes its files. */
-export function createRegister(
+export function createComparisonRegister(
   { clock, log }: { clock: Clock; log: Logger },
-  release: (entry: Entry) => Promise<void>,
+  release: (entry: ComparisonEntry) => Promise<void>,
 ) {
-  const entries = new Map<string, Entry>();
-  const drop = async (entry: Entry): Promise<void> => {
+  const entries = new Map<string, ComparisonEntry>();
+  const drop = async (entry: ComparisonEntry): Promise<void> => {
     entries.delete(entry.id);
     await release(entry);
   };
@@ -61,9 +61,14 @@ export function createRegister(
   });
 
   return {
-    add(comparison: { id: string; input: StartInput; a: ComparisonSide; b: ComparisonSide }): Entry {
+    add(comparison: {
+      id: string;
+      input: StartComparisonInput;
+      a: ComparisonSide;
+      b: ComparisonSide;
+    }): ComparisonEntry {
       const nowMs = clock.monotonicMs();
-      const entry: Entry = {
+      const entry: ComparisonEntry = {
         id: comparison.id,
         input: comparison.input,
         a: comparison.a,
@@ -86,7 +91,7 @@ export function createRegister(
       return entry;
     },
     /** Finds an existing comparison with the same input that has not failed. */
-    find(input: StartInput): Entry | null {
+    find(input: StartComparisonInput): ComparisonEntry | null {
       return (
         [...entries.values()].find(
           (entry) => isDeepStrictEqual(entry.input, input) && entry.state !== "failed",
@@ -94,9 +99,9 @@ export function createRegister(
       );
     },
     /** Unlike `get`, it doesn't keep the comparison any longer. */
-    peek: (id: string): Entry | null => entries.get(id) ?? null,
+    peek: (id: string): ComparisonEntry | null => entries.get(id) ?? null,
     /** @throws AppError `not_found`. */
-    get(id: string): Entry {
+    get(id: string): ComparisonEntry {
       const entry = entries.get(id);
       if (entry === undefined) throw createNotFoundError("comparison");
       entry.usedAtMs = clock.monotonicMs();

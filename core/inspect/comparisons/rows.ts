@@ -1,7 +1,7 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/engine/archive/thread/index.ts";
-import { formatNamespace, isElsewhere } from "#core/inspect/contents/contract.ts";
+import { formatNamespace, isOutsideDefaultNamespace } from "#core/inspect/contents/contract.ts";
 import type { DifferenceRow } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
@@ -29,10 +29,10 @@ export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
 /** How a row names a key. */
 export function toKeyRow(
   keyId: string,
-  within: Parameters<typeof isElsewhere>[0],
+  within: Parameters<typeof isOutsideDefaultNamespace>[0],
 ): Pick<DifferenceRow, "key" | "label" | "name" | "closed"> {
   const name = toShortName(keyId);
-  const ns = isElsewhere(within) ? ` (${formatNamespace(within)})` : "";
+  const ns = isOutsideDefaultNamespace(within) ? ` (${formatNamespace(within)})` : "";
   return {
     key: `kv:${name.keyId}${ns}`,
     label: `${name.text}${ns}`,

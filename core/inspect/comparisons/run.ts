@@ -12,7 +12,7 @@ import {
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
-export type RunOptions = {
+export type ComparisonRunOptions = {
   readonly id: string;
   readonly sides: readonly [StoredArchive, StoredArchive];
   /** The primary datacenter of a live side. */
@@ -22,13 +22,16 @@ export type RunOptions = {
   readonly signal: AbortSignal;
   readonly onBytes?: (bytes: number) => void;
 };
-export type RunResult = { readonly summary: CompareSummary; readonly sections: readonly DifferenceSection[] };
+export type ComparisonRunResult = {
+  readonly summary: CompareSummary;
+  readonly sections: readonly DifferenceSection[];
+};
 
 /**
  * Compares two archives in a worker thread, and stores the differences under the comparison's ID.
  * @throws AppError `archive_invalid` if one no longer verifies. Nothing is stored then.
  */
-export async function runComparison(options: RunOptions): Promise<RunResult> {
+export async function runComparison(options: ComparisonRunOptions): Promise<ComparisonRunResult> {
   const { id, sides, primary, results, signal, onBytes = () => undefined } = options;
   const writer = await results.create(id);
   const open = (side: StoredArchive) => () => side.store.open(side.id);
@@ -55,7 +58,13 @@ export async function runComparison(options: RunOptions): Promise<RunResult> {
  * For unsorted keys, which no Consul writes: reads both archives twice and holds all keys in memory. Not in the thread,
  * because a thread can't read its input again.
  */
-async function runInMemory({ id, sides, primary, results, signal }: RunOptions): Promise<RunResult> {
+async function runInMemory({
+  id,
+  sides,
+  primary,
+  results,
+  signal,
+}: ComparisonRunOptions): Promise<ComparisonRunResult> {
   let writer = await results.create(id);
   let lines = createDifferenceLines();
   let restarted: Promise<void> = Promise.resolve();

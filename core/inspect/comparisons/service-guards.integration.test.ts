@@ -75,7 +75,7 @@ it.each([
   ["next", /^invalid_input/],
 ])("the page at the cursor %s gets %s", async (cursor, outcome) => {
   const input = { ...differencesInput.parse({ id }), cursor };
-  expect(await refusal(services.comparisons.differences(input))).toMatch(outcome);
+  expect(await refusal(services.comparisons.readDifferencesPage(input))).toMatch(outcome);
 });
 
 it.each([
@@ -83,7 +83,7 @@ it.each([
   ["rewritten", false],
 ])("the key %s counts as a difference: %s", async (name, counts) => {
   const labels: string[] = [];
-  for await (const { label } of services.comparisons.rows(id)) labels.push(label);
+  for await (const { label } of services.comparisons.streamRows(id)) labels.push(label);
   expect(labels.includes(name)).toBe(counts);
 });
 
@@ -95,7 +95,7 @@ it.each([
   ["formatted", "open", expect.stringContaining("Only the formatting")],
 ])("both values of the key %s are %s, and a missing diff has its reason", async (name, state, without) => {
   const side = { value: { state } };
-  expect(withLines(await services.comparisons.value(id, keyId(name), "exact"))).toMatchObject({
+  expect(withLines(await services.comparisons.readValueDifference(id, keyId(name), "exact"))).toMatchObject({
     before: side,
     after: side,
     without,
@@ -103,17 +103,30 @@ it.each([
 });
 
 it.each<[string, RegExp, () => Promise<unknown>]>([
-  ["a key of neither side", /^not_found/, () => services.comparisons.value(id, keyId("none"), "exact")],
-  ["keys of two namespaces", /^conflict/, () => services.comparisons.value(id, keyId("moved"), "exact")],
+  [
+    "a key of neither side",
+    /^not_found/,
+    () => services.comparisons.readValueDifference(id, keyId("none"), "exact"),
+  ],
+  [
+    "keys of two namespaces",
+    /^conflict/,
+    () => services.comparisons.readValueDifference(id, keyId("moved"), "exact"),
+  ],
   [
     "a record of neither side",
     /^not_found/,
-    () => services.comparisons.record(id, { kind: "node", identity: "none", masked: false }),
+    () => services.comparisons.readRecordDifference(id, { kind: "node", identity: "none", masked: false }),
   ],
   [
     "a record whose search fails",
     /^invalid_input/,
-    () => services.comparisons.record(id, { kind: "node", identity: "x".repeat(5_000), masked: false }),
+    () =>
+      services.comparisons.readRecordDifference(id, {
+        kind: "node",
+        identity: "x".repeat(5_000),
+        masked: false,
+      }),
   ],
 ])("asking for %s gets %s", async (_, outcome, ask) => {
   expect(await refusal(ask())).toMatch(outcome);
@@ -126,7 +139,7 @@ it.each([
   const records = keys.map((one) => key(one, "1"));
   const sums = (right: string) => (isGood ? right : right.replaceAll(/^\w{8}/gm, "00000000"));
   const ended = await compareWith(await addArchive(name, writeArchive({ records, sums })));
-  const read = async () => services.comparisons.archives(ended.id);
+  const read = async () => services.comparisons.getArchives(ended.id);
   expect(await refusal(read())).toMatch(
     isGood ? /^ok/ : /^conflict: The archive of B no longer passes verification/,
   );

@@ -8,17 +8,17 @@ import { newComparisonId } from "#core/kernel/ids.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
-import type { Comparison, DifferencesPage, differencesInput, StartInput } from "./contract.ts";
+import type { Comparison, DifferencesPage, differencesInput, StartComparisonInput } from "./contract.ts";
 import { createDifferencesReader } from "./differences-file.ts";
-import { createComparisonJob, type JobDeps, type LiveOptions } from "./job.ts";
-import { toMatcher } from "./matcher.ts";
-import { createRegister, type Entry } from "./register.ts";
+import { createComparisonJob, type ComparisonJobDeps, type LiveComparisonOptions } from "./job.ts";
+import { createDifferenceMatcher } from "./matcher.ts";
+import { createComparisonRegister, type ComparisonEntry } from "./register.ts";
 import { toDifferenceRow } from "./rows.ts";
 import { runComparison } from "./run.ts";
 import { loadLiveSide, loadSnapshotSide } from "./sides.ts";
-import { createValues, type RecordQuery } from "./values.ts";
+import { createValueComparer, type RecordQuery } from "./values.ts";
 
-export type ComparisonDeps = JobDeps & {
+export type ComparisonDeps = ComparisonJobDeps & {
   db: Database;
   audit: AuditService;
   contents: ContentsService;
@@ -29,8 +29,8 @@ export type ComparisonService = ReturnType<typeof createComparisonService>;
 /** Compares snapshots, and keeps the results while they are in use. */
 export function createComparisonService(deps: ComparisonDeps) {
   const { snapshots, contents, clusters, log, live, results, db, audit } = deps;
-  const jobs = createJobs<Entry>({ audit, db, log, noun: "comparison" });
-  const register = createRegister(deps, async ({ id, liveIds }) => {
+  const jobs = createJobs<ComparisonEntry>({ audit, db, log, noun: "comparison" });
+  const register = createComparisonRegister(deps, async ({ id, liveIds }) => {
     await results.remove(id);
     for (const liveId of liveIds) {
       contents.forget(liveId);
@@ -39,10 +39,12 @@ export function createComparisonService(deps: ComparisonDeps) {
   });
 
   const run = createComparisonJob(deps);
-  const values = createValues(contents);
+  const values = createValueComparer(contents);
   const stopping = new AbortController();
 
-  function requireReadyEntry(id: string): Entry & { archives: readonly [StoredArchive, StoredArchive] } {
+  function requireReadyEntry(
+    id: string,
+  ): ComparisonEntry & { archives: readonly [StoredArchive, StoredArchive] } {
     const entry = register.get(id);
     const { archives } = entry;
     if (entry.state === "ready" && archives !== null) return { ...entry, archives };
@@ -86,14 +88,14 @@ export function createComparisonService(deps: ComparisonDeps) {
   }
 
   /** Every difference, always in the same order. */
-  async function* readLines(id: string, sections: Entry["sections"], withChurn = false) {
+  async function* readLines(id: string, sections: ComparisonEntry["sections"], withChurn = false) {
     const reader = createDifferencesReader(results, id, sections);
     for (const kind of reader.kinds) {
-      for await (const { line } of reader.lines(kind, 0)) if (withChurn || !line.churn) yield line;
+      for await (const { line } of reader.streamLines(kind, 0)) if (withChurn || !line.churn) yield line;
     }
   }
 
-  async function* lines(id: string, { withChurn = false } = {}) {
+  async function* streamLines(id: string, { withChurn = false } = {}) {
     await open(id);
     yield* readLines(id, requireReadyEntry(id).sections, withChurn);
   }
@@ -104,9 +106,9 @@ export function createComparisonService(deps: ComparisonDeps) {
      * @returns `start` resolves when the comparison has ended.
      */
     async prepare(
-      input: StartInput,
+      input: StartComparisonInput,
       byName: string,
-      options: LiveOptions = {},
+      options: LiveComparisonOptions = {},
     ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
       const isLive = !("snapshotId" in input.a && "snapshotId" in input.b);
       const cachedComparison = isLive ? null : register.find(input);
@@ -121,7 +123,7 @@ export function createComparisonService(deps: ComparisonDeps) {
         };
         return { id, start };
       }
-      const loadSide = (side: StartInput["a"]) =>
+      const loadSide = (side: StartComparisonInput["a"]) =>
         "snapshotId" in side
           ? loadSnapshotSide(snapshots, side.snapshotId)
           : loadLiveSide(clusters, side, byName);
@@ -147,9 +149,9 @@ export function createComparisonService(deps: ComparisonDeps) {
     getFailure: (id: string): AppError | null => register.get(id).failure,
 
     /** Both archives, A first, for as long as the comparison is kept. */
-    archives: (id: string): readonly [StoredArchive, StoredArchive] => requireReadyEntry(id).archives,
+    getArchives: (id: string): readonly [StoredArchive, StoredArchive] => requireReadyEntry(id).archives,
 
-    async differences(input: z.output<typeof differencesInput>): Promise<DifferencesPage> {
+    async readDifferencesPage(input: z.output<typeof differencesInput>): Promise<DifferencesPage> {
       await open(input.id);
       const entry = requireReadyEntry(input.id);
       const from = Number(input.cursor ?? 0);
@@ -159,9 +161,9 @@ export function createComparisonService(deps: ComparisonDeps) {
           field: "cursor",
           userMessage: "Invalid page.",
         });
-      const page = await createDifferencesReader(results, entry.id, entry.sections).page({
+      const page = await createDifferencesReader(results, entry.id, entry.sections).readPage({
         kind: input.kind,
-        matches: toMatcher(input),
+        matches: createDifferenceMatcher(input),
         limit: input.limit,
         from,
       });
@@ -173,12 +175,12 @@ export function createComparisonService(deps: ComparisonDeps) {
     },
 
     /** Every difference as a row, in order, churn left out; for an export. */
-    async *rows(id: string) {
-      for await (const line of lines(id)) yield toDifferenceRow(line);
+    async *streamRows(id: string) {
+      for await (const line of streamLines(id)) yield toDifferenceRow(line);
     },
-    lines,
+    streamLines,
     /** The same for any two archives, without keeping a comparison. @throws AppError `archive_invalid` */
-    async *linesBetween(sides: readonly [StoredArchive, StoredArchive]) {
+    async *streamLinesBetween(sides: readonly [StoredArchive, StoredArchive]) {
       const id = newComparisonId();
       const { sections } = await runComparison({
         id,
@@ -194,9 +196,10 @@ export function createComparisonService(deps: ComparisonDeps) {
       }
     },
 
-    value: async (id: string, keyId: string, disclosure: Disclosure) =>
-      values.ofKey(requireReadyEntry(id).archives, keyId, disclosure),
-    record: async (id: string, query: RecordQuery) => values.ofRecord(requireReadyEntry(id).archives, query),
+    readValueDifference: async (id: string, keyId: string, disclosure: Disclosure) =>
+      values.compareKey(requireReadyEntry(id).archives, keyId, disclosure),
+    readRecordDifference: async (id: string, query: RecordQuery) =>
+      values.compareRecord(requireReadyEntry(id).archives, query),
 
     /** Removes the files of an earlier process, whose comparisons ended with it. */
     async sweep(): Promise<void> {

@@ -5,11 +5,11 @@ import { formatNamespace } from "#core/inspect/contents/contract.ts";
 import {
   type ContentsService,
   type Disclosure,
-  findRecord,
+  requireIndexedRecord,
   toFieldDifference,
 } from "#core/inspect/contents/index.ts";
 import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
-import type { RecordDifference, ValueDifference } from "./contract.ts";
+import type { ComparedRecord, ValueDifference } from "./contract.ts";
 
 export type RecordQuery = {
   kind: RecordKind;
@@ -20,9 +20,9 @@ export type RecordQuery = {
 type Archives = readonly [StoredArchive, StoredArchive];
 
 /** Compares one key or record in both archives, read from them on request. */
-export function createValues(contents: ContentsService) {
+export function createValueComparer(contents: ContentsService) {
   return {
-    async ofKey([a, b]: Archives, keyId: string, disclosure: Disclosure): Promise<ValueDifference> {
+    async compareKey([a, b]: Archives, keyId: string, disclosure: Disclosure): Promise<ValueDifference> {
       const before = await contents.readKeyValue(a, keyId, disclosure);
       const after = await contents.readKeyValue(b, keyId, disclosure);
       if (before === null && after === null)
@@ -37,15 +37,15 @@ export function createValues(contents: ContentsService) {
       return { before, after };
     },
 
-    async ofRecord(
+    async compareRecord(
       [a, b]: Archives,
       { kind, identity, identityNow = identity, masked }: RecordQuery,
-    ): Promise<RecordDifference> {
+    ): Promise<ComparedRecord> {
       const readRecordFields = async (
         archive: StoredArchive,
         recordIdentity: string,
       ): Promise<RecordFields | null> =>
-        findRecord(await contents.indexOf(archive), kind, recordIdentity).then(
+        requireIndexedRecord(await contents.loadIndex(archive), kind, recordIdentity).then(
           ({ fields }) => (masked ? contents.redactTexts(fields) : fields),
           (error: unknown) => {
             if (toAppError(error).code === "not_found") return null;

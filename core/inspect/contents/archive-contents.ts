@@ -28,12 +28,12 @@ const indexCreations = new Map<string, Promise<void>>();
  * @param isOutdated create it again in any case
  * @throws AppError `archive_invalid` if the archive no longer verifies, `not_found`, `storage_failed`.
  */
-export async function openContents(
+export async function openOrCreateContentsIndex(
   archive: StoredArchive,
   fingerprintKey: string,
   { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
 ): Promise<ContentsIndex> {
-  const openIfIntact = () => openStored(archive).catch(ignoreDamagedIndex);
+  const openIfIntact = () => openStoredContentsIndex(archive).catch(ignoreDamagedIndex);
   const storedIndex = isOutdated ? null : await openIfIntact();
   if (storedIndex !== null) return storedIndex;
   // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.
@@ -49,7 +49,7 @@ export async function openContents(
   const work = createIndex(archive, fingerprintKey, signal).finally(() => indexCreations.delete(archive.id));
   indexCreations.set(archive.id, work);
   await work;
-  const createdIndex = await openStored(archive);
+  const createdIndex = await openStoredContentsIndex(archive);
   if (createdIndex === null) throw new Error("the index that was just made is not there");
   return createdIndex;
 }
@@ -58,7 +58,7 @@ export async function openContents(
 const endBytes = 32 * 1024;
 
 /** The stored index, or null if there is none. @throws ContentsIndexError */
-export async function openStored(
+export async function openStoredContentsIndex(
   { id, store, stateSha256 }: StoredArchive,
   cacheBytes = 8 * 1024 * 1024,
 ): Promise<ContentsIndex | null> {
@@ -95,7 +95,10 @@ async function createIndex(
 }
 
 /** Reads the value of a key out of the archive. Null for nil. */
-export async function readValue(archive: StoredArchive, entry: IndexedKvEntry): Promise<Uint8Array | null> {
+export async function readArchivedValue(
+  archive: StoredArchive,
+  entry: IndexedKvEntry,
+): Promise<Uint8Array | null> {
   const record = await readRecord(archive, entry);
   if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortenLongKey(record.key))) {
     throw createDamagedArchiveError("the index names another key at this offset");
@@ -104,7 +107,7 @@ export async function readValue(archive: StoredArchive, entry: IndexedKvEntry): 
 }
 
 /** Reads any record except keys from the archive, without redaction. */
-export async function readOther(
+export async function readArchivedRecord(
   archive: StoredArchive,
   range: { readonly offset: number; readonly bytes: number },
 ): Promise<OtherRecord> {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { booleanInput } from "#core/kernel/flag.ts";
-import { folderCharsMax, reasonCharsMax, reasonCharsMin } from "./names.ts";
+import { folderCharsMax, revealReasonCharsMax, revealReasonCharsMin } from "./names.ts";
 
 export * from "./names.ts";
 
@@ -12,7 +12,7 @@ export * from "./names.ts";
  * `keyId` also names the partition and the namespace if several in this snapshot have the key. A name of more than 4,096
  * bytes ends with `…[shortened: N bytes, checksum]` in both fields.
  */
-export const keyName = z.object({ keyId: z.string(), text: z.string(), isUtf8: z.boolean() });
+export const keyNameSchema = z.object({ keyId: z.string(), text: z.string(), isUtf8: z.boolean() });
 
 const kindCount = z.object({ kind: z.enum(recordKinds), count: z.number(), bytes: z.number() });
 
@@ -37,7 +37,7 @@ export const contentsSummary = z.object({
 export type ContentsSummary = z.infer<typeof contentsSummary>;
 
 /** A key without its value. `closed` is the name pattern that redacts its value, if any. */
-export const keyEntry = keyName.extend({
+export const keyEntry = keyNameSchema.extend({
   valueBytes: z.number(),
   flags: z.string(),
   lockIndex: z.number(),
@@ -54,7 +54,7 @@ export type KeyEntry = z.infer<typeof keyEntry>;
 export const keyChild = z.object({
   /** The text after the prefix, for a folder with its "/". Empty for the key that equals the prefix. */
   name: z.string(),
-  path: keyName,
+  path: keyNameSchema,
   isFolder: z.boolean(),
   keys: z.number(),
   valueBytes: z.number(),
@@ -173,12 +173,12 @@ export const recordsInput = z.object({
 export type RecordsInput = z.input<typeof recordsInput>;
 
 /** A redacted secret: its length, and a fingerprint that is the same for equal secrets. */
-export const redactedValue = z.object({
+export const redactedValueView = z.object({
   redacted: z.literal(true),
   bytes: z.number(),
   fingerprint: z.string(),
 });
-export type RedactedValue = z.infer<typeof redactedValue>;
+export type RedactedValueView = z.infer<typeof redactedValueView>;
 
 export const recordRow = z.object({
   kind: z.enum(recordKinds),
@@ -191,12 +191,12 @@ export const recordRow = z.object({
   hasSecrets: z.boolean(),
 });
 export type RecordRow = z.infer<typeof recordRow>;
-export const recordsPage = z.object({
+export const contentsRecordsPage = z.object({
   rows: z.array(recordRow),
   nextCursor: z.string().nullable(),
   ended: z.enum(["end", "limit", "budget"]),
 });
-export type RecordsPage = z.infer<typeof recordsPage>;
+export type ContentsRecordsPage = z.infer<typeof contentsRecordsPage>;
 
 const keyInput = z.object({
   id: snapshotId,
@@ -259,8 +259,8 @@ export const fieldDifference = z.object({
 export const revealReason = z
   .string()
   .trim()
-  .min(reasonCharsMin, "Enter a reason, e.g. the incident number")
-  .max(reasonCharsMax, `At most ${reasonCharsMax} characters`);
+  .min(revealReasonCharsMin, "Enter a reason, e.g. the incident number")
+  .max(revealReasonCharsMax, `At most ${revealReasonCharsMax} characters`);
 
 export const revealValueInput = keyInput.extend({ reason: revealReason });
 export const revealedValue = z.object({

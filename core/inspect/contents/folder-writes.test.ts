@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { type FolderState, findWrites } from "./folder-writes.ts";
+import { type FolderState, findFolderWrites } from "./folder-writes.ts";
 
 const keys = 1_000;
 const steps = ["nothing", "same length", "other length"] as const;
@@ -17,18 +17,21 @@ it("finds exactly the writes that the totals of a large folder don't show", asyn
   await fc.assert(
     fc.asyncProperty(fc.array(fc.constantFrom(...steps), { maxLength: 60, size: "max" }), async (history) => {
       const written = new Set([...history.keys()].filter((at) => at > 0 && history[at] === "same length"));
-      expect(await findWrites(toStates(history))).toEqual({ written, unchecked: 0 });
+      expect(await findFolderWrites(toStates(history))).toEqual({ written, unchecked: 0 });
     }),
   );
 });
 
 it("reads twelve of a thousand snapshots to find one write", async () => {
   const history = Array.from({ length: 1_000 }, (_, at) => (at === 123 ? "same length" : "nothing"));
-  expect(await findWrites(toStates(history), 12 * keys)).toEqual({ written: new Set([123]), unchecked: 0 });
+  expect(await findFolderWrites(toStates(history), 12 * keys)).toEqual({
+    written: new Set([123]),
+    unchecked: 0,
+  });
 });
 
 it("finds the newest writes first, and counts the snapshots beyond its limit", async () => {
-  const { written, unchecked } = await findWrites(toStates(Array(100).fill("same length")), 12 * keys);
+  const { written, unchecked } = await findFolderWrites(toStates(Array(100).fill("same length")), 12 * keys);
   expect(written).toContain(99);
   expect(unchecked).toBeGreaterThan(80);
   expect(written.size + unchecked).toBe(99);

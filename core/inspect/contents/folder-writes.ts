@@ -7,7 +7,7 @@ export const smallFolderKeys = 500;
 const scannedKeysMax = 4_000_000;
 
 /** A number that changes with each write into a folder. The holder of a lock writes it all the time, so locks don't count. */
-export async function sumOfIndexes({ kv }: ContentsIndex, folder: string): Promise<number> {
+export async function sumModifyIndexes({ kv }: ContentsIndex, folder: string): Promise<number> {
   let sum = 0;
   for await (const { block, start, end } of kv.slices(toPrefixRange(Buffer.from(folder)))) {
     const { modifyIndexes, locks } = block.marks();
@@ -26,7 +26,7 @@ export type FolderState = { keys: number; totals: string; readSum: () => Promise
  * @param states oldest first.
  * @returns the positions of the snapshots that follow a write, and how many snapshots weren't checked.
  */
-export async function findWrites(states: readonly FolderState[], keysMax = scannedKeysMax) {
+export async function findFolderWrites(states: readonly FolderState[], keysMax = scannedKeysMax) {
   const writes = { written: new Set<number>(), unchecked: 0 };
   const sums = new Map<number, number | null>();
   let scanned = 0;

@@ -8,7 +8,12 @@ import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/data/archive-writer.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { openContents, openStored, readOther, readValue } from "./archive-contents.ts";
+import {
+  openOrCreateContentsIndex,
+  openStoredContentsIndex,
+  readArchivedRecord,
+  readArchivedValue,
+} from "./archive-contents.ts";
 
 const fingerprintKey = "ab".repeat(32);
 const key = (name: string): TestRecord => ({ type: 2, value: kvsEntry(name, Buffer.from("v"), 9) });
@@ -36,7 +41,7 @@ it.each<[string, RegExp, TestRecord, Partial<IndexedKvEntry>]>([
   ["more than any record", /^too_large/, key("a"), { bytes: 65 * 1024 * 1024 }],
 ])("reading a value whose entry points to %s says %s", async (_, result, record, change) => {
   const { archive, entry } = await storeRecord(record);
-  expect(await refusal(readValue(archive, { ...entry, ...change }))).toMatch(result);
+  expect(await refusal(readArchivedValue(archive, { ...entry, ...change }))).toMatch(result);
 });
 
 it.each([
@@ -44,21 +49,21 @@ it.each([
   ["a key", /names a key/, key("a")],
 ])("reading a node whose entry points to %s says %s", async (_, result, record) => {
   const { archive, entry } = await storeRecord(record);
-  expect(await refusal(readOther(archive, entry))).toMatch(result);
+  expect(await refusal(readArchivedRecord(archive, entry))).toMatch(result);
 });
 
 it("a stored index only counts for its own archive", async () => {
   const { archive } = await storeRecord(key("a"));
-  await openContents(archive, fingerprintKey);
-  await expect(openStored({ ...archive, stateSha256: "cd".repeat(32) })).rejects.toThrow();
+  await openOrCreateContentsIndex(archive, fingerprintKey);
+  await expect(openStoredContentsIndex({ ...archive, stateSha256: "cd".repeat(32) })).rejects.toThrow();
 });
 
 it("a damaged archive doesn't replace an outdated index", async () => {
   const { archive, damage } = await storeRecord(key("a"));
-  await openContents(archive, fingerprintKey);
+  await openOrCreateContentsIndex(archive, fingerprintKey);
   damage();
-  expect(await refusal(openContents(archive, fingerprintKey, { isOutdated: true }))).toMatch(
+  expect(await refusal(openOrCreateContentsIndex(archive, fingerprintKey, { isOutdated: true }))).toMatch(
     /^archive_invalid/,
   );
-  expect(await openStored(archive)).not.toBeNull();
+  expect(await openStoredContentsIndex(archive)).not.toBeNull();
 });

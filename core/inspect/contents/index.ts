@@ -1,7 +1,7 @@
-export { readValue } from "./archive-contents.ts";
+export { readArchivedValue } from "./archive-contents.ts";
 export { canReadValues, chooseDisclosure, type Disclosure } from "./disclosure.ts";
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
-export { createContentsOperations, judgeValues } from "./operations.ts";
+export { createContentsOperations, judgeValueRead } from "./operations.ts";
 export { formatFolderLabel, formatKeyLabel, toKeyValue } from "./rows.ts";
-export { type ContentsService, createContentsService, findRecord } from "./service.ts";
+export { type ContentsService, createContentsService, requireIndexedRecord } from "./service.ts";

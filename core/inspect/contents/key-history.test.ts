@@ -6,9 +6,9 @@ import {
   makeIndex,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type Looked, readKeyHistory } from "./key-history.ts";
+import { type HistorySnapshot, readKeyHistory } from "./key-history.ts";
 
-type Open = Looked["open"];
+type Open = HistorySnapshot["open"];
 
 function having(...keys: string[]): Open {
   const index = openContentsIndex(

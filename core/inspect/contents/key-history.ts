@@ -1,7 +1,7 @@
 import { findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import type { HistoryStep, KeyHistory } from "./contract.ts";
-import { type FolderState, findWrites, smallFolderKeys, sumOfIndexes } from "./folder-writes.ts";
+import { type FolderState, findFolderWrites, smallFolderKeys, sumModifyIndexes } from "./folder-writes.ts";
 
 /** The latest snapshots of a datacenter: five years with one per day. */
 export const historySnapshotsMax = 2_000;
@@ -14,7 +14,7 @@ export const missingWithinMs = 30 * 24 * 3_600_000;
 export const comparedSnapshotsMax = 50;
 
 /** A snapshot to search, with a function that opens its index or returns null. */
-export type Looked = { id: string; takenAt: Date; open: () => Promise<ContentsIndex | null> };
+export type HistorySnapshot = { id: string; takenAt: Date; open: () => Promise<ContentsIndex | null> };
 
 /** The data of a name in one snapshot. */
 type KeyState = {
@@ -32,16 +32,19 @@ type KeyState = {
  * or two of its blocks, so searching a thousand snapshots takes less than a second.
  * @param keptSnapshots oldest first.
  */
-export async function readKeyHistory(name: string, keptSnapshots: readonly Looked[]): Promise<KeyHistory> {
+export async function readKeyHistory(
+  name: string,
+  keptSnapshots: readonly HistorySnapshot[],
+): Promise<KeyHistory> {
   const snapshots = keptSnapshots.slice(-historySnapshotsMax);
-  const readStateOrSkip = (snapshot: Looked) => readKeyState(name, snapshot).catch(() => null);
+  const readStateOrSkip = (snapshot: HistorySnapshot) => readKeyState(name, snapshot).catch(() => null);
   const statesOrUnread: (KeyState | null)[] = [];
   for (let at = 0; at < snapshots.length; at += openedAtOnce)
     statesOrUnread.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map(readStateOrSkip))));
   const states = statesOrUnread.filter((state) => state !== null);
   const isKey = !name.endsWith("/") && states.some(({ keys }) => keys.length > 0);
   const measures = states.map(isKey ? measureKey : measureFolder);
-  const { written, unchecked } = await findWrites(isKey ? [] : states.map(toFolderState));
+  const { written, unchecked } = await findFolderWrites(isKey ? [] : states.map(toFolderState));
   const steps: HistoryStep[] = [];
   for (const [at, { snapshot }] of states.entries()) {
     const before = measures[at - 1];
@@ -86,7 +89,7 @@ export async function readKeyHistory(name: string, keptSnapshots: readonly Looke
 async function findMissingFolderKeys(
   name: string,
   steps: readonly HistoryStep[],
-  snapshots: readonly Looked[],
+  snapshots: readonly HistorySnapshot[],
   { snapshot: latest }: KeyState,
 ): Promise<Pick<KeyHistory, "missing" | "isMissingWhole">> {
   const openIndexById = (id: string) =>
@@ -113,7 +116,7 @@ async function findMissingFolderKeys(
   };
 }
 
-async function readKeyState(name: string, { id, takenAt, open }: Looked): Promise<KeyState | null> {
+async function readKeyState(name: string, { id, takenAt, open }: HistorySnapshot): Promise<KeyState | null> {
   const index = await open();
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
@@ -122,10 +125,10 @@ async function readKeyState(name: string, { id, takenAt, open }: Looked): Promis
     snapshot: { snapshotId: id, takenAt: takenAt.toISOString() },
     keys,
     below,
-    sum: below.keys > smallFolderKeys ? null : await sumOfIndexes(index, name),
+    sum: below.keys > smallFolderKeys ? null : await sumModifyIndexes(index, name),
     readSum: () =>
       open()
-        .then((again) => again && sumOfIndexes(again, name))
+        .then((again) => again && sumModifyIndexes(again, name))
         .catch(() => null),
   };
 }

@@ -6,8 +6,8 @@ export const shownValueBytesMax = 1024 * 1024;
 export const maskText = "••••••••";
 /** The longest name of a folder that can be downloaded. */
 export const folderCharsMax = 2_000;
-export const reasonCharsMin = 3;
-export const reasonCharsMax = 300;
+export const revealReasonCharsMin = 3;
+export const revealReasonCharsMax = 300;
 /** How long a page shows a revealed value, in seconds. */
 export const revealSeconds = 60;
 
@@ -18,8 +18,8 @@ export const formatNamespace = ({ partition, namespace }: Namespace): string =>
   `partition ${partition || "default"}, namespace ${namespace || "default"}`;
 
 /** Whether the key is outside of the default partition and namespace. */
-export const isElsewhere = ({ partition, namespace }: Namespace): boolean =>
+export const isOutsideDefaultNamespace = ({ partition, namespace }: Namespace): boolean =>
   [partition, namespace].some((name) => name !== undefined && name !== "" && name !== "default");
 
 /** Whether several partitions or namespaces have the key, so that its ID contains one of them. */
-export const isOneOfSeveral = (keyId: string): boolean => keyId.includes(".");
+export const isNamespacedKeyId = (keyId: string): boolean => keyId.includes(".");

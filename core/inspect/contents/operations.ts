@@ -13,7 +13,7 @@ import {
   keyHistory,
   keyValue,
   recordsInput,
-  recordsPage,
+  contentsRecordsPage,
   revealedRecord,
   revealedValue,
   revealRecordInput,
@@ -28,7 +28,7 @@ import { formatFolderLabel, formatKeyLabel, resolveKeyId } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
 /** The audit log only records a read if the answer has a value that isn't redacted. */
-export const judgeValues = (...values: (Pick<KeyValue, "value"> | null)[]) =>
+export const judgeValueRead = (...values: (Pick<KeyValue, "value"> | null)[]) =>
   values.some((keyValue) => keyValue !== null && keyValue.value.state !== "closed")
     ? { outcome: "ok" as const }
     : null;
@@ -64,7 +64,7 @@ export function createContentsOperations(deps: {
       output: contentsSummary,
       permission: "snapshot.read",
       ...reading,
-      run: (_, input) => contents.summary(input.id),
+      run: (_, input) => contents.readSummary(input.id),
     }),
     "contents.children": defineOperation({
       api: ["GET /snapshots/{id}/keys", "List keys and folders under a prefix", { alsoPost: true }],
@@ -73,7 +73,7 @@ export function createContentsOperations(deps: {
       output: childrenPage,
       permission: "snapshot.read",
       ...reading,
-      run: (_, input) => contents.children(input),
+      run: (_, input) => contents.listChildren(input),
     }),
     "contents.search": defineOperation({
       api: ["GET /snapshots/{id}/keys/search", "Search keys by prefix or pattern"],
@@ -100,18 +100,18 @@ export function createContentsOperations(deps: {
         label: datacenter,
         scopes: [{ clusterId, datacenter }],
       }),
-      run: (_, input) => contents.history(input),
+      run: (_, input) => contents.readKeyHistory(input),
     }),
     "contents.records": defineOperation({
       api: ["GET /snapshots/{id}/records", "List records of one type, with secrets redacted"],
       uses: "contents",
       input: recordsInput,
-      output: recordsPage,
+      output: contentsRecordsPage,
       permission: "snapshot.read",
       ...reading,
       run: async ({ caller }, input) => {
         const masked = input.masked || !canReadValues(caller, [await snapshots.readScope(input.id)]);
-        return contents.records({ ...input, masked });
+        return contents.listRecords({ ...input, masked });
       },
     }),
     "contents.value": defineOperation({
@@ -126,9 +126,9 @@ export function createContentsOperations(deps: {
       seenWith,
       target: loadTargetFromInput,
       detail: (input) => `key ${formatKeyLabel(resolveKeyId(input))}`,
-      judge: judgeValues,
+      judge: judgeValueRead,
       run: ({ caller }, input) =>
-        contents.value(input.id, resolveKeyId(input), chooseDisclosure(caller, input.masked)),
+        contents.readValue(input.id, resolveKeyId(input), chooseDisclosure(caller, input.masked)),
     }),
     "contents.revealValue": defineOperation({
       api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],

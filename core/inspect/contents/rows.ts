@@ -14,8 +14,8 @@ import { requireConfirmation } from "#core/platform/access/index.ts";
 import {
   type ContentsSummary,
   formatNamespace,
-  isElsewhere,
-  isOneOfSeveral,
+  isOutsideDefaultNamespace,
+  isNamespacedKeyId,
   type KeyChild,
   type KeyEntry,
   type KeyValue,
@@ -26,7 +26,7 @@ import {
 import type { Disclosure } from "./disclosure.ts";
 import { containsSecret, maskValue } from "./masked-value.ts";
 
-export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
+export function toContentsSummary(id: string, index: ContentsIndex): ContentsSummary {
   const inspection = index.facts.inspection as unknown as Inspection;
   const { hasVault, vaultPaths } = getIndexFacts(index);
   return {
@@ -59,7 +59,7 @@ export function toKeyEntry(entry: IndexedKvEntry): KeyEntry {
     createIndex,
     modifyIndex,
     closed: findCredentialRule(text),
-    ...(isElsewhere(entry) || isOneOfSeveral(keyId) ? { partition, namespace } : {}),
+    ...(isOutsideDefaultNamespace(entry) || isNamespacedKeyId(keyId) ? { partition, namespace } : {}),
   };
 }
 
@@ -75,7 +75,7 @@ export function toKeyChild(child: KvChild): KeyChild {
   };
 }
 
-export function toRecordRow({ kind, identity, typeName, bytes, fields }: IndexedRecord): RecordRow {
+export function toContentsRecordRow({ kind, identity, typeName, bytes, fields }: IndexedRecord): RecordRow {
   return {
     kind,
     identity,
@@ -104,10 +104,10 @@ export function toKeyValue<Entry extends Pick<KeyEntry, "closed">>(
   }
   if (disclosure === "unconfirmed" && containsSecret(bytes)) throw requireConfirmation();
   const masked = disclosure === "masked" ? maskValue(bytes, computeFingerprint) : null;
-  return { entry, value: masked ?? { state: "open", ...toRevealed(value) } };
+  return { entry, value: masked ?? { state: "open", ...toRevealedValue(value) } };
 }
 
-export function toRevealed(value: Uint8Array | null): RevealedValue {
+export function toRevealedValue(value: Uint8Array | null): RevealedValue {
   const bytes = value ?? new Uint8Array();
   const shownBytes = bytes.subarray(0, shownValueBytesMax);
   const isCut = shownBytes.length < bytes.length;

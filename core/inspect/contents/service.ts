@@ -19,7 +19,12 @@ import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { openContents, openStored, readOther, readValue } from "./archive-contents.ts";
+import {
+  openOrCreateContentsIndex,
+  openStoredContentsIndex,
+  readArchivedRecord,
+  readArchivedValue,
+} from "./archive-contents.ts";
 import type {
   ChildrenPage,
   ContentsSummary,
@@ -27,7 +32,7 @@ import type {
   historyInput,
   KeyHistory,
   KeyValue,
-  RecordsPage,
+  ContentsRecordsPage,
   RevealedRecord,
   RevealedValue,
   recordsInput,
@@ -40,7 +45,14 @@ import { createFolderExport } from "./folder-export.ts";
 import { historySnapshotsMax, readKeyHistory } from "./key-history.ts";
 import { formatNamespace } from "./names.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
-import { toKeyChild, toKeyEntry, toKeyValue, toRecordRow, toRevealed, toSummary } from "./rows.ts";
+import {
+  toKeyChild,
+  toKeyEntry,
+  toKeyValue,
+  toContentsRecordRow,
+  toRevealedValue,
+  toContentsSummary,
+} from "./rows.ts";
 
 /** A search pauses after this time, so that its caller can show the first results. */
 const searchBudgetMs = 200;
@@ -63,10 +75,12 @@ export function createContentsService(deps: {
   const dueIndexes = createDueIndexes({ snapshots, clock, log, create: openOrCreate });
 
   function openOrCreate(archive: StoredArchive, signal?: AbortSignal): Promise<ContentsIndex> {
-    return openContents(archive, fingerprintKey, signal && { signal }).catch(async (error: unknown) => {
-      if (isAppError(error) && error.code === "archive_invalid") await snapshots.recheckArchive(archive.id);
-      throw error;
-    });
+    return openOrCreateContentsIndex(archive, fingerprintKey, signal && { signal }).catch(
+      async (error: unknown) => {
+        if (isAppError(error) && error.code === "archive_invalid") await snapshots.recheckArchive(archive.id);
+        throw error;
+      },
+    );
   }
 
   async function open(id: string): Promise<{ archive: StoredArchive; index: ContentsIndex }> {
@@ -83,7 +97,7 @@ export function createContentsService(deps: {
     const page = await translateQueryErrors(() => query(index));
     const names = page.items.map((item) => ("path" in item ? item.path : item));
     if (!names.some(({ keyId }) => isLongKey(parseKeyId(keyId).key.length))) return page;
-    const renewed = await openContents(archive, fingerprintKey, { isOutdated: true });
+    const renewed = await openOrCreateContentsIndex(archive, fingerprintKey, { isOutdated: true });
     indexes.forget(archive.id);
     return translateQueryErrors(() => query(renewed));
   }
@@ -116,12 +130,12 @@ export function createContentsService(deps: {
   ): Promise<KeyValue | null> {
     const entry = await findKeyEntry(archive, keyId, "Its values can't be compared.");
     if (entry === null) return null;
-    return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, disclosure);
+    return toKeyValue(toKeyEntry(entry), await readArchivedValue(archive, entry), fingerprintKey, disclosure);
   }
 
   /** null if the index is missing or damaged. Only creates one that is due, because that reads the whole archive. */
   async function openStoredOrDue(archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> {
-    const openIndex = () => openStored(archive, cacheBytes).catch(ignoreDamagedIndex);
+    const openIndex = () => openStoredContentsIndex(archive, cacheBytes).catch(ignoreDamagedIndex);
     return (await openIndex()) ?? ((await dueIndexes.createIfDue(archive)) ? openIndex() : null);
   }
 
@@ -130,11 +144,11 @@ export function createContentsService(deps: {
     openStoredOrDue(archive, cacheBytes).catch(() => null);
 
   return {
-    async summary(id: string): Promise<ContentsSummary> {
-      return toSummary(id, (await open(id)).index);
+    async readSummary(id: string): Promise<ContentsSummary> {
+      return toContentsSummary(id, (await open(id)).index);
     },
 
-    async children(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
+    async listChildren(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
       const page = await queryIndex(await snapshots.stored(input.id), ({ kv }) =>
         kv.listChildren(input.path ?? decodeKeyId(input.prefix), {
           limit: input.limit,
@@ -145,7 +159,11 @@ export function createContentsService(deps: {
     },
 
     /** The history of a key or folder in all good snapshots of a datacenter. */
-    async history({ clusterId, datacenter, name }: z.output<typeof historyInput>): Promise<KeyHistory> {
+    async readKeyHistory({
+      clusterId,
+      datacenter,
+      name,
+    }: z.output<typeof historyInput>): Promise<KeyHistory> {
       const goodSnapshots = await snapshots.listGoodSnapshots(clusterId, datacenter, historySnapshotsMax + 1);
       return readKeyHistory(
         name,
@@ -166,7 +184,7 @@ export function createContentsService(deps: {
       return { rows: page.items.map(toKeyEntry), nextCursor, ended, scanned };
     },
 
-    async records(input: z.output<typeof recordsInput>): Promise<RecordsPage> {
+    async listRecords(input: z.output<typeof recordsInput>): Promise<ContentsRecordsPage> {
       const { index } = await open(input.id);
       const { kind, limit, cursor: after, text: filter } = input;
       const page = await translateQueryErrors(() =>
@@ -178,25 +196,30 @@ export function createContentsService(deps: {
           budgetMs: searchBudgetMs,
         }),
       );
-      return { rows: page.items.map(toRecordRow), nextCursor: page.next, ended: page.ended };
+      return { rows: page.items.map(toContentsRecordRow), nextCursor: page.next, ended: page.ended };
     },
 
-    async value(id: string, keyId: string, disclosure: Disclosure): Promise<KeyValue> {
+    async readValue(id: string, keyId: string, disclosure: Disclosure): Promise<KeyValue> {
       const archive = await snapshots.stored(id);
       const entry = await requireKeyEntry(archive, keyId);
-      return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, disclosure);
+      return toKeyValue(
+        toKeyEntry(entry),
+        await readArchivedValue(archive, entry),
+        fingerprintKey,
+        disclosure,
+      );
     },
 
     async revealValue(id: string, keyId: string): Promise<RevealedValue> {
       const archive = await snapshots.stored(id);
-      const value = await readValue(archive, await requireKeyEntry(archive, keyId));
-      return toRevealed(value);
+      const value = await readArchivedValue(archive, await requireKeyEntry(archive, keyId));
+      return toRevealedValue(value);
     },
 
     async revealRecord(id: string, kind: RecordKind, identity: string): Promise<RevealedRecord> {
       const { archive, index } = await open(id);
-      const entry = await findRecord(index, kind, identity);
-      const record = await readOther(archive, entry);
+      const entry = await requireIndexedRecord(index, kind, identity);
+      const record = await readArchivedRecord(archive, entry);
       return { fields: toPlainFields(record.fields) };
     },
 
@@ -206,19 +229,21 @@ export function createContentsService(deps: {
      * Opens an index for a single pass, with little memory.
      * @param creationSignal aborts the creation of a missing or damaged index; null: only create one that is due
      */
-    async openWhole(id: string, creationSignal: AbortSignal | null): Promise<ContentsIndex | null> {
+    async openForSinglePass(id: string, creationSignal: AbortSignal | null): Promise<ContentsIndex | null> {
       const archive = await snapshots.storedUnchecked(id);
       const index = await openStoredOrDue(archive, 0);
       return (
         index ??
-        (creationSignal === null ? null : openContents(archive, fingerprintKey, { signal: creationSignal }))
+        (creationSignal === null
+          ? null
+          : openOrCreateContentsIndex(archive, fingerprintKey, { signal: creationSignal }))
       );
     },
     openExisting,
     /** Also for archives outside of the history. */
     readKeyValue,
     redactTexts,
-    indexOf: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),
+    loadIndex: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),
     /** Drops all cached data of an archive. */
     forget: (id: string): void => indexes.forget(id),
     /** Aborts the creation of due indexes. The next start creates them. */
@@ -227,7 +252,7 @@ export function createContentsService(deps: {
 }
 
 /** Finds a record by its identity. @throws AppError `not_found`. */
-export async function findRecord(index: ContentsIndex, kind: RecordKind, identity: string) {
+export async function requireIndexedRecord(index: ContentsIndex, kind: RecordKind, identity: string) {
   let after: string | undefined;
   do {
     const page = await translateQueryErrors(() =>

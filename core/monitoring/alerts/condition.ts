@@ -2,7 +2,7 @@ import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { createListingTimes, DestinationRecord } from "#core/backup/destinations/index.ts";
 import type { DatabaseUse } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
-import type { Growth, Losses } from "#core/inspect/changes/index.ts";
+import type { GrowthDetector, LossService } from "#core/inspect/changes/index.ts";
 import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
@@ -61,9 +61,9 @@ export type ConditionContext = SystemStatus & {
     audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
     clusters: Pick<ClusterService, "list">;
     health: Pick<HealthMonitor, "hasCompared" | "getAddressSides">;
-    growth: Pick<Growth, "largestIn" | "of">;
-    drillStore: Pick<DrillStore, "isScheduled" | "newestEnded">;
-    losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;
+    growth: Pick<GrowthDetector, "findLargestRecordType" | "findSteadyGrowth">;
+    drillStore: Pick<DrillStore, "isScheduled" | "findLatestFinished">;
+    losses: Pick<LossService, "listAlerting" | "isSearched" | "readState" | "findByAlertKey" | "postpone">;
     oldDatabase: Pick<OldDatabase, "view">;
     outages: {
       listOffers: () => Promise<readonly AlertOffer[]>;
@@ -74,7 +74,10 @@ export type ConditionContext = SystemStatus & {
     ownWrites: {
       readRestoredItems: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem>;
     };
-    restoreStore: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {
+    restoreStore: Pick<
+      RestoreStore,
+      "listBusyDatacenters" | "listUnsettled" | "listWaiting" | "listWithOpenRepairs"
+    > & {
       find: (id: string) => Promise<RestoreRecord | null>;
     };
     /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */

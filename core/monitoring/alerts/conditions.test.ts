@@ -334,11 +334,11 @@ it("no alert ends after a start before its condition was checked", async () => {
 
 it("two restores of one datacenter are two alerts, and one that can't be checked doesn't hide the others", async () => {
   const row = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1", byName: "ada" };
-  const waiting = async () =>
+  const listWaiting = async () =>
     [
       { id: "r-1", ...row },
       { id: "r-2", ...row },
-    ] as Awaited<ReturnType<ConditionContext["ask"]["restoreStore"]["waiting"]>>;
+    ] as Awaited<ReturnType<ConditionContext["ask"]["restoreStore"]["listWaiting"]>>;
   const broken = async () => {
     throw new Error("the table is damaged");
   };
@@ -350,8 +350,8 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
       nowMs: now,
       ask: {
         ...nobodyAsked,
-        drillStore: { ...nobodyAsked.drillStore, newestEnded: broken },
-        restoreStore: { ...nobodyAsked.restoreStore, unsettled: waiting, waiting },
+        drillStore: { ...nobodyAsked.drillStore, findLatestFinished: broken },
+        restoreStore: { ...nobodyAsked.restoreStore, listUnsettled: listWaiting, listWaiting },
       },
     },
     (condition) => failed.push(condition),

@@ -179,7 +179,7 @@ export const alertConditions = {
     find: async ({ datacenters, ask }) => {
       const pendingFindings = datacenters.map(
         async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
-          const last = await ask.drillStore.newestEnded({ clusterId, datacenter });
+          const last = await ask.drillStore.findLatestFinished({ clusterId, datacenter });
           if (last === null || last.state === "passed") return [];
           const name = formatDatacenterInCluster({ clusterName, datacenter });
           const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
@@ -205,7 +205,7 @@ export const alertConditions = {
     worst: "critical",
     seenWith: "restore.read",
     find: async ({ ask, nowMs }) =>
-      (await ask.restoreStore.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
+      (await ask.restoreStore.listUnsettled(new Date(nowMs - restoreDays * dayMs))).map(
         ({ id, clusterId, clusterName, datacenter, state, returnOf }): AlertFinding => {
           const what = `a ${returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster({ clusterName, datacenter })}`;
           const words =
@@ -237,7 +237,7 @@ export const alertConditions = {
       const names = new Map((await ask.clusters.list()).map(({ id, name }) => [id, name]));
       const changes = await ask.approvalStore.list(new Date(nowMs - restoreDays * dayMs));
       return [
-        ...(await ask.restoreStore.waiting()).map(
+        ...(await ask.restoreStore.listWaiting()).map(
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
             const content = {
               severity: "notice",

@@ -124,7 +124,7 @@ async function readLossesSince(
   const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
   // In this order, so that the state has the losses of the snapshot.
   const hasSnapshot = isLater(dc.lastGood?.takenAt) && (await losses.isSearched(dc));
-  const state = await losses.of(dc);
+  const state = await losses.readState(dc);
   return { ...state, hasSnapshot, isRead: hasSnapshot || isLater(state.check.checkedAt) };
 }
 

@@ -2,9 +2,9 @@ import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import {
   describeMissingRecords,
   getLargestLossParts,
-  isLarge,
-  isNews,
-  isNotice,
+  isLargeLoss,
+  isShownInStatus,
+  isNoticeOrSmaller,
   lossKeptMs,
   type ShownLoss,
 } from "#core/inspect/changes/index.ts";
@@ -22,7 +22,7 @@ export const lossUrgentMs = dayMs;
 /** Both conditions of one check read the same list, because a loss that becomes large in between would be in neither. */
 const lossListsByCheck = new WeakMap<
   ConditionContext,
-  ReturnType<ConditionContext["ask"]["losses"]["alerting"]>
+  ReturnType<ConditionContext["ask"]["losses"]["listAlerting"]>
 >();
 
 /** One alert for each loss: `removal` if it is large, otherwise `loss`. It never names keys, because channels get it. */
@@ -31,22 +31,22 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
   remindsForMs: lossUrgentMs,
 
   async find(context) {
-    const list = lossListsByCheck.get(context) ?? context.ask.losses.alerting();
+    const list = lossListsByCheck.get(context) ?? context.ask.losses.listAlerting();
     lossListsByCheck.set(context, list);
     const datacenters = new Map(context.datacenters.map((status) => [toScopeKey(status), status]));
     return (await list).flatMap((loss): AlertFinding[] => {
       const dc = datacenters.get(toScopeKey(loss));
-      if (dc === undefined || isLarge(loss) !== (condition === "removal")) return [];
+      if (dc === undefined || isLargeLoss(loss) !== (condition === "removal")) return [];
       const { clusterId, clusterName, datacenter } = dc;
       // The key stays the same if the loss becomes large.
       const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
       if (!loss.isSeenTwice) return [{ key, content: "as before" }];
       // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
-      const isHeadline = !isNotice(loss.currentLevel) && isNews(loss, context.nowMs);
+      const isHeadline = !isNoticeOrSmaller(loss.currentLevel) && isShownInStatus(loss, context.nowMs);
       if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return [];
       const content = {
         severity: loss.currentLevel,
-        title: `${formatDatacenterInCluster(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
+        title: `${formatDatacenterInCluster(dc)} ${isLargeLoss(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
         detail: describeDeletion(loss),
         action: createLinkAction("Open", buildDatacenterHref(dc)),
       };
@@ -56,7 +56,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
 });
 
 export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
-  const loss = await context.ask.losses.ofAlert(alert.key);
+  const loss = await context.ask.losses.findByAlertKey(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
   // The severity falls as records come back, but a receiver that routes by it has to close the incident that it opened.
@@ -90,7 +90,7 @@ async function describeLossEnd(loss: ShownLoss, context: ConditionContext): Prom
 }
 
 function describeLastingLoss(loss: ShownLoss): string {
-  const why = isNotice(loss.currentLevel)
+  const why = isNoticeOrSmaller(loss.currentLevel)
     ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";
   return `${why}, but the datacenter is still missing ${describeMissingRecords(loss)}. ${describeKeptSnapshot(loss)}`;

@@ -52,7 +52,7 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   proof: judgeOverdueDrillOutcome,
   async restore(alert, { ask }) {
     const id = getLastKeySegment(alert);
-    if ((await ask.restoreStore.unsettled(new Date(0))).some((restore) => restore.id === id))
+    if ((await ask.restoreStore.listUnsettled(new Date(0))).some((restore) => restore.id === id))
       return { why: null };
     const restore = await ask.restoreStore.find(id);
     return { why: restore && describeSettledRestore(restore) };

@@ -16,7 +16,7 @@ export async function findOverdueDrills({
     const dc = { clusterId, clusterName, datacenter };
     if (!(await ask.drillStore.isScheduled(dc))) continue;
     // The refused drill has its own warning, and another drill would be refused, too.
-    if (isMemoryRefusal((await ask.drillStore.newestEnded(dc))?.outcomeText ?? null)) continue;
+    if (isMemoryRefusal((await ask.drillStore.findLatestFinished(dc))?.outcomeText ?? null)) continue;
     const content = {
       severity: "warning",
       title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,

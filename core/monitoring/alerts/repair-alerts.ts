@@ -34,7 +34,7 @@ function describeRepairAlert(row: RestoreRecord): AlertContent {
 }
 
 export async function findRepairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
-  return (await ask.restoreStore.withOpenRepairs()).map((row) => {
+  return (await ask.restoreStore.listWithOpenRepairs()).map((row) => {
     const { id, clusterId, clusterName, datacenter } = row;
     return { id, clusterId, clusterName, datacenter, content: describeRepairAlert(row) };
   });

@@ -5,7 +5,7 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { RestoreNews } from "#core/restore/full/index.ts";
+import type { RestoreAnnouncement } from "#core/restore/full/index.ts";
 import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { DeliveryQueue } from "./deliveries.ts";
 import { parseChosenAlerts } from "./pending-messages.ts";
@@ -15,7 +15,10 @@ import type { AlertStore, ChannelRecord } from "./store.ts";
 const chatAndMail: readonly ChannelKind[] = ["email", "slack", "teams", "ntfy"];
 
 /** A channel for critical or chosen alerts only can be a pager. */
-const isRestoreRecipient = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): boolean =>
+const isRestoreRecipient = (
+  { clusterId, datacenter }: RestoreAnnouncement,
+  channel: ChannelRecord,
+): boolean =>
   channel.enabled &&
   chatAndMail.includes(channel.kind) &&
   channel.leastSeverity !== "critical" &&
@@ -33,7 +36,7 @@ export function createRestoreNotifier(deps: {
   clock: Clock;
 }) {
   const { store, deliveries, clock } = deps;
-  return async (restore: RestoreNews): Promise<void> => {
+  return async (restore: RestoreAnnouncement): Promise<void> => {
     const now = new Date(clock.nowMs());
     const formatLabel = createDatacenterLabeler(
       (await deps.clusters.list()).map(({ id }) => ({ clusterId: id })),
@@ -52,7 +55,11 @@ export function createRestoreNotifier(deps: {
   };
 }
 
-function describeRestore(restore: RestoreNews, label: string, now: Date): { title: string; detail: string } {
+function describeRestore(
+  restore: RestoreAnnouncement,
+  label: string,
+  now: Date,
+): { title: string; detail: string } {
   const { byName, approvedByName, snapshotTakenAt, returnOf, removed, reason } = restore;
   const to =
     snapshotTakenAt === null ? "" : ` to the ${formatUtcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;

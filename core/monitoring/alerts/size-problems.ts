@@ -13,9 +13,9 @@ export async function findSizeProblems({
   for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
     if (lastGood === null) continue;
     const latest = { clusterId, datacenter, ...lastGood };
-    const change = (await growth.of(latest)) ?? detectSizeJump(sizes);
+    const change = (await growth.findSteadyGrowth(latest)) ?? detectSizeJump(sizes);
     if (change === null) continue;
-    const largest = await growth.largestIn(latest);
+    const largest = await growth.findLargestRecordType(latest);
     const cause =
       largest === null
         ? ""

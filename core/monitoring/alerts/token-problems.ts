@@ -13,8 +13,8 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
   const { ask, own, nowMs } = context;
   // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
   const restored = new Set([
-    ...(await ask.restoreStore.busyDatacenters()),
-    ...(await ask.restoreStore.withOpenRepairs())
+    ...(await ask.restoreStore.listBusyDatacenters()),
+    ...(await ask.restoreStore.listWithOpenRepairs())
       .filter((row) => !parseOpenRepairs(row)?.hasOtherServers)
       .map(toScopeKey),
   ]);

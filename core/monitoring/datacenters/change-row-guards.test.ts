@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import { toWithin } from "#core/restore/differences/index.ts";
+import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import { buildChangeRow } from "./change-row.ts";
 import { toPlainText } from "./phrase.ts";
 
@@ -22,7 +22,7 @@ it.each([
   const change = { keyPaths: paths.map(toPath), kinds, count: 40, leads: true };
   const { title, focus } = buildChangeRow("removed", change, between);
   expect(toPlainText(title)).toBe(`40 keys deleted${words}`);
-  expect(focus).toEqual({ changedIn: "s-2", within: toWithin(selected.map(toPath)) });
+  expect(focus).toEqual({ changedIn: "s-2", within: formatWithinParameter(selected.map(toPath)) });
 });
 
 it("a change in all folders still preselects the record types that it names", () => {

@@ -1,6 +1,6 @@
 import { formatLossCounts, type PathChange } from "#core/inspect/changes/contract.ts";
-import type { Unusual } from "#core/inspect/changes/index.ts";
-import { toWithin } from "#core/restore/differences/index.ts";
+import type { UnusualChanges } from "#core/inspect/changes/index.ts";
+import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import type { Phrase, TimelineRow } from "./contract.ts";
 import { buildPhrase, toNamePhrase } from "./phrase.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
@@ -37,9 +37,9 @@ function describeChangeLocation(preposition: string, keyPaths: readonly PathChan
  * Picking a row preselects only what the row names, because other teams write in the same hour. For that reason, a single
  * key beside whole folders isn't preselected either.
  */
-function toPreselection({ keyPaths }: ChangeLocation, { kinds }: Unusual): string {
+function toPreselection({ keyPaths }: ChangeLocation, { kinds }: UnusualChanges): string {
   const folders = keyPaths.filter(({ isFolder }) => isFolder);
-  return toWithin(
+  return formatWithinParameter(
     folders.length > 0 ? folders : keyPaths,
     kinds.map(({ kind }) => kind),
   );
@@ -48,7 +48,7 @@ function toPreselection({ keyPaths }: ChangeLocation, { kinds }: Unusual): strin
 /** What happened between two snapshots and isn't routine. */
 export function buildChangeRow(
   kind: "removed" | "added" | "changed",
-  change: Unusual,
+  change: UnusualChanges,
   between: SnapshotPair,
   verb: string = kind === "removed" ? "deleted" : kind,
 ): TimelineRow {

@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import type { ChangeService, Losses } from "#core/inspect/changes/index.ts";
+import type { ChangeService, LossService } from "#core/inspect/changes/index.ts";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { formatUtcShort, formatUtcTime } from "#core/kernel/time-words.ts";
 import { formatByteSize, formatCount, pluralize } from "#core/kernel/words.ts";
-import { toWithin } from "#core/restore/differences/index.ts";
+import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "./contract.ts";
 import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./key-limits.ts";
 import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
@@ -13,9 +13,9 @@ import { joinSentences, buildPhrase, joinSentencePhrases, toNamePhrase, toPlainT
 import { createTimelineRow } from "./timeline-rows.ts";
 
 type Deps = {
-  contents: Pick<ContentsService, "history" | "openWhole">;
+  contents: Pick<ContentsService, "readKeyHistory" | "openForSinglePass">;
   changes: Pick<ChangeService, "findKeys">;
-  losses: Pick<Losses, "hasKey">;
+  losses: Pick<LossService, "hasKey">;
   clock: Clock;
 };
 
@@ -30,7 +30,7 @@ function formatTimeSpan(from: string, to: string, nowMs: number): string {
 }
 
 const toPreselection = ({ kind, keyId }: KeyHistory): string =>
-  toWithin([{ keyId, isFolder: kind === "folder" }]);
+  formatWithinParameter([{ keyId, isFolder: kind === "folder" }]);
 
 export const toStepRowId = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
 
@@ -120,12 +120,13 @@ export function createKeyTimelineReader({ contents, changes, losses, clock }: De
     name: string,
   ): Promise<TimelinePage> {
     const dc = { clusterId, datacenter };
-    const history = await contents.history({ ...dc, name });
+    const history = await contents.readKeyHistory({ ...dc, name });
     const isUnknown = history.last === null;
     const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
     const similar = isUnknown && search.q !== "" ? await changes.findKeys(search, [dc]) : null;
     const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
-    const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
+    const index =
+      snapshotId === null ? null : await contents.openForSinglePass(snapshotId, null).catch(() => null);
     const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
     const presence = index === null ? null : await readKeyPresence(index, name, hasKey).catch(() => null);
     // The deletion check can only be asked for whole keys, so a folder that no snapshot has is unknown.

@@ -1,11 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
-import type { Losses, StoredLoss } from "#core/inspect/changes/index.ts";
+import type { LossService, StoredLoss } from "#core/inspect/changes/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 
 export type LastGoodDeps = {
   snapshots: Pick<SnapshotService, "lastGood">;
-  losses: Pick<Losses, "listUrgent">;
+  losses: Pick<LossService, "listUrgent">;
 };
 type GoodSnapshot = {
   id: string;

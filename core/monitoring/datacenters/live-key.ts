@@ -11,7 +11,7 @@ import { type ReadLiveKeyDeps, readLiveKey } from "./read-live-key.ts";
 import { createVersionDigestReader, hashKeyVersion, type VersionDigestDeps } from "./version-digests.ts";
 
 type Deps = ReadLiveKeyDeps &
-  VersionDigestDeps & { contents: Pick<ContentsService, "history">; clock: Clock };
+  VersionDigestDeps & { contents: Pick<ContentsService, "readKeyHistory">; clock: Clock };
 type VersionMatch = { version: HistoryStep | null; uncompared: HistoryStep[] };
 
 /** After this time, no further archive is opened. The next request continues, because the checksums stay in memory. */
@@ -72,14 +72,14 @@ export function createLiveKeyComparer(deps: Deps) {
 
   /** Consul's answer is about the default namespace, so it can't speak for a key of another one. */
   async function isInDefaultNamespace(snapshotId: string, name: string): Promise<boolean> {
-    const entries = await (await contents.openWhole(snapshotId, null))?.kv.findAll(name);
+    const entries = await (await contents.openForSinglePass(snapshotId, null))?.kv.findAll(name);
     const names = entries?.flatMap(({ namespace, partition }) => [namespace, partition]);
     return names?.every((namespace) => namespace === "" || namespace === "default") ?? false;
   }
 
   return async function compareLiveKey(input: z.output<typeof liveKeyInput>): Promise<LiveKeyComparison> {
     const { key: name, ...dc } = input;
-    const history = await contents.history({ ...dc, name });
+    const history = await contents.readKeyHistory({ ...dc, name });
     if (history.kind !== "key" || history.last === null)
       return createUnknownLiveKey("None of the searched snapshots has a key with this name.");
     if (!(await isInDefaultNamespace(history.last.snapshotId, name)))

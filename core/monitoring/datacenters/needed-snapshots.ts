@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
-import type { Losses } from "#core/inspect/changes/index.ts";
+import type { LossService } from "#core/inspect/changes/index.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { formatShortList } from "#core/kernel/words.ts";
@@ -12,7 +12,7 @@ import { joinSentences } from "./phrase.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "readScope">;
-  losses: Pick<Losses, "of">;
+  losses: Pick<LossService, "readState">;
   outages: Pick<OutageService, "listKeptSnapshotIds">;
   /** Why a critical loss refuses the deletion of a snapshot, or null. */
   whyLossNeeds: (snapshotId: string) => Promise<string | null>;
@@ -26,7 +26,7 @@ export function createNeededSnapshotLister({ snapshots, losses, outages, whyLoss
   /** @returns the reasons for a snapshot, or an empty text. */
   async function readReasons(dc: Datacenter): Promise<(snapshotId: string) => string> {
     // Snapshots outlive their cluster.
-    const openLosses = (await losses.of(dc).catch(nullIfNotFound))?.losses ?? [];
+    const openLosses = (await losses.readState(dc).catch(nullIfNotFound))?.losses ?? [];
     const offeredIds = await outages.listKeptSnapshotIds(dc);
     return (snapshotId) => {
       const snapshotLosses = openLosses.filter(

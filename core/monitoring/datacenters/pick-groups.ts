@@ -1,10 +1,10 @@
 import {
-  type ComingBack,
+  type RestorableMissingRecords,
   formatLossCounts,
   formatRecordNames,
   type MissingPart,
 } from "#core/inspect/changes/contract.ts";
-import { createRoutine } from "#core/inspect/changes/index.ts";
+import { createRecurringChangeFilter } from "#core/inspect/changes/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "./contract.ts";
@@ -26,7 +26,10 @@ function formatPartNote({ kind, selections }: MissingPart): string {
 /** Only the parts of a loss's own snapshot select exactly its records. */
 const getExactLossId = ({ selections }: MissingPart): string | undefined => selections[0]?.lossId;
 
-function buildMissingGroup(part: ComingBack["parts"][number], pickedId: string | undefined): PickGroup {
+function buildMissingGroup(
+  part: RestorableMissingRecords["parts"][number],
+  pickedId: string | undefined,
+): PickGroup {
   const { kind, place: keyPath, count, names, descriptions, selections, lossId } = part;
   const [name] = formatRecordNames(part);
   const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
@@ -55,18 +58,20 @@ const separateMax = 8;
  * the picked snapshot, so its average is judged.
  */
 export function createRecurringPartTest(
-  history: Parameters<typeof createRoutine>[0],
+  history: Parameters<typeof createRecurringChangeFilter>[0],
   pickedAt: string,
   nowMs: number,
 ) {
-  const { lostIn } = createRoutine(history);
+  const { findUnusualRemovals } = createRecurringChangeFilter(history);
   const times = Math.max(1, history.filter(({ takenAt }) => takenAt > pickedAt).length);
   return ({ kind, place: keyPath, count }: MissingPart): boolean => {
     if (kind === "kv" && keyPath === null) return false;
     const counts = { added: 0, changed: 0, removed: Math.ceil(count / times) };
     const removedFrom = keyPath === null ? [] : [{ ...keyPath, ...counts }];
     const takenAt = new Date(nowMs).toISOString();
-    return lostIn({ takenAt, kinds: [{ kind, ...counts }], mostlyIn: [], removedFrom }).count === 0;
+    return (
+      findUnusualRemovals({ takenAt, kinds: [{ kind, ...counts }], mostlyIn: [], removedFrom }).count === 0
+    );
   };
 }
 
@@ -75,7 +80,7 @@ export function createRecurringPartTest(
  * @param pickedId the only loss that is preselected, because others may be intended. By default, the most urgent one.
  */
 export function buildMissingGroups(
-  { parts }: Pick<ComingBack, "parts">,
+  { parts }: Pick<RestorableMissingRecords, "parts">,
   isRoutine: (part: MissingPart) => boolean,
   pickedId = parts.map(getExactLossId).find((id) => id !== undefined),
 ): PickGroup[] {

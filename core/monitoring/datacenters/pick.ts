@@ -1,8 +1,8 @@
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ChangedKeys, compareRecords, findChangedKeys } from "#core/engine/archive/changes/index.ts";
-import type { ComingBack } from "#core/inspect/changes/contract.ts";
-import { type Losses, routineMs } from "#core/inspect/changes/index.ts";
+import type { RestorableMissingRecords } from "#core/inspect/changes/contract.ts";
+import { type LossService, recurringWindowMs } from "#core/inspect/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
@@ -18,8 +18,8 @@ import { buildMissingGroups, createRecurringPartTest } from "./pick-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
-  contents: Pick<ContentsService, "openWhole">;
-  losses: Pick<Losses, "comingBack" | "hasKey" | "history">;
+  contents: Pick<ContentsService, "openForSinglePass">;
+  losses: Pick<LossService, "findRestorableRecords" | "hasKey" | "listSummaries">;
   outages: Pick<OutageService, "showsAccident">;
   clock: Clock;
 };
@@ -45,7 +45,7 @@ const unreadableLists: PickLists = {
 /** What a restore of one snapshot would change. Reads only indexes and the stored deletion check. */
 export function createPickedSnapshotReader({ snapshots, contents, losses, outages, clock }: Deps) {
   const changesByPair = new Map<string, ChangedData>();
-  const openIndexOrNull = (id: string) => contents.openWhole(id, null).catch(() => null);
+  const openIndexOrNull = (id: string) => contents.openForSinglePass(id, null).catch(() => null);
 
   /** Pages ask again after every change, and a million keys take a second. null: an index can't be read. */
   async function readChangesBetween(id: string, latestId: string): Promise<ChangedData | null> {
@@ -66,13 +66,13 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
   async function loadPickLists(
     { rowId, ...dc }: PickedRow,
     takenAt: string,
-    missingRecords: ComingBack | null,
+    missingRecords: RestorableMissingRecords | null,
     changed: ChangedData | null,
   ): Promise<PickLists> {
     if (missingRecords === null) return unreadableLists;
     const nowMs = clock.nowMs();
     const hasOthers = missingRecords.parts.some(({ lossId }) => lossId === null);
-    const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
+    const history = hasOthers ? await losses.listSummaries(dc, new Date(nowMs - recurringWindowMs)) : [];
     const listed = changed?.keyPaths.reduce((sum, { count }) => sum + count, 0) ?? 0;
     const unlisted = (changed?.changed ?? 0) - listed;
     const isLive = missingRecords.comparedWith === "live";
@@ -138,7 +138,7 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
     const changed = isOlder ? await readChangesBetween(id, latest.id) : null;
     const dc = { clusterId, datacenter };
-    const missingRecords = key === "" ? await losses.comingBack(dc, id) : null;
+    const missingRecords = key === "" ? await losses.findRestorableRecords(dc, id) : null;
     const lists =
       key === ""
         ? await loadPickLists({ ...dc, rowId }, snapshot.takenAt, missingRecords, changed)
@@ -152,7 +152,10 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
 }
 
 /** Only the deletion check knows how many newer keys there are now. */
-function describeRemovedKeys(missingRecords: ComingBack | null, changed: ChangedData | null): string {
+function describeRemovedKeys(
+  missingRecords: RestorableMissingRecords | null,
+  changed: ChangedData | null,
+): string {
   const newerKeys = missingRecords?.newerKeys ?? null;
   if (newerKeys === 0) return ". No keys would be removed.";
   if (newerKeys !== null) return ` and removes ${pluralize(newerKeys, "newer key")}.`;

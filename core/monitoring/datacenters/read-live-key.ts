@@ -6,13 +6,13 @@ import {
   type HealthMonitor,
   readAnsweringServers,
 } from "#core/platform/clusters/index.ts";
-import { type KeyReading, readKeys } from "#core/restore/partial/index.ts";
+import { type LiveKeyResult, readLiveKeys } from "#core/restore/partial/index.ts";
 
 export type ReadLiveKeyDeps = {
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "assertOwnServers">;
 };
-type LiveReading = Exclude<KeyReading, "hidden" | "refused"> | { problem: string };
+type LiveReading = Exclude<LiveKeyResult, "hidden" | "refused"> | { problem: string };
 
 const timeoutMs = 5_000;
 
@@ -28,7 +28,7 @@ export function readLiveKey(
     const reading = { client, datacenter: dc.datacenter, token: undefined, signal };
     // The key of other servers would say nothing about this datacenter.
     await health.assertOwnServers(dc, { servers: await readAnsweringServers(reading) });
-    const [key = "hidden"] = await readKeys(reading, [Buffer.from(name)]);
+    const [key = "hidden"] = await readLiveKeys(reading, [Buffer.from(name)]);
     if (key === "hidden") return { problem: "The cluster's saved token can't read this key." };
     return key === "refused" ? { problem: "Consul doesn't accept this key's name." } : key;
   }

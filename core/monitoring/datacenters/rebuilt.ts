@@ -1,7 +1,7 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
 import { pickNewerStaleSnapshot } from "./outages/standing.ts";
 import type { DatacenterSituation } from "./situation.ts";
@@ -62,7 +62,7 @@ export function buildRestoreOntoNewServersAction({
   const from = newerStale?.isComplete ? newerStale.id : good;
   return from === null
     ? null
-    : { kind: "link", label: restoreOntoNewServersLabel, href: newRestoreHref(from, true) };
+    : { kind: "link", label: restoreOntoNewServersLabel, href: buildNewRestoreHref(from, true) };
 }
 
 export function findRebuildPreferringStale(situation: DatacenterSituation): ServerRebuild | null {

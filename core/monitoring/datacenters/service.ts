@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { Losses } from "#core/inspect/changes/index.ts";
+import type { LossService } from "#core/inspect/changes/index.ts";
 import type { CallerRoles } from "#core/kernel/operation.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
@@ -37,7 +37,7 @@ type Deps = SituationDeps &
   Parameters<typeof createTimelineReader>[0] &
   Parameters<typeof createKeyTimelineReader>[0] &
   Parameters<typeof createLiveKeyComparer>[0] &
-  Parameters<typeof createPickedSnapshotReader>[0] & { losses: Pick<Losses, "watch">; store: WeekStore };
+  Parameters<typeof createPickedSnapshotReader>[0] & { losses: Pick<LossService, "watch">; store: WeekStore };
 
 function toDatacenterRow(situation: FullSituation): DatacenterStatusRow {
   const { health, facts, lastGoodForPrograms: lastGood } = situation;

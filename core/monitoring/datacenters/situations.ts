@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Losses } from "#core/inspect/changes/index.ts";
+import type { LossService } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
@@ -13,7 +13,7 @@ import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import { createLatestOnlyChoice, getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
-import type { FindToRestore } from "#core/restore/full/index.ts";
+import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterStatusRow } from "./contract.ts";
 import { findLastGoodSnapshot, type LastGoodDeps } from "./last-good.ts";
 import type { OutageService } from "./outages/service.ts";
@@ -36,10 +36,10 @@ export type SituationDeps = LastGoodDeps & {
   >;
   outages: Pick<OutageService, "check" | "loadOutageStates">;
   health: Pick<HealthMonitor, "datacenters">;
-  losses: Pick<Losses, "all" | "of" | "searchedUntil">;
+  losses: Pick<LossService, "listStates" | "readState" | "readSearchedUntil">;
   alerts: Pick<AlertService, "listOpen">;
   protection: Pick<ProtectionService, "readSafeguards">;
-  findToRestore: FindToRestore;
+  findToRestore: FindSnapshotToRestore;
   clock: Clock;
 };
 
@@ -91,14 +91,14 @@ export function createSituationReader(deps: SituationDeps) {
     if (only !== undefined && wanted.length === 0) throw createNotFoundError("datacenter");
     const nowMs = clock.nowMs();
     // This comes first, so that the losses include all that a finished search has found.
-    const searchedUntil = await losses.searchedUntil();
+    const searchedUntil = await losses.readSearchedUntil();
     const [good, suggested, verified, attempts, proven, lossReports, alerts] = await Promise.all([
       deps.snapshots.lastGood(wanted),
       deps.snapshots.lastSuggested(wanted),
       deps.snapshots.lastVerified(wanted),
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
-      only === undefined ? losses.all("notice") : losses.of(only).then((report) => [report]),
+      only === undefined ? losses.listStates("notice") : losses.readState(only).then((report) => [report]),
       deps.alerts.listOpen(viewer).then(mergeAlertsByCause),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter, objectiveMinutes }) => {

@@ -1,4 +1,4 @@
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
 import type { DatacenterSituation } from "./situation.ts";
 import { type StatusDraft, formatStatusTime } from "./verdict-rule.ts";
@@ -17,7 +17,7 @@ export function preferCompleteSnapshot(verdict: StatusDraft, situation: Datacent
   if (toRestore.pick === "none")
     return {
       ...verdict,
-      actions: replaceFullRestore({ kind: "link", label: full.label, href: newRestoreHref(health) }),
+      actions: replaceFullRestore({ kind: "link", label: full.label, href: buildNewRestoreHref(health) }),
     };
   const { id, takenAt } = toRestore.complete;
   if (id === full.snapshotId) return verdict;

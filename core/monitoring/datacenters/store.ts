@@ -120,7 +120,7 @@ export function createDatacenterStore(db: Database) {
           reason: true,
         },
       });
-      const rolledBack = await restoreStore.rolledBack(restores.map(({ id }) => id));
+      const rolledBack = await restoreStore.filterRolledBackIds(restores.map(({ id }) => id));
       return restores.map((restore) => ({ ...restore, isRolledBack: rolledBack.has(restore.id) }));
     },
     /** Without plans that were never applied. */

@@ -5,7 +5,7 @@ import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { formatSelectionNames, parseFacts, parseSelections } from "#core/restore/partial/index.ts";
+import { formatSelectionNames, parseStoredPlanFacts, parseSelections } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
 import {
   buildLossPhrase,
@@ -238,7 +238,7 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
   const selections = parseSelections(partialRestore);
   const selected = formatSelectionNames(selections);
   const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
-  const { applied, delete: deleted } = parseFacts(partialRestore).counts;
+  const { applied, delete: deleted } = parseStoredPlanFacts(partialRestore).counts;
   const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
   // A plan skips what already matches, and the counts don't say which selection that was.
   const what = buildPhrase(

@@ -1,12 +1,12 @@
 import type { z } from "zod";
 import type { Loss, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import {
-  createRoutine,
-  type Losses,
+  createRecurringChangeFilter,
+  type LossService,
   parseSince,
-  routineMs,
-  toChange,
-  type Unusual,
+  recurringWindowMs,
+  toSnapshotChange,
+  type UnusualChanges,
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -42,12 +42,12 @@ const noSnapshots: ReadonlySet<string> = new Set();
 
 type Deps = {
   store: DatacenterStore;
-  losses: Pick<Losses, "backBeforeSnapshot" | "history" | "of">;
+  losses: Pick<LossService, "listEndedBeforeSnapshot" | "listSummaries" | "readState">;
   outages: Pick<OutageService, "listWithPossibleDataLoss">;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
   clock: Clock;
 };
-type Routine = ReturnType<typeof createRoutine>;
+type Routine = ReturnType<typeof createRecurringChangeFilter>;
 /** Between rows with the same time, a snapshot comes before the changes that it shows. */
 const compareNewestFirst = (a: TimelineRow, b: TimelineRow): number =>
   b.at.localeCompare(a.at) || Number(b.kind === "snapshot") - Number(a.kind === "snapshot");
@@ -57,7 +57,7 @@ const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
-function classifyWrites({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
+function classifyWrites({ keyPaths, kinds }: UnusualChanges, change: SnapshotChange) {
   const counts = [
     ...keyPaths,
     ...change.kinds.filter(
@@ -78,8 +78,8 @@ function buildChangeRows(change: SnapshotChange, routine: Routine, losses: reado
   if (before === null) return [];
   const href = isComparable ? `/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}` : null;
   const between = { id, takenAt, href, beforeId: isComparable ? before.snapshotId : null };
-  const lost = routine.lostIn(change);
-  const written = routine.readRestoredItems(change);
+  const lost = routine.findUnusualRemovals(change);
+  const written = routine.findUnusualWrites(change);
   const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
   const { kind, verb } = classifyWrites(written, change);
   return [
@@ -109,11 +109,13 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
     return {
       period: { from, until: wanted.until },
       snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
-      changes: records.filter(({ takenAt }) => takenAt >= from).map((record) => toChange(record, keptIds)),
+      changes: records
+        .filter(({ takenAt }) => takenAt >= from)
+        .map((record) => toSnapshotChange(record, keptIds)),
       uncompared: [...(next === null ? [] : [next]), ...records].filter(
         ({ beforeId, beforeAt }) => beforeId !== null && beforeAt === null,
       ),
-      next: next === null ? [] : [toChange(next, noSnapshots)],
+      next: next === null ? [] : [toSnapshotChange(next, noSnapshots)],
     };
   }
 
@@ -126,7 +128,7 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
     const nowMs = clock.nowMs();
     return [
       ...(await store.listAlerts(dc, period, take)).map((alert) => buildAlertRow(alert, label, nowMs)),
-      ...(await losses.backBeforeSnapshot(dc, period, take)).map(buildEndedLossRow),
+      ...(await losses.listEndedBeforeSnapshot(dc, period, take)).map(buildEndedLossRow),
       ...(await store.listDrills(dc, period, take)).map(buildDrillRow),
       ...(await store.listRestores(dc, period, take)).map((restore) => buildRestoreRow(restore, nowMs)),
       ...(await store.listPartialRestores(dc, period, take)).map(buildPartialRestoreRow),
@@ -168,8 +170,10 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
 
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
     const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
-    const routine = createRoutine(
-      Number.isNaN(oldestMs) ? [] : await losses.history(dc, new Date(oldestMs - routineMs), newest),
+    const routine = createRecurringChangeFilter(
+      Number.isNaN(oldestMs)
+        ? []
+        : await losses.listSummaries(dc, new Date(oldestMs - recurringWindowMs), newest),
     );
     const lostWrites = await loadLostWritesRows(dc);
     const unfoldedIds = new Set([
@@ -218,7 +222,7 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
   ): Promise<TimelinePage> {
     const { cursor, limit } = input;
     const since = parseSince(input.since, clock.nowMs());
-    const openLosses = (await losses.of(input)).losses;
+    const openLosses = (await losses.readState(input)).losses;
     if (input.only === "losses") {
       const rows = openLosses.map(buildLossRow).sort(compareNewestFirst);
       return { rows, nextCursor: null, earlierCursor: null, snapshots: 0, key: null };

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ContentsService, readValue } from "#core/inspect/contents/index.ts";
+import { type ContentsService, readArchivedValue } from "#core/inspect/contents/index.ts";
 import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
 
 export type VersionDigestDeps = {
-  contents: Pick<ContentsService, "openWhole">;
+  contents: Pick<ContentsService, "openForSinglePass">;
   snapshots: Pick<SnapshotService, "storedUnchecked">;
 };
 
@@ -21,9 +21,9 @@ export function createVersionDigestReader({ contents, snapshots }: VersionDigest
   const digests = new Map<string, Promise<string | null>>();
 
   async function readFromArchive(snapshotId: string, name: string): Promise<string | null> {
-    const entry = await (await contents.openWhole(snapshotId, null))?.kv.find(name);
+    const entry = await (await contents.openForSinglePass(snapshotId, null))?.kv.find(name);
     if (!entry) return null;
-    const value = await readValue(await snapshots.storedUnchecked(snapshotId), entry);
+    const value = await readArchivedValue(await snapshots.storedUnchecked(snapshotId), entry);
     return hashKeyVersion(value ?? new Uint8Array(), entry.flags);
   }
 

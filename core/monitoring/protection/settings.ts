@@ -49,7 +49,7 @@ export function createProtectionSettingsReader(deps: {
   return async () => ({
     clusters: (await clusters.list()).map(toCluster),
     schedules: (await schedules.list()).map(toSchedule),
-    drillSchedules: (await drills.schedules(null)).map(toSchedule),
+    drillSchedules: (await drills.listSchedules(null)).map(toSchedule),
     retentions: (await retention.list()).map((row) => ({
       ...pick(row, "clusterId", "datacenter", ...ruleNames, "leastDays", "timeZone", "enabled"),
       ...toRowVersion(row),

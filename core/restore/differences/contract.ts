@@ -8,7 +8,7 @@ import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
  * it. `unsure`: it may have been changed since. `rewritten`: it was written again since, or after the picked change.
  */
 const fate = z.enum(["lost", "unsure", "rewritten"]);
-export type Fate = z.infer<typeof fate>;
+export type DifferenceFate = z.infer<typeof fate>;
 
 /** The differences in one folder or of one record type. IDs are only valid for their comparison and focus. */
 const differenceGroup = z.object({
@@ -125,7 +125,7 @@ const outlineFolder = z.object({
 });
 export type OutlineFolder = z.infer<typeof outlineFolder>;
 
-export const outline = z.object({
+export const differenceOutline = z.object({
   folders: z.array(outlineFolder),
   /** The numbers below ignore the filter. This one is without churn. */
   total: z.number(),
@@ -133,7 +133,7 @@ export const outline = z.object({
   /** The record types that differ, with their churn if that was requested. */
   kinds: z.array(z.object({ kind: z.enum(recordKinds), title: z.string(), count: z.number() })),
 });
-export type Outline = z.infer<typeof outline>;
+export type DifferenceOutline = z.infer<typeof differenceOutline>;
 
 export const folderRowsInput = outlineInput.extend({
   folder: z.string().max(100),

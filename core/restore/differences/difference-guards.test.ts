@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
-import { createSelectionFocus, isPreselected, parseWithin, toWithin } from "./focus.ts";
-import { createFolders } from "./folders.ts";
-import type { LaterChangeOf } from "./later-changes.ts";
+import { createSelectionFocus, isPreselected, parseWithin, formatWithinParameter } from "./focus.ts";
+import { createFolderGrouper } from "./folders.ts";
+import type { GetLaterChange } from "./later-changes.ts";
 import { findLeftOutReason } from "./left-out.ts";
 import type { RecordFacts } from "./record-facts.ts";
-import { collectChoice, selectFrom } from "./select.ts";
+import { collectSelectedDifferences, resolveDifferenceSelection } from "./select.ts";
 
 const side = { offset: 0, bytes: 1, modifyIndex: 1 };
 const keyId = (key: string) => Buffer.from(key).toString("base64url");
@@ -56,20 +56,20 @@ it.each<[string, LeftOutReason | null, Partial<DifferenceLine> & { fields?: Reco
   expect(findLeftOutReason(line, { vaults: ["safe/"], owner })).toBe(reason);
 });
 
-const within = toWithin(
+const within = formatWithinParameter(
   [
     { keyId: keyId("app/"), isFolder: true },
     { keyId: keyId("motd"), isFolder: false },
   ],
   ["kv", "config-entry", "prepared-query", "acl-policy"],
 );
-const later = new Map<string, ReturnType<LaterChangeOf>>([
+const later = new Map<string, ReturnType<GetLaterChange>>([
   [keyId("app/password"), "changed"],
   [keyId("web/url"), "changed"],
   [keyId("app/new"), "added or removed"],
   ["newer-query", "added or removed"],
 ]);
-const laterChangeOf: LaterChangeOf = (_kind, id) => later.get(id) ?? null;
+const laterChangeOf: GetLaterChange = (_kind, id) => later.get(id) ?? null;
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a changed key of the folder", true, {}],
@@ -145,7 +145,7 @@ it.each<[string, DifferenceSelection, boolean, number[] | string]>([
   ["can't have an unknown group", { groups: [2] }, true, "isn't in this comparison"],
 ])("a selection %s", (_, input, isOwnDatacenter, expected) => {
   const select = () => {
-    const { isSelected } = selectFrom(list, input, isOwnDatacenter);
+    const { isSelected } = resolveDifferenceSelection(list, input, isOwnDatacenter);
     return list.groups.flatMap(({ id, items }) =>
       items.map((item) => item.id).filter((item) => isSelected(id, item)),
     );
@@ -163,13 +163,13 @@ it.each<[string, DifferenceLine["after"], boolean, number[]]>([
   async function* sorted() {
     yield { id: 1, line: { ...changedKey, after }, group: group(0, "restore", [1]) };
   }
-  const { listedIndexes } = await collectChoice(sorted(), () => true, showsTarget);
+  const { listedIndexes } = await collectSelectedDifferences(sorted(), () => true, showsTarget);
   expect([...listedIndexes.values()]).toEqual(indexes);
 });
 
 it("keeps the list short if each key has its own folder", () => {
   const keys = Array.from({ length: 1_000 }, (_, n) => [`jobs/${n}/state`, `${n}/state`]).flat();
-  const folders = createFolders();
+  const folders = createFolderGrouper();
   for (const key of keys) folders.add(key);
   expect(new Set(keys.map(folders.getGroupTitle)).size).toBe(101);
 });

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { RestorableKind, Selection } from "#core/restore/partial/contract.ts";
+import type { RestorableKind, PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { type RecordState, readRecordState, tagsIn } from "#testing/consul/record-state.ts";
 import { type Datacenter, recordWriters, type Version } from "#testing/consul/record-writers.ts";
 import { createRoutineWeek, hotfixedKey, isOfShop, retiredService } from "#testing/consul/routine-week.ts";
@@ -14,7 +14,7 @@ import { differs, isPartOf, judgePlan, namesIn } from "#testing/fixtures/plan-ju
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { toWithin } from "./focus.ts";
+import { formatWithinParameter } from "./focus.ts";
 
 const dc = { clusterId, datacenter: "dc1" };
 const names = [...recordWriters.keys()];
@@ -171,7 +171,7 @@ async function restoreDifferences(scene: Scene): Promise<void> {
   const request = {
     id,
     changedIn: bad.id,
-    within: toWithin([folder], ["config-entry", "intention", "acl-policy"]),
+    within: formatWithinParameter([folder], ["config-entry", "intention", "acl-policy"]),
   };
   const { groups } = await snapkeep.execute("comparisons.restorable", request);
   const all = groups.flatMap(({ items, isPreselected, fate }) =>
@@ -234,7 +234,7 @@ async function restoreSelection({ good, planCase, isTicked }: Scene): Promise<vo
     (name, at) => name in good.state && (!isTicked(at) || name.startsWith("team/")),
   );
   const selected = unique([...chosen.map(recordOf), "proxy-defaults/global"]);
-  const selections = selected.map((name): Selection => {
+  const selections = selected.map((name): PartialRestoreSelection => {
     if (name.startsWith("team/")) return { prefix: "team/" };
     if (name.startsWith("app/")) return { keyId: Buffer.from(name).toString("base64url") };
     const identity = good.ids.get(name);

@@ -7,7 +7,7 @@ function getTopAndSubfolder(key: string): { top: string; sub: string } {
 }
 
 /** Groups keys by their first two folders, or by the first if that has many. The list stays short for any keys. */
-export function createFolders() {
+export function createFolderGrouper() {
   const subfolders = new Map<string, Set<string>>();
   return {
     add(key: string): void {

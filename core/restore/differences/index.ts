@@ -1,3 +1,3 @@
-export { toWithin } from "./focus.ts";
+export { formatWithinParameter } from "./focus.ts";
 export { createDifferenceOperations } from "./operations.ts";
 export { createDifferenceService } from "./service.ts";

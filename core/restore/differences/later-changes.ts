@@ -7,11 +7,11 @@ import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import { createRecordSurvey } from "./record-facts.ts";
 
 /** What became of a key or record after a change. null: nothing. `id`: a key's bytes in base64url, or an identity. */
-export type LaterChangeOf = (kind: string, id: string) => "changed" | "added or removed" | null;
+export type GetLaterChange = (kind: string, id: string) => "changed" | "added or removed" | null;
 
 type Deps = {
-  contents: Pick<ContentsService, "indexOf">;
-  comparisons: Pick<ComparisonService, "linesBetween">;
+  contents: Pick<ContentsService, "loadIndex">;
+  comparisons: Pick<ComparisonService, "streamLinesBetween">;
 };
 
 /**
@@ -25,15 +25,15 @@ export async function findLaterChanges(
   { contents, comparisons }: Deps,
   changed: StoredArchive,
   now: StoredArchive,
-): Promise<LaterChangeOf> {
+): Promise<GetLaterChange> {
   const changedKeys = createNameSet();
   const otherKeys = createNameSet();
   const survey = createRecordSurvey(
-    () => contents.indexOf(changed),
-    () => contents.indexOf(now),
+    () => contents.loadIndex(changed),
+    () => contents.loadIndex(now),
   );
   try {
-    for await (const { kind, id, change } of comparisons.linesBetween([changed, now]))
+    for await (const { kind, id, change } of comparisons.streamLinesBetween([changed, now]))
       if (kind !== "kv") survey.add(kind, id, change);
       else if (change === "added" || change === "removed") otherKeys.add(Buffer.from(id, "base64url"));
       else changedKeys.add(Buffer.from(id, "base64url"));
@@ -43,7 +43,7 @@ export async function findLaterChanges(
       "Could not read the snapshot after this change. Choose the snapshot before it, and select the keys yourself.";
     throw new AppError({ code: "archive_invalid", userMessage });
   }
-  const records = new Map<string, ReturnType<LaterChangeOf>>();
+  const records = new Map<string, ReturnType<GetLaterChange>>();
   for (const [key, { kind, isListed, identityNow }] of await survey.read()) {
     if (!isListed) continue;
     if (identityNow === null) records.set(key, "added or removed");

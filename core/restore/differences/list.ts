@@ -4,7 +4,7 @@ import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList } from "./contract.ts";
-import { type Focus, isPreselected } from "./focus.ts";
+import { type DifferenceFocusRules, isPreselected } from "./focus.ts";
 import { decodeDifferenceKey, findLeftOutReason, toRestorableKind } from "./left-out.ts";
 import { createLeftOutTally, type LeftOutDifference } from "./left-out-tally.ts";
 import type { DifferenceSurvey } from "./survey.ts";
@@ -12,7 +12,7 @@ import type { DifferenceSurvey } from "./survey.ts";
 type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title" | "isPreselected" | "fate">;
 export type SortedDifference = LeftOutDifference | { id: number; line: DifferenceLine; group: GroupHead };
 
-export const labelCharsMax = 200;
+export const differenceLabelCharsMax = 200;
 const itemsPerGroupMax = 100;
 const itemsMax = 3_000;
 const firstKeysMax = 5;
@@ -21,7 +21,7 @@ const firstKeysMax = 5;
  * Gives each difference its group. The list, its rows and the plan all use it, so a plan has exactly what the list has
  * shown. Call the result once for each difference, in order. It returns null if a plan would write nothing.
  */
-export function createSorter(survey: DifferenceSurvey, focus: Focus) {
+export function createDifferenceSorter(survey: DifferenceSurvey, focus: DifferenceFocusRules) {
   const groups = new Map<string, GroupHead>();
   let id = 0;
   return (compared: DifferenceLine): SortedDifference | null => {
@@ -51,7 +51,7 @@ export function createSorter(survey: DifferenceSurvey, focus: Focus) {
       kind,
       isPreselected: isMeant,
       ...(fate && { fate }),
-      title: cleanText(title, labelCharsMax),
+      title: cleanText(title, differenceLabelCharsMax),
     };
     groups.set(name, group);
     id += 1;
@@ -66,9 +66,9 @@ export const findGroupTitle = (line: DifferenceLine, { folders }: DifferenceSurv
 export async function* sortDifferences(
   lines: AsyncIterable<DifferenceLine>,
   survey: DifferenceSurvey,
-  focus: Focus,
+  focus: DifferenceFocusRules,
 ): AsyncGenerator<SortedDifference> {
-  const sort = createSorter(survey, focus);
+  const sort = createDifferenceSorter(survey, focus);
   for await (const line of lines) {
     const difference = sort(line);
     if (difference !== null) yield difference;
@@ -107,7 +107,7 @@ export async function toDifferenceList(
       line.kind === "kv"
         ? decodeDifferenceKey(line)
         : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id),
-      labelCharsMax,
+      differenceLabelCharsMax,
     );
   const leftOut = createLeftOutTally(formatDifferenceLabel, showsAccident);
   for await (const difference of sorted) {

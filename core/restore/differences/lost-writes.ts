@@ -12,8 +12,8 @@ import {
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { restorableKinds } from "#core/restore/partial/contract.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { Fate } from "./contract.ts";
-import type { Focus } from "./focus.ts";
+import type { DifferenceFate } from "./contract.ts";
+import type { DifferenceFocusRules } from "./focus.ts";
 import { toRestorableKind } from "./left-out.ts";
 
 /**
@@ -26,7 +26,7 @@ export async function findLostWrites(
   live: SnapshotHistory,
   survivorIndex: number | null,
   earlierHistory: SnapshotHistory | null = null,
-): Promise<Focus> {
+): Promise<DifferenceFocusRules> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
   const fork = Math.min(survivorIndex ?? 0, snapshot.raftIndex);
@@ -39,7 +39,7 @@ export async function findLostWrites(
   const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
 
   /** `newer`: the snapshot has nothing that the datacenter has missed. */
-  function classifyDifference(line: DifferenceLine): Fate | "newer" {
+  function classifyDifference(line: DifferenceLine): DifferenceFate | "newer" {
     const { kind, before, after } = line;
     if (before === null) {
       if (wasCreatedLater(line)) return "newer";

@@ -12,7 +12,7 @@ import {
   differenceListInput,
   folderRows,
   folderRowsInput,
-  outline,
+  differenceOutline,
   outlineInput,
   planDifferencesInput,
 } from "./contract.ts";
@@ -57,10 +57,10 @@ export function createDifferenceOperations(deps: {
     "comparisons.outline": defineOperation({
       api: ["GET /comparisons/{id}/outline", "Count the differences by folder, with the first rows of each"],
       input: outlineInput,
-      output: outline,
+      output: differenceOutline,
       ...reading,
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
-      run: (_, input) => differences.outline(input),
+      run: (_, input) => differences.readOutline(input),
     }),
     "comparisons.folderRows": defineOperation({
       api: ["GET /comparisons/{id}/outline/rows", "List up to 500 differences in a folder of the outline"],
@@ -68,7 +68,7 @@ export function createDifferenceOperations(deps: {
       output: folderRows,
       ...reading,
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
-      run: (_, input) => differences.folderRows(input),
+      run: (_, input) => differences.readFolderRows(input),
     }),
     "recoveries.planDifferences": defineOperation({
       api: [
@@ -102,7 +102,7 @@ export function createDifferenceOperations(deps: {
         await differences.list(input);
       },
       run: async (context, input) => {
-        const selected = await differences.select(input);
+        const selected = await differences.resolveSelection(input);
         const request = { ...input, ...selected, snapshotId: requireSideASnapshotId(input.id) };
         return beginAfterCommit(
           context,

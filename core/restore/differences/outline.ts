@@ -1,15 +1,19 @@
 // Reads the differences again for each request, so that a comparison of any size needs little memory.
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import { toDifferenceRow, toMatcher } from "#core/inspect/comparisons/index.ts";
+import { toDifferenceRow, createDifferenceMatcher } from "#core/inspect/comparisons/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { FolderRows, Outline, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
-import { labelCharsMax } from "./list.ts";
-import type { Placement, Placer } from "./placement.ts";
+import type { FolderRows, DifferenceOutline, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
+import { differenceLabelCharsMax } from "./list.ts";
+import type { DifferencePlacement, DifferencePlacer } from "./placement.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
-export type OutlineSource = { lines: AsyncIterable<DifferenceLine>; survey: DifferenceSurvey; place: Placer };
+export type OutlineSource = {
+  lines: AsyncIterable<DifferenceLine>;
+  survey: DifferenceSurvey;
+  place: DifferencePlacer;
+};
 type Filter = Pick<OutlineRequest, "kind" | "changes" | "pattern" | "churn">;
 
 /** A folder of this size comes with all its rows, because the page opens it at once. */
@@ -24,8 +28,8 @@ const findLabel = ({ kind, id }: DifferenceLine, { records }: DifferenceSurvey):
 
 /** @throws AppError `invalid_input` */
 function createFilter({ kind, changes, pattern }: Filter, survey: DifferenceSurvey) {
-  const matchesKey = toMatcher({ kind: "kv", changes, pattern, churn: true });
-  const matchesRecord = toMatcher({ kind: "node", changes, pattern, churn: true });
+  const matchesKey = createDifferenceMatcher({ kind: "kv", changes, pattern, churn: true });
+  const matchesRecord = createDifferenceMatcher({ kind: "node", changes, pattern, churn: true });
   return (line: DifferenceLine): boolean => {
     if (kind !== undefined && line.kind !== kind) return false;
     if (line.kind === "kv") return matchesKey(line);
@@ -36,7 +40,7 @@ function createFilter({ kind, changes, pattern }: Filter, survey: DifferenceSurv
 /** Numbers the folders in the order of their first differences, which doesn't depend on the filter. */
 function createFolderIds() {
   const ids = new Map<string, string>();
-  return ({ section, groupId, reason, title, line }: Placement): string => {
+  return ({ section, groupId, reason, title, line }: DifferencePlacement): string => {
     const name = `${section} ${groupId} ${reason} ${line.kind} ${title}`;
     const id = ids.get(name) ?? `${section}-${ids.size}`;
     ids.set(name, id);
@@ -44,12 +48,12 @@ function createFolderIds() {
   };
 }
 
-function toRow({ line, itemId, identityNow }: Placement, survey: DifferenceSurvey): OutlineRow {
+function toRow({ line, itemId, identityNow }: DifferencePlacement, survey: DifferenceSurvey): OutlineRow {
   const { kind, name, label, change, closed, before, after, byConsul } = toDifferenceRow(line);
   return {
     kind,
     id: name?.keyId ?? line.id,
-    label: name === null ? cleanText(findLabel(line, survey), labelCharsMax) || line.id : label,
+    label: name === null ? cleanText(findLabel(line, survey), differenceLabelCharsMax) || line.id : label,
     change,
     closed,
     before,
@@ -60,14 +64,17 @@ function toRow({ line, itemId, identityNow }: Placement, survey: DifferenceSurve
   };
 }
 
-function createFolder(id: string, { section, groupId, reason, title, line }: Placement): OutlineFolder {
+function createFolder(
+  id: string,
+  { section, groupId, reason, title, line }: DifferencePlacement,
+): OutlineFolder {
   return {
     id,
     section,
     ...(groupId !== undefined && { groupId }),
     ...(reason !== undefined && { reason }),
     kind: line.kind,
-    title: cleanText(title, labelCharsMax),
+    title: cleanText(title, differenceLabelCharsMax),
     size: 0,
     count: 0,
     changes: { removed: 0, changed: 0, added: 0, touched: 0 },
@@ -77,11 +84,14 @@ function createFolder(id: string, { section, groupId, reason, title, line }: Pla
 }
 
 /** Counts the differences by folder, and lists the first ones of each. */
-export async function readOutline({ lines, survey, place }: OutlineSource, filter: Filter): Promise<Outline> {
+export async function readDifferenceOutline(
+  { lines, survey, place }: OutlineSource,
+  filter: Filter,
+): Promise<DifferenceOutline> {
   const matches = createFilter(filter, survey);
   const findFolderId = createFolderIds();
   const folders = new Map<string, OutlineFolder>();
-  const kinds = new Map<string, Outline["kinds"][number]>();
+  const kinds = new Map<string, DifferenceOutline["kinds"][number]>();
   const counts = { total: 0, churn: 0 };
   for await (const compared of lines) {
     const placement = place(compared);

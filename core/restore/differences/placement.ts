@@ -3,22 +3,22 @@ import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceList, OutlineFolder } from "./contract.ts";
-import type { Focus } from "./focus.ts";
-import { createSorter, findGroupTitle } from "./list.ts";
+import type { DifferenceFocusRules } from "./focus.ts";
+import { createDifferenceSorter, findGroupTitle } from "./list.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
-export type Placement = Pick<OutlineFolder, "section" | "title" | "groupId" | "reason"> & {
+export type DifferencePlacement = Pick<OutlineFolder, "section" | "title" | "groupId" | "reason"> & {
   line: DifferenceLine;
   itemId?: number;
   identityNow?: string;
 };
 /** Call it once for each difference, in order. null: the page doesn't show it. */
-export type Placer = (line: DifferenceLine) => Placement | null;
+export type DifferencePlacer = (line: DifferenceLine) => DifferencePlacement | null;
 
 /** Sessions come and go all the time. */
 const isChurn = ({ churn, kind }: DifferenceLine): boolean => churn || kind === "session";
 
-const placeAsChurn = (line: DifferenceLine): Placement => ({
+const placeAsChurn = (line: DifferenceLine): DifferencePlacement => ({
   section: "churn",
   title: formatKindTitle(line),
   line,
@@ -30,7 +30,7 @@ const opposites = { added: "removed", removed: "added", changed: "changed", touc
  * Sections for deleted, changed and added records.
  * @param isReversed a preflight compares the live data with a snapshot. A key that only the snapshot has was deleted.
  */
-export function createChangePlacer(survey: DifferenceSurvey, isReversed: boolean): Placer {
+export function createChangePlacer(survey: DifferenceSurvey, isReversed: boolean): DifferencePlacer {
   return (compared) => {
     const { change, before, after } = compared;
     const line = isReversed
@@ -42,8 +42,12 @@ export function createChangePlacer(survey: DifferenceSurvey, isReversed: boolean
 }
 
 /** The groups of the list of what can be restored, and what it leaves out. */
-export function createRestorePlacer(survey: DifferenceSurvey, focus: Focus, list: DifferenceList): Placer {
-  const sort = createSorter(survey, focus);
+export function createRestorePlacer(
+  survey: DifferenceSurvey,
+  focus: DifferenceFocusRules,
+  list: DifferenceList,
+): DifferencePlacer {
+  const sort = createDifferenceSorter(survey, focus);
   const itemIds = new Set(list.groups.flatMap(({ items }) => items.map(({ id }) => id)));
   return (line) => {
     // The sorter only numbers what a plan can have, so it needn't see churn.

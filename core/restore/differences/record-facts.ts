@@ -15,7 +15,7 @@ import { readLinkedAclIds } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { isAclKind, restorableKinds } from "#core/restore/partial/contract.ts";
 import {
-  compareStored,
+  compareStoredRecords,
   hasSameName,
   type LinkNames,
   toKindAndIdentity,
@@ -77,7 +77,7 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
       after.get(key) ??
       added.get(toNameKey(record))?.find((candidate) => hasSameName(kind, fields, candidate.fields));
     if (currentRecord === undefined) continue;
-    const { isEqual, deletesItems } = compareStored(record, currentRecord.fields, links.names);
+    const { isEqual, deletesItems } = compareStoredRecords(record, currentRecord.fields, links.names);
     // An index leaves out very large fields.
     const isUnknown = hasCutValue(JSON.stringify([fields, currentRecord.fields]));
     const lacksLinks = currentRecord.identity !== identity && links.idsNow.has(identity);

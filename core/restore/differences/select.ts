@@ -1,5 +1,9 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { type PlannedSelection, plannedKeysMax, type Selection } from "#core/restore/partial/contract.ts";
+import {
+  type PlannedSelection,
+  plannedKeysMax,
+  type PartialRestoreSelection,
+} from "#core/restore/partial/contract.ts";
 import {
   createSelectionTooLargeError,
   toBulkChoice,
@@ -18,7 +22,11 @@ const createInvalidGroupsError = (userMessage: string) =>
  * @param isOwnDatacenter whether both sides are from the target. Elsewhere, "added" says nothing about its data.
  * @throws AppError `invalid_input`
  */
-export function selectFrom(list: DifferenceList, input: DifferenceSelection, isOwnDatacenter: boolean) {
+export function resolveDifferenceSelection(
+  list: DifferenceList,
+  input: DifferenceSelection,
+  isOwnDatacenter: boolean,
+) {
   const restoreGroupIds = list.groups
     .filter(({ action, isPreselected }) => (input.view === undefined ? action === "restore" : isPreselected))
     .map(({ id }) => id);
@@ -54,13 +62,13 @@ function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSe
  * Names each selected key and record, so that the plan leaves the rest of their folders alone.
  * @param showsTarget whether side B is from the target. Otherwise, the list doesn't show the values that the plan overwrites.
  */
-export async function collectChoice(
+export async function collectSelectedDifferences(
   sorted: AsyncIterable<SortedDifference>,
   isSelected: IsSelected,
   showsTarget: boolean,
 ) {
   const listedIndexes = new Map<string, number>();
-  const selectionsToRestore: Selection[] = [];
+  const selectionsToRestore: PartialRestoreSelection[] = [];
   const keys: Buffer[] = [];
   const configEntries: string[] = [];
   for await (const difference of sorted) {

@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { parseVaultStoragePath } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import { createFolders } from "./folders.ts";
+import { createFolderGrouper } from "./folders.ts";
 import { decodeDifferenceKey, toRestorableKind } from "./left-out.ts";
 import { createRecordSurvey } from "./record-facts.ts";
 
@@ -18,7 +18,7 @@ export async function surveyDifferences(
   index: ContentsIndex,
   openB: () => Promise<ContentsIndex>,
 ) {
-  const folders = createFolders();
+  const folders = createFolderGrouper();
   const vaults = await findVaultPaths(index);
   const records = createRecordSurvey(async () => index, openB);
   /** A record that came back with a new ID is among these. */

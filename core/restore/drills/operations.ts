@@ -42,7 +42,7 @@ export function createDrillOperations(deps: {
       ...reading,
       auditAction: "drill.list",
       target: () => allDrillsTarget,
-      run: (context, input) => drills.page(input, context.reach),
+      run: (context, input) => drills.listPage(input, context.reach),
     }),
     "drills.get": defineOperation({
       api: ["GET /drills/{id}", "Get a restore drill"],
@@ -61,7 +61,7 @@ export function createDrillOperations(deps: {
       startsWork: true,
       auditAction: "drill.ability",
       target: () => allDrillsTarget,
-      run: () => drills.ability(),
+      run: () => drills.checkAbility(),
     }),
     "drills.start": defineOperation({
       api: ["POST /drills", "Run a restore drill in a temporary Consul server", { status: 202 }],
@@ -109,7 +109,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       audit: "none",
       auditAction: "drill.schedules",
       target: () => allDrillsTarget,
-      run: async (context) => ({ schedules: await drills.schedules(context.reach) }),
+      run: async (context) => ({ schedules: await drills.listSchedules(context.reach) }),
     }),
     "drills.saveSchedule": defineOperation({
       api: ["PUT /drill-schedules", "Set the drill schedule of a datacenter"],
@@ -139,7 +139,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => {
-        const { clusterId, datacenter } = await drills.schedule(id);
+        const { clusterId, datacenter } = await drills.getSchedule(id);
         return { kind: "drill schedule", id, label: datacenter, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, input) => {

@@ -11,7 +11,7 @@ import {
   findConsulBinary,
   runTempConsul,
   type TempConsulResult,
-  type WhereConsulIs,
+  type ConsulBinaryEnv,
 } from "#core/restore/temp-consul/index.ts";
 import type { DrillPhase, DrillState } from "./contract.ts";
 import { isSameConsulVersion } from "./rows.ts";
@@ -28,12 +28,12 @@ export type DrillDeps = {
   runner: string;
   /** The folder for the temporary Consul servers. */
   folder: string;
-  where: WhereConsulIs;
+  where: ConsulBinaryEnv;
   timeLimitMs: number;
 };
 
-export type DrillProgress = { phase: DrillPhase };
-export type DrillJob = Job<DrillProgress>;
+export type DrillJobProgress = { phase: DrillPhase };
+export type DrillJob = Job<DrillJobProgress>;
 
 /**
  * The outcome of a drill. `isProof` is false if it says nothing about the snapshot, because Snapkeep or its host
@@ -49,10 +49,10 @@ type DrillOutcome = {
 );
 
 /** A drill that a restart has interrupted is cancelled: it says nothing about its snapshot, and raises no alert. */
-export const stoppedText = "Snapkeep stopped during the drill. No cluster was touched.";
+export const drillInterruptedText = "Snapkeep stopped during the drill. No cluster was touched.";
 
 /** Always gives the drill's row a final state, because a `running` row would block all other drills. */
-export async function runDrill(
+export async function runDrillJob(
   deps: DrillDeps,
   row: DrillRecord,
   job: DrillJob,
@@ -101,7 +101,7 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
     const isCancelled = isAppError(reason) && reason.code === "cancelled";
     return createInconclusiveOutcome(
       "cancelled",
-      isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText,
+      isCancelled ? `${reason.userMessage} No cluster was touched.` : drillInterruptedText,
     );
   }
 }
@@ -175,11 +175,11 @@ export async function endInterruptedDrills(
   deps: DrillDeps,
   saveEnd: (end: JobEnd) => Promise<void>,
 ): Promise<number> {
-  const interruptedDrills = await deps.store.running();
+  const interruptedDrills = await deps.store.listRunning();
   for (const row of interruptedDrills) {
     const outcome: DrillOutcome = {
       state: "cancelled",
-      text: stoppedText,
+      text: drillInterruptedText,
       result: null,
       consulVersion: row.consulVersion,
       isProof: false,

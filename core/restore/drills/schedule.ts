@@ -7,7 +7,7 @@ import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";
-import type { DrillStore, ScheduleRecord } from "./store.ts";
+import type { DrillStore, DrillScheduleRecord } from "./store.ts";
 
 /** Scheduled times are at least a minute apart, so this is often enough. */
 const everyMsDefault = 20_000;
@@ -33,7 +33,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
   const { store, drills, snapshots, clock, log, everyMs = everyMsDefault } = deps;
 
   async function runRound(): Promise<void> {
-    for (const schedule of await store.schedules(null)) {
+    for (const schedule of await store.listSchedules(null)) {
       rounds.signal.throwIfAborted();
       if (!schedule.enabled) continue;
       try {
@@ -45,7 +45,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     }
   }
 
-  async function runIfDue(schedule: ScheduleRecord): Promise<void> {
+  async function runIfDue(schedule: DrillScheduleRecord): Promise<void> {
     const now = new Date(clock.nowMs());
     const due = findLatestDueTime(schedule, now);
     if (due === null) return;

@@ -81,8 +81,8 @@ it.each([
 ])("a viewer of %s sees %i of the drills and schedules of dc1", async (datacenter, count) => {
   await prepare();
   const reach = [{ ...dc1, datacenter }];
-  expect((await drills.page(drillListInput.parse({}), reach)).rows).toHaveLength(count);
-  expect(await drills.schedules(reach)).toHaveLength(count);
+  expect((await drills.listPage(drillListInput.parse({}), reach)).rows).toHaveLength(count);
+  expect(await drills.listSchedules(reach)).toHaveLength(count);
 });
 
 it.each([
@@ -90,7 +90,7 @@ it.each([
   ["IST", "UTC"],
 ])("after saving the time zone %s, the schedule has %s", async (given, timeZone) => {
   await refusal(saveSchedule(given));
-  expect(await drills.schedules(null)).toMatchObject([{ timeZone }]);
+  expect(await drills.listSchedules(null)).toMatchObject([{ timeZone }]);
 });
 
 it.each([

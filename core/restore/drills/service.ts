@@ -14,10 +14,10 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createCancelledByError, createJobs, type Prepared, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
-  assertDiskSpace,
+  assertDrillDiskSpace,
   findConsulBinary,
   locateConsul,
-  removeLeftovers,
+  removeDrillLeftovers,
 } from "#core/restore/temp-consul/index.ts";
 import type {
   DrillAbility,
@@ -28,8 +28,14 @@ import type {
   saveDrillScheduleInput,
 } from "./contract.ts";
 import { toDrillRow } from "./rows.ts";
-import { type DrillDeps, type DrillProgress, endInterruptedDrills, runDrill, stoppedText } from "./run.ts";
-import { type DrillRecord, type DrillStore, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
+import {
+  type DrillDeps,
+  type DrillJobProgress,
+  endInterruptedDrills,
+  runDrillJob,
+  drillInterruptedText,
+} from "./run.ts";
+import { type DrillRecord, type DrillStore, formatDrillSlotName, type DrillScheduleRecord } from "./store.ts";
 
 export type DrillService = ReturnType<typeof createDrillService>;
 type Slot = Extract<OperationCause, { kind: "slot" }>;
@@ -40,7 +46,7 @@ type Slot = Extract<OperationCause, { kind: "slot" }>;
  */
 export function createDrillService(deps: DrillDeps) {
   const { store, snapshots, clusters, clock, log, db, audit } = deps;
-  const jobs = createJobs<DrillProgress>({ audit, db, log, noun: "drill" });
+  const jobs = createJobs<DrillJobProgress>({ audit, db, log, noun: "drill" });
 
   const toView = (row: DrillRecord): DrillRow => toDrillRow(row, jobs.get(row.id)?.progress.phase ?? null);
 
@@ -53,16 +59,16 @@ export function createDrillService(deps: DrillDeps) {
   /** @throws AppError with the reason why no drill can start now. */
   async function assertCanStart(slot: Slot | null, tx: Tx): Promise<void> {
     jobs.assertNotStopping();
-    const [runningDrill] = await store.running(tx);
+    const [runningDrill] = await store.listRunning(tx);
     if (runningDrill !== undefined)
       throw createConflictError(
         `A drill of ${runningDrill.snapshotId} is already running. Wait until it finishes.`,
       );
-    if (slot !== null && (await store.isTaken(formatDrillSlotName(slot.scheduleId, slot.due), tx)))
+    if (slot !== null && (await store.isSlotUsed(formatDrillSlotName(slot.scheduleId, slot.due), tx)))
       throw createConflictError("This scheduled drill has already run.");
   }
 
-  async function loadScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
+  async function loadScheduleView(record: DrillScheduleRecord): Promise<DrillSchedule> {
     const { id, clusterId, datacenter, cron, timeZone, enabled, byName } = record;
     const name = (await clusters.list()).find((cluster) => cluster.id === clusterId)?.name;
     const lastRecord = await store.findLatestBySchedule(id);
@@ -86,8 +92,13 @@ export function createDrillService(deps: DrillDeps) {
 
   return {
     /** @param reach where the caller can read; null: everywhere. */
-    async page(input: z.output<typeof drillListInput>, reach: Reach = null): Promise<DrillPage> {
-      const records = await store.page(input.snapshotId, parseTimeCursor(input.cursor), input.limit, reach);
+    async listPage(input: z.output<typeof drillListInput>, reach: Reach = null): Promise<DrillPage> {
+      const records = await store.listPage(
+        input.snapshotId,
+        parseTimeCursor(input.cursor),
+        input.limit,
+        reach,
+      );
       const { rows, nextCursor } = toTimePage(records, input.limit, ({ startedAt }) => startedAt);
       const able = await locateConsul(deps.where).then(
         () => true,
@@ -97,7 +108,7 @@ export function createDrillService(deps: DrillDeps) {
     },
     get: async (id: string): Promise<DrillRow> => toView(await getRecord(id)),
 
-    async ability(): Promise<DrillAbility> {
+    async checkAbility(): Promise<DrillAbility> {
       try {
         const { version } = await findConsulBinary(deps.where);
         return { able: true, consulVersion: version, problem: "" };
@@ -115,7 +126,7 @@ export function createDrillService(deps: DrillDeps) {
       await locateConsul(deps.where);
       const archive = await snapshots.openIntact(snapshotId, "used for a drill");
       const snapshot = await snapshots.get(snapshotId);
-      await assertDiskSpace(deps.folder, snapshot.stateBytes ?? archive.bytes);
+      await assertDrillDiskSpace(deps.folder, snapshot.stateBytes ?? archive.bytes);
       const now = new Date(clock.nowMs());
       const created = await store.create(
         {
@@ -144,7 +155,7 @@ export function createDrillService(deps: DrillDeps) {
       const start = (subject: AuditSubject) =>
         jobs.start(created.id, {
           progress: { phase: "starting" },
-          run: (job) => runDrill(deps, created, job, subject),
+          run: (job) => runDrillJob(deps, created, job, subject),
         }).done;
       return { id: created.id, start };
     },
@@ -156,16 +167,16 @@ export function createDrillService(deps: DrillDeps) {
       job.abort(createCancelledByError(byName));
       await job.done;
       const { state, outcomeText } = await getRecord(id);
-      if (state !== "cancelled" || outcomeText?.startsWith(stoppedText))
+      if (state !== "cancelled" || outcomeText?.startsWith(drillInterruptedText))
         throw createConflictError("The drill finished before it could be cancelled.");
     },
 
     /** Whether no drill can start now. */
-    isBusy: async (): Promise<boolean> => jobs.isStopping() || (await store.running()).length > 0,
+    isBusy: async (): Promise<boolean> => jobs.isStopping() || (await store.listRunning()).length > 0,
 
-    schedules: async (reach: Reach): Promise<DrillSchedule[]> =>
-      Promise.all((await store.schedules(reach)).map(loadScheduleView)),
-    schedule: (id: string) => loadDrillSchedule(store, id),
+    listSchedules: async (reach: Reach): Promise<DrillSchedule[]> =>
+      Promise.all((await store.listSchedules(reach)).map(loadScheduleView)),
+    getSchedule: (id: string) => loadDrillSchedule(store, id),
     async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
       assertCronSchedule(input, new Date(clock.nowMs()));
       const { before, after } = await buildScheduleChange(store, input, { byName, nowMs: clock.nowMs(), tx });
@@ -173,7 +184,7 @@ export function createDrillService(deps: DrillDeps) {
       await store.putSchedule(after, tx);
       return { before, after };
     },
-    async removeSchedule(id: string, tx: Tx): Promise<ScheduleRecord> {
+    async removeSchedule(id: string, tx: Tx): Promise<DrillScheduleRecord> {
       const schedule = await loadDrillSchedule(store, id);
       await store.removeSchedule(id, tx);
       return schedule;
@@ -182,7 +193,7 @@ export function createDrillService(deps: DrillDeps) {
     /** Runs once at start: ends the Consul servers of a killed process and cancels their drills. */
     async cleanUpAfterCrash(): Promise<number> {
       try {
-        const folders = await removeLeftovers(deps.folder);
+        const folders = await removeDrillLeftovers(deps.folder);
         if (folders > 0) log.warn({ folders }, "cleaned up after interrupted drills");
       } catch (error) {
         // Not a reason to stop: users need the console in an outage, not drills.
@@ -199,12 +210,12 @@ export function createDrillService(deps: DrillDeps) {
 /** Builds the datacenter's new or changed schedule. It first runs at the next scheduled time after now. */
 async function buildScheduleChange(
   store: DrillStore,
-  input: Pick<ScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,
+  input: Pick<DrillScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,
   { byName, nowMs, tx }: { byName: string; nowMs: number; tx: Tx },
-): Promise<{ before: ScheduleRecord | null; after: ScheduleRecord }> {
+): Promise<{ before: DrillScheduleRecord | null; after: DrillScheduleRecord }> {
   const before = await store.findScheduleByDatacenter(input.clusterId, input.datacenter, tx);
   const now = new Date(nowMs);
-  const after: ScheduleRecord = {
+  const after: DrillScheduleRecord = {
     id: before?.id ?? newDrillScheduleId(),
     clusterId: input.clusterId,
     datacenter: input.datacenter,
@@ -220,7 +231,7 @@ async function buildScheduleChange(
   return { before, after };
 }
 
-async function loadDrillSchedule(store: DrillStore, id: string): Promise<ScheduleRecord> {
+async function loadDrillSchedule(store: DrillStore, id: string): Promise<DrillScheduleRecord> {
   const schedule = await store.findSchedule(id);
   if (schedule === null) throw createNotFoundError("drill schedule");
   return schedule;

@@ -2,13 +2,18 @@ import { expect, it } from "vitest";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
-import { createDrillStore, type DrillRecord, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
+import {
+  createDrillStore,
+  type DrillRecord,
+  formatDrillSlotName,
+  type DrillScheduleRecord,
+} from "./store.ts";
 
 const newFixture = prepareRetentionFixtures();
 const now = daysAgo(0);
 
 /** By default, the schedule `daily` of dc1, and a passed drill of the snapshot `s`. */
-async function fixtureWith(drill: Partial<DrillRecord>, schedule: Partial<ScheduleRecord> = {}) {
+async function fixtureWith(drill: Partial<DrillRecord>, schedule: Partial<DrillScheduleRecord> = {}) {
   const fixture = await newFixture();
   const { prisma } = fixture.db;
   await prisma.drill.deleteMany();
@@ -49,7 +54,7 @@ it.each<[string, boolean, Partial<DrillRecord>]>([
   ["is of another datacenter", false, { datacenter: "dc2" }],
 ])("a drill that %s decides the alert of dc1: %s", async (_, decides, change) => {
   const { store } = await fixtureWith(change);
-  expect((await store.newestEnded(dc1)) !== null).toBe(decides);
+  expect((await store.findLatestFinished(dc1)) !== null).toBe(decides);
 });
 
 it.each([
@@ -62,7 +67,7 @@ it.each([
   expect((await snapshots.lastProven()).has(toScopeKey(dc1))).toBe(isProven);
 });
 
-it.each<[string, boolean, boolean, Partial<ScheduleRecord>]>([
+it.each<[string, boolean, boolean, Partial<DrillScheduleRecord>]>([
   ["is on", true, true, {}],
   ["is off", false, true, { enabled: false }],
   ["is of another cluster", false, false, { clusterId: "d" }],
@@ -70,7 +75,7 @@ it.each<[string, boolean, boolean, Partial<ScheduleRecord>]>([
 ])("a schedule that %s counts for dc1: %s, and its viewers see it: %s", async (_, counts, isSeen, change) => {
   const { store } = await fixtureWith({}, change);
   expect(await store.isScheduled(dc1)).toBe(counts);
-  expect(await store.schedules([dc1])).toHaveLength(isSeen ? 1 : 0);
+  expect(await store.listSchedules([dc1])).toHaveLength(isSeen ? 1 : 0);
 });
 
 it.each([
@@ -79,7 +84,7 @@ it.each([
 ])("removing the schedule %s leaves %i", async (id, count) => {
   const { db, store } = await fixtureWith({});
   await store.removeSchedule(id, db.prisma);
-  expect(await store.schedules(null)).toHaveLength(count);
+  expect(await store.listSchedules(null)).toHaveLength(count);
 });
 
 it.each([
@@ -92,6 +97,6 @@ it.each([
     const slot = formatDrillSlotName(scheduleId, due);
     const { store } = await fixtureWith({ scheduleId, slot });
     await store.rewindSchedule("daily", now);
-    expect(await store.isTaken(slot)).toBe(isTaken);
+    expect(await store.isSlotUsed(slot)).toBe(isTaken);
   },
 );

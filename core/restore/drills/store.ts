@@ -7,7 +7,7 @@ import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 
 export type DrillRecord = Drill;
-export type ScheduleRecord = DrillSchedule;
+export type DrillScheduleRecord = DrillSchedule;
 export type DrillStore = ReturnType<typeof createDrillStore>;
 
 /** Names one scheduled run. The column `slot` is unique, so the same run can't start twice. */
@@ -23,18 +23,18 @@ export function createDrillStore(db: Database) {
     find: (id: string) => prisma.drill.findUnique({ where: { id } }),
     update: (id: string, data: Prisma.DrillUncheckedUpdateInput, tx: Tx = prisma) =>
       tx.drill.update({ where: { id }, data }),
-    running: (tx: Tx = prisma) => tx.drill.findMany({ where: { state: "running" } }),
-    isTaken: async (slot: string, tx: Tx = prisma) => (await tx.drill.count({ where: { slot } })) > 0,
+    listRunning: (tx: Tx = prisma) => tx.drill.findMany({ where: { state: "running" } }),
+    isSlotUsed: async (slot: string, tx: Tx = prisma) => (await tx.drill.count({ where: { slot } })) > 0,
     findLatestBySchedule: (scheduleId: string) =>
       prisma.drill.findFirst({ where: { scheduleId }, orderBy: newestFirst }),
     /** The latest finished drill of a datacenter; cancelled ones have no result. */
-    newestEnded: async ({ clusterId, datacenter }: Datacenter) =>
+    findLatestFinished: async ({ clusterId, datacenter }: Datacenter) =>
       prisma.drill.findFirst({
         where: { clusterId, datacenter, state: { notIn: ["running", "cancelled"] } },
         orderBy: newestFirst,
         select: { id: true, state: true, outcomeText: true },
       }),
-    page: (snapshotId: string | undefined, before: TimeCursor | null, limit: number, reach: Reach) =>
+    listPage: (snapshotId: string | undefined, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.drill.findMany({
         where: {
           AND: [
@@ -47,7 +47,7 @@ export function createDrillStore(db: Database) {
         take: limit + 1,
       }),
 
-    schedules: (reach: Reach) =>
+    listSchedules: (reach: Reach) =>
       prisma.drillSchedule
         .findMany({
           where: toReachFilter(reach),
@@ -59,7 +59,7 @@ export function createDrillStore(db: Database) {
     findSchedule: (id: string, tx: Tx = prisma) => tx.drillSchedule.findUnique({ where: { id } }),
     findScheduleByDatacenter: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.drillSchedule.findUnique({ where: { clusterId_datacenter: { clusterId, datacenter } } }),
-    putSchedule: (row: ScheduleRecord, tx: Tx) =>
+    putSchedule: (row: DrillScheduleRecord, tx: Tx) =>
       tx.drillSchedule.upsert({ where: { id: row.id }, create: row, update: row }),
     removeSchedule: (id: string, tx: Tx) => tx.drillSchedule.deleteMany({ where: { id } }),
     /** Does nothing if the schedule was removed in the meantime. */

@@ -17,8 +17,8 @@ import { refusal } from "#testing/refusal.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { startRestoreInput } from "./contract.ts";
 import { createRestoreJobs } from "./jobs.ts";
-import { createNewRows } from "./new-row.ts";
-import { createRepairs } from "./repairs/service.ts";
+import { createRestoreRowWriter } from "./new-row.ts";
+import { createRestoreRepairs } from "./repairs/service.ts";
 
 const hourMs = 60 * minuteMs;
 const [ada, bob] = [user("ada"), user("bob", "restorer", dc1)];
@@ -55,7 +55,7 @@ const approve = (id: string, caller: Caller = bob) =>
 const decline = (id: string) =>
   fixture.act(bob, ({ tx }) => fixture.services.restores.decline(id, bob, "no", tx));
 const cancel = (id: string) => fixture.services.restores.cancel(id, "ada");
-const stored = (id: string) => fixture.services.restores.row(id);
+const stored = (id: string) => fixture.services.restores.loadRecord(id);
 const changeRow = (data: object) => (id: string) => fixture.prisma.restore.update({ where: { id }, data });
 const addRestore = (more: Parameters<typeof restoreRow>[1]) =>
   fixture.prisma.restore.create({ data: restoreRow("r-other", more) });
@@ -211,14 +211,14 @@ describe("a requested restore", () => {
 
 describe("a request that was read earlier", () => {
   /** The approvals of the service, whose methods get rows that were read earlier. */
-  function createApprovals(waiting = fixture.services.store.waiting) {
-    const deps = { ...fixture.services, store: { ...fixture.services.store, waiting } };
+  function createApprovals(listWaiting = fixture.services.store.listWaiting) {
+    const deps = { ...fixture.services, store: { ...fixture.services.store, listWaiting } };
     const jobs = createRestoreJobs({
       ...deps,
-      repairs: createRepairs(deps),
+      repairs: createRestoreRepairs(deps),
       saveAuthMethods: async () => [],
     });
-    return { jobs, ...createRestoreApprovals({ ...deps, jobs, newRows: createNewRows(deps) }) };
+    return { jobs, ...createRestoreApprovals({ ...deps, jobs, newRows: createRestoreRowWriter(deps) }) };
   }
   const expiryEntries = (id: string) =>
     fixture.prisma.auditEntry.count({ where: { targetId: id, outcome: "failed" } });
@@ -244,7 +244,7 @@ describe("a request that was read earlier", () => {
     ["doesn't expire if it was approved at the last moment", hourMs, true, "running"],
   ])("%s", async (_, ageMs, isApproved, state) => {
     const id = await begin("request");
-    const read = await fixture.services.store.waiting();
+    const read = await fixture.services.store.listWaiting();
     if (isApproved) await approve(id);
     fixture.setTime(ageMs);
     const { jobs, expire } = createApprovals(async () => read);

@@ -6,7 +6,7 @@ import type { Prepared } from "#core/platform/jobs/index.ts";
 import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import type { RestoreState } from "./names.ts";
-import type { createNewRows, NewRowDeps } from "./new-row.ts";
+import type { createRestoreRowWriter, NewRestoreRowDeps } from "./new-row.ts";
 import { explainApprovalRefusal } from "./rows.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
@@ -14,12 +14,12 @@ import { createRestoreSubject } from "./system-subject.ts";
 /** If the clock was set back further than this, the age of a request is unknown. */
 const clockSlackMs = 60_000;
 
-type Deps = Pick<NewRowDeps, "snapshots" | "preflights" | "clock" | "runner"> & {
+type Deps = Pick<NewRestoreRowDeps, "snapshots" | "preflights" | "clock" | "runner"> & {
   db: Database;
   audit: AuditService;
   store: RestoreStore;
   jobs: RestoreJobs;
-  newRows: ReturnType<typeof createNewRows>;
+  newRows: ReturnType<typeof createRestoreRowWriter>;
 };
 
 /** Restores that wait for approval. Each is bound to its exact request and expires. */
@@ -38,7 +38,7 @@ export function createRestoreApprovals(deps: Deps) {
         "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
       );
     if (request.preflightId !== null)
-      await preflights.assertCurrent(await preflights.row(request.preflightId));
+      await preflights.assertCurrent(await preflights.loadRecord(request.preflightId));
     const archive = await snapshots.openArchive(request.snapshotId);
     if (archive.sha256 !== request.archiveSha256)
       throw createConflictError("The archive has changed since the request.");
@@ -108,7 +108,7 @@ export function createRestoreApprovals(deps: Deps) {
     },
 
     async expire(): Promise<void> {
-      for (const request of await store.waiting()) {
+      for (const request of await store.listWaiting()) {
         if (isExpired(request)) await expireRequest(request);
       }
     },

@@ -6,8 +6,8 @@ import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   preflightNames,
-  reasonCharsMax,
-  reasonCharsMin,
+  restoreReasonCharsMax,
+  restoreReasonCharsMin,
   restorePhases,
   restoreStates,
   restoreSteps,
@@ -23,7 +23,7 @@ export const restoreRef = z.object({ id: z.string().min(1).max(60) });
 
 // Start, approve, roll back
 
-const reason = z.string().trim().min(reasonCharsMin, "Enter a reason").max(reasonCharsMax);
+const reason = z.string().trim().min(restoreReasonCharsMin, "Enter a reason").max(restoreReasonCharsMax);
 const withoutSafetyReason = z
   .string()
   .trim()
@@ -31,7 +31,7 @@ const withoutSafetyReason = z
     withoutSafetyReasonCharsMin,
     "Enter a reason for skipping the safety snapshot (at least 10 characters)",
   )
-  .max(reasonCharsMax)
+  .max(restoreReasonCharsMax)
   .optional();
 
 export const startRestoreInput = z
@@ -69,7 +69,7 @@ export const startRestoreInput = z
   });
 export type StartRestoreInput = z.input<typeof startRestoreInput>;
 
-export const declineInput = restoreRef.extend({ reason });
+export const declineRestoreInput = restoreRef.extend({ reason });
 /** Compares the datacenter's data again, if the outcome of a restore is unknown. */
 export const checkAgainInput = restoreRef.extend({
   token: oneTimeToken,
@@ -77,7 +77,7 @@ export const checkAgainInput = restoreRef.extend({
   saveToken: z.boolean().default(false),
 });
 /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
-export const returnInput = restoreRef.extend({
+export const rollbackInput = restoreRef.extend({
   confirmDatacenter: z.string().trim().max(1_000),
   reason,
   withoutSafetyReason,
@@ -90,7 +90,7 @@ export const returnInput = restoreRef.extend({
     )
     .default(false),
 });
-export type ReturnInput = z.input<typeof returnInput>;
+export type RollbackInput = z.input<typeof rollbackInput>;
 
 /** Writes back the auth methods that were saved with the safety snapshot. */
 export const writeAuthMethodsInput = restoreRef.extend({ token: oneTimeToken });
@@ -112,7 +112,7 @@ const savedAuthMethods = z.object({
   /** Why they can't be written back now, or null. */
   whyNot: z.string().nullable(),
 });
-export type KeptAuthMethods = z.infer<typeof savedAuthMethods>;
+export type SavedAuthMethods = z.infer<typeof savedAuthMethods>;
 
 // Repairs after a restore onto new servers
 

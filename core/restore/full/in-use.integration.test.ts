@@ -13,7 +13,7 @@ import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.t
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
-import { alwaysRequired, type RestoreDetail } from "./contract.ts";
+import { alwaysRequiredWarnings, type RestoreDetail } from "./contract.ts";
 import { createCheckCounter } from "./run/check-counter.ts";
 
 // Restores through a client agent, into a datacenter whose workloads come and go.
@@ -105,7 +105,7 @@ it("a deleted token is named before and after a restore, and stops only strict c
   const [contractor, late] = [await create("contractor"), await create("revoked after the preflight")];
   const snapshotId = (await snapkeep.take(dc)).id;
   await acls.remove(`token/${contractor.AccessorID}`);
-  const input = await words.input({ ...dc, snapshotId, accepted: [...alwaysRequired] });
+  const input = await words.input({ ...dc, snapshotId, accepted: [...alwaysRequiredWarnings] });
   await expect(words.begin({ ...input, strict: true })).rejects.toThrow(
     '"deleted_tokens" (1 deleted ACL token becomes valid again)',
   );
@@ -144,7 +144,7 @@ describe("workloads", () => {
       detail: expect.stringMatching(/: web\. .* 1 token and 1 registration\. 1 stopped service instance/),
       todo: expect.stringContaining("partial restore"),
     });
-    const input = await words.input({ ...dc, accepted: [...alwaysRequired] });
+    const input = await words.input({ ...dc, accepted: [...alwaysRequiredWarnings] });
     await expect(words.begin({ ...input, strict: true })).rejects.toThrow('Missing: "workloads"');
     await startPod("after-the-preflight");
     const row = await words.restore(input);

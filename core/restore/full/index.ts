@@ -1,9 +1,9 @@
-export { createFindToRestore, type FindToRestore } from "./choice/service.ts";
+export { createSnapshotToRestoreFinder, type FindSnapshotToRestore } from "./choice/service.ts";
 export { createChoiceStore } from "./choice/store.ts";
 export { createRestoreOperations } from "./operations.ts";
 export { createPreflightChecks } from "./preflight/preflight.ts";
-export { createPreflights } from "./preflights.ts";
+export { createPreflightService } from "./preflights.ts";
 export { parseOpenRepairs } from "./repairs/service.ts";
-export type { RestoreNews } from "./run/deps.ts";
+export type { RestoreAnnouncement } from "./run/deps.ts";
 export { createRestoreService } from "./service.ts";
 export { createRestoreStore, type RestoreRecord, type RestoreStore } from "./store.ts";

@@ -31,7 +31,7 @@ export async function resumeInterruptedRestores(
   await checks.removePartials();
   const openIntents = new Set<string>();
   let settled = 0;
-  for (const row of await store.busy()) {
+  for (const row of await store.listBusy()) {
     await store.endOpenSteps(row.id);
     if (row.firstByteSentAt === null) {
       await jobs.saveEnd(
@@ -52,7 +52,7 @@ export async function resumeInterruptedRestores(
       subject: createRestartSubject(interrupted, isRepeatedComparison),
     });
   }
-  for (const row of await store.watching())
+  for (const row of await store.listAllMonitored())
     jobs.begin("watching", { row, secrets, subject: createRestartSubject(row) });
   return { settled, openIntents };
 }

@@ -1,23 +1,23 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
-import type { RestoreProgress, RestoreRunDeps, Restoring, Secrets } from "./run/deps.ts";
+import type { RestoreProgress, RestoreRunDeps, RunningRestore, RestoreSecrets } from "./run/deps.ts";
 import { createRestoreRun } from "./run/run.ts";
-import { createSteps } from "./run/steps.ts";
+import { createRestoreStepRecorder } from "./run/steps.ts";
 import type { RestoreRecord } from "./store.ts";
 
 export type RestoreJobs = ReturnType<typeof createRestoreJobs>;
 
 /** Where a run starts: at the beginning, at the comparison after the last byte, or at the monitoring. */
 type StartPhase = "checking" | "comparing" | "watching";
-type RunStart = { row: RestoreRecord; secrets: Secrets; subject: AuditSubject };
+type RunStart = { row: RestoreRecord; secrets: RestoreSecrets; subject: AuditSubject };
 
 /** The running restores of this process, with their typed tokens. */
 export function createRestoreJobs(deps: RestoreRunDeps) {
   const { store, clock, log, db, audit } = deps;
   const jobs = createJobs<RestoreProgress>({ audit, db, log, noun: "restore", mayFinish: isSending });
   const restore = createRestoreRun(deps);
-  const typedSecrets = new Map<string, Secrets>();
+  const typedSecrets = new Map<string, RestoreSecrets>();
 
   /** Starts the work on a committed row. */
   function begin(from: StartPhase, runStart: RunStart): void {
@@ -30,9 +30,9 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
       watching: new AbortController(),
       isEnded: false,
     };
-    const steps = createSteps({ store, clock, log, restoreId: id });
+    const steps = createRestoreStepRecorder({ store, clock, log, restoreId: id });
     const work = { checking: restore.run, comparing: restore.conclude, watching: restore.watch }[from];
-    const toRestoring = (job: Restoring["job"]): Restoring => ({ ...runStart, job, steps });
+    const toRestoring = (job: RunningRestore["job"]): RunningRestore => ({ ...runStart, job, steps });
     const { done } = jobs.start(id, {
       progress,
       run: (job) => work(toRestoring(job)),
@@ -57,7 +57,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     assertNotStopping: jobs.assertNotStopping,
     typedSecrets,
     /** Returns the function that starts a run after its row and first audit entry are committed. */
-    createStarter(row: RestoreRecord, secrets: Secrets): (subject: AuditSubject) => void {
+    createStarter(row: RestoreRecord, secrets: RestoreSecrets): (subject: AuditSubject) => void {
       return (subject) => {
         endEarlierMonitoring(row).catch((error: unknown) =>
           log.warn({ err: error }, "monitoring of an earlier restore could not be ended"),

@@ -7,7 +7,7 @@ import { endedPreflight, restoreWords } from "#testing/fixtures/restore-fixture.
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Preflight, PreflightName } from "./contract.ts";
+import type { PreflightView, PreflightCheckName } from "./contract.ts";
 
 let agent: ConsulAgent;
 let snapkeep: TestRuntime;
@@ -43,7 +43,8 @@ afterAll(async () => {
 
 const register = (body: unknown) => callConsul(agent, "PUT", "/v1/catalog/register", body);
 const runPreflight = (snapshotId: string) => endedPreflight(snapkeep, { snapshotId, ...dc });
-const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
+const line = (found: PreflightView, name: PreflightCheckName) =>
+  found.lines.find((each) => each.name === name);
 
 describe("records that stop the target when it loads them", () => {
   it("block, are named, and can't be overridden", async () => {

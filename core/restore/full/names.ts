@@ -35,8 +35,8 @@ export const restorePhases = [
 ] as const;
 export type RestorePhase = (typeof restorePhases)[number];
 
-export const reasonCharsMin = 3;
-export const reasonCharsMax = 500;
+export const restoreReasonCharsMin = 3;
+export const restoreReasonCharsMax = 500;
 export const withoutSafetyReasonCharsMin = 10;
 /** An older preflight must run again before a restore. */
 export const preflightValidMs = 30 * 60_000;
@@ -78,12 +78,12 @@ export const preflightNames = [
   "shared_servers",
   "writes",
 ] as const;
-export type PreflightName = (typeof preflightNames)[number];
+export type PreflightCheckName = (typeof preflightNames)[number];
 /**
  * The checks whose warnings every caller has to accept. Never add one: a script lists what it accepts, and would fail in
  * an emergency. All other warnings only stop callers that set `strict`.
  */
-export const alwaysRequired: readonly PreflightName[] = preflightNames.slice(
+export const alwaysRequiredWarnings: readonly PreflightCheckName[] = preflightNames.slice(
   0,
   preflightNames.indexOf("auth_methods") + 1,
 );
@@ -115,7 +115,7 @@ export type RestoreStep = (typeof restoreSteps)[number];
  * still to be chosen.
  * @param hasNewServers whether the form first asks how to reach the servers
  */
-export function newRestoreHref(
+export function buildNewRestoreHref(
   source: string | { clusterId: string | null; datacenter: string; snapshotId?: string },
   hasNewServers = false,
 ): string {
@@ -130,7 +130,8 @@ export function newRestoreHref(
 }
 
 /** The same form for a copy, which starts without a target. */
-export const newCopyHref = (snapshotId: string): string => `${newRestoreHref(snapshotId)}&copy=true`;
+export const buildNewCopyHref = (snapshotId: string): string =>
+  `${buildNewRestoreHref(snapshotId)}&copy=true`;
 
 export const removedUnknownText = "It is unknown which records were removed.";
 

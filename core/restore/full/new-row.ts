@@ -8,17 +8,17 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import type { startRestoreInput } from "./contract.ts";
-import type { Binding } from "./preflight-binding.ts";
-import type { Preflights } from "./preflights.ts";
-import type { Secrets } from "./run/deps.ts";
+import type { PreflightBinding } from "./preflight-binding.ts";
+import type { PreflightService } from "./preflights.ts";
+import type { RestoreSecrets } from "./run/deps.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 import { assertMaySkipSafety } from "./without-safety.ts";
 
-export type NewRowDeps = {
+export type NewRestoreRowDeps = {
   store: RestoreStore;
   snapshots: SnapshotService;
   clusters: ClusterService;
-  preflights: Preflights;
+  preflights: PreflightService;
   clock: Clock;
   /** Identifies this process in its rows. */
   runner: string;
@@ -26,7 +26,7 @@ export type NewRowDeps = {
   countWritingPartialRestores: (clusterId: string, datacenter: string) => Promise<number>;
 };
 
-export type NewRow = {
+export type NewRestoreRow = {
   snapshotId: string;
   clusterId: string;
   datacenter: string;
@@ -43,11 +43,11 @@ export type NewRow = {
 };
 
 /** Checks the conditions for a new restore and writes its row. */
-export function createNewRows(deps: NewRowDeps) {
+export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
   const { store, snapshots, clusters, preflights, clock } = deps;
 
   /** Verifies that the preflight belongs to this restore. */
-  async function bindToPreflight(input: z.output<typeof startRestoreInput>): Promise<Binding> {
+  async function bindToPreflight(input: z.output<typeof startRestoreInput>): Promise<PreflightBinding> {
     const { sha256 } = await snapshots.openArchive(input.snapshotId);
     const binding = await preflights.accept(input, sha256);
     assertMaySkipSafety(input.withoutSafetyReason, binding.withoutSafety);
@@ -80,7 +80,7 @@ export function createNewRows(deps: NewRowDeps) {
         throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: check.text });
     },
 
-    async create(request: NewRow, by: StartedBy, tx: Tx): Promise<RestoreRecord> {
+    async create(request: NewRestoreRow, by: StartedBy, tx: Tx): Promise<RestoreRecord> {
       const cluster = await clusters.get(request.clusterId);
       const archive = await snapshots.openIntact(request.snapshotId, "restored");
       const now = new Date(clock.nowMs());
@@ -123,7 +123,7 @@ export function createNewRows(deps: NewRowDeps) {
 }
 
 type Tokens = { token?: string | undefined; tokenAfter?: string | undefined };
-export const toRestoreSecrets = ({ token, tokenAfter }: Tokens): Secrets => ({
+export const toRestoreSecrets = ({ token, tokenAfter }: Tokens): RestoreSecrets => ({
   token: token === "" ? undefined : token,
   tokenAfter: tokenAfter === "" ? undefined : tokenAfter,
 });

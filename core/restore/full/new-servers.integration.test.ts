@@ -18,7 +18,7 @@ import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.t
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Preflight } from "./contract.ts";
+import type { PreflightView } from "./contract.ts";
 
 // One story in its order: a cluster is lost, rebuilt with the same node names, and restored.
 
@@ -39,7 +39,7 @@ const connection = ({ client }: Generation, token: string) => ({
   token,
 });
 const consul = (): ConsulTarget => ({ ...rebuilt.cluster.target(), token: old.management });
-const warningsOf = ({ lines }: Preflight) => lines.filter(({ result }) => result === "warning");
+const warningsOf = ({ lines }: PreflightView) => lines.filter(({ result }) => result === "warning");
 const sessions = async () =>
   (await callConsul<{ ID: string }[]>(consul(), "GET", "/v1/session/list?consistent"))
     .map(({ ID }) => ID)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type PreflightName, restoreStates } from "./contract.ts";
+import { type PreflightCheckName, restoreStates } from "./contract.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
-import { createPreflightWarning, pass } from "./preflight/line.ts";
+import { createPreflightWarning, createPassedCheck } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
 
 const restored = {
@@ -13,7 +13,7 @@ const restored = {
   isRolledBack: false,
   hasMetOtherServers: false,
 } as const;
-const warned = (name: PreflightName, reason = "") =>
+const warned = (name: PreflightCheckName, reason = "") =>
   createPreflightWarning(name, "", { reason, detail: "", todo: "", accept: "" });
 const watchers = "If an application still has a value from before the restore, restart it";
 /** Without the step that every restore has. */
@@ -21,7 +21,7 @@ const titlesOf = (...about: Parameters<typeof buildRestoreNextSteps>) =>
   buildRestoreNextSteps(...about)
     .map(({ title }) => title)
     .filter((title) => title !== watchers);
-const titles = (...names: PreflightName[]) =>
+const titles = (...names: PreflightCheckName[]) =>
   titlesOf(
     restored,
     names.map((name) => warned(name)),
@@ -48,10 +48,10 @@ describe("steps after a restore", () => {
       "If a service keeps waiting for a lock, check who holds it",
     ]);
     expect(titles("age", "servers", "room", "drill")).toEqual([]);
-    expect(titlesOf(restored, [pass("sessions", "")])).toEqual([]);
+    expect(titlesOf(restored, [createPassedCheck("sessions", "")])).toEqual([]);
   });
 
-  it.each<[boolean | null, PreflightName, string[]]>([
+  it.each<[boolean | null, PreflightCheckName, string[]]>([
     [false, "vault", []],
     [true, "age", ["Start Vault again"]],
     [null, "vault", ["If Vault uses this Consul as storage, start it again"]],

@@ -1,9 +1,9 @@
-import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
-import type { PreflightName, RestoreDetail } from "./contract.ts";
+import { buildAgentJoinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
+import type { PreflightCheckName, RestoreDetail } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
-import { copiedTokensStep, copiedVaultStep, copyRollbackStep, copyStep } from "./copy/steps.ts";
+import { copiedTokensStep, copiedVaultStep, copyRollbackStep, buildCopyNextStep } from "./copy/steps.ts";
 import { buildDeletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
-import { type CheckResult, isWithoutAcls } from "./preflight/line.ts";
+import { type PreflightCheckResult, isWithoutAcls } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
 import { decidePeeringAndCaSteps } from "./preflight/outside-lines.ts";
 import type { WorkloadImpact } from "./preflight/workloads.ts";
@@ -21,7 +21,7 @@ type EndedRestore = Pick<
  */
 export function buildRestoreNextSteps(
   restore: EndedRestore,
-  lines: readonly CheckResult[],
+  lines: readonly PreflightCheckResult[],
   workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
   const { state, verdict, openRepairs, origin, returnOf, isRolledBack, hasMetOtherServers, copyRole } =
@@ -31,7 +31,7 @@ export function buildRestoreNextSteps(
   // The commands of the steps could reach the other servers, too.
   if (hasMetOtherServers || openRepairs?.hasOtherServers) return [];
   const warnings = lines.filter(({ result }) => result === "warning");
-  const hasWarning = (...names: PreflightName[]): boolean =>
+  const hasWarning = (...names: PreflightCheckName[]): boolean =>
     warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : hasWarning("token");
   const tokenSteps = toNextSteps({ snapkeepToken: isTokenGone && !hasWarning("primary") });
@@ -53,7 +53,7 @@ export function buildRestoreNextSteps(
   };
   if (copyRole === "copy")
     return [
-      copyStep(origin),
+      buildCopyNextStep(origin),
       ...tokenSteps,
       ...(neededSteps.agentTokens ? [copiedTokensStep] : []),
       ...(neededSteps.vault || neededSteps.maybeVault ? [copiedVaultStep] : []),
@@ -62,7 +62,7 @@ export function buildRestoreNextSteps(
   const steps = toNextSteps(neededSteps);
   if (copyRole === "rollback") return [...tokenSteps, ...steps, copyRollbackStep];
   const agentJoinSteps =
-    returnOf === null ? joinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
+    returnOf === null ? buildAgentJoinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
   // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come
   // last, because they need agents and Vault to start.
   return [

@@ -8,19 +8,19 @@ import type { OriginDeps } from "#core/restore/origin/index.ts";
 import {
   authMethodsCheck,
   checkAgainInput,
-  declineInput,
+  declineRestoreInput,
   restoreDetail,
   restoreListInput,
   restorePage,
   restoreRef,
-  returnInput,
+  rollbackInput,
   startRestoreInput,
   writeAuthMethodsInput,
   writtenAuthMethods,
 } from "./contract.ts";
 import { formatRestoreLabel } from "./label.ts";
 import { createPreflightOperations } from "./preflight-operations.ts";
-import type { Preflights } from "./preflights.ts";
+import type { PreflightService } from "./preflights.ts";
 import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
@@ -30,14 +30,14 @@ const toRequester = (context: OperationRunContext) => ({ ...toStartedBy(context)
 export function createRestoreOperations(
   deps: OriginDeps & {
     restores: RestoreService;
-    preflights: Preflights;
+    preflights: PreflightService;
     clusters: ClusterService;
     audit: AuditService;
   },
 ) {
   const { restores, clusters, snapshots, audit } = deps;
   const loadRestoreTarget = async (id: string) => {
-    const row = await restores.row(id);
+    const row = await restores.loadRecord(id);
     const { snapshotId, clusterId, datacenter } = row;
     return {
       kind: "restore",
@@ -49,7 +49,7 @@ export function createRestoreOperations(
   };
   /** A rollback restores the safety snapshot, not the snapshot of the original restore. */
   const loadRollbackTarget = async (id: string) => {
-    const { safetySnapshotId, ...row } = await restores.row(id);
+    const { safetySnapshotId, ...row } = await restores.loadRecord(id);
     const snapshotId = safetySnapshotId ?? row.snapshotId;
     return {
       ...(await loadRestoreTarget(id)),
@@ -77,7 +77,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.list",
       target: () => allRestores,
-      run: (context, input) => restores.page(input, context.reach),
+      run: (context, input) => restores.listPage(input, context.reach),
     }),
     "restores.get": defineOperation({
       api: ["GET /restores/{id}", "Get a restore"],
@@ -134,7 +134,7 @@ export function createRestoreOperations(
       auditAction: "restore.approve",
       target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, input) => {
-        const { correlationId, reason } = await restores.row(input.id);
+        const { correlationId, reason } = await restores.loadRecord(input.id);
         const { start } = await restores.approve(input.id, context.caller, context.tx);
         // The run belongs to the request, and the approval starts it.
         const subject: AuditSubject = { ...context.subject, action: "restore.run", reason, correlationId };
@@ -145,7 +145,7 @@ export function createRestoreOperations(
     }),
     "restores.decline": defineOperation({
       api: ["POST /restores/{id}/decline", "Decline a restore"],
-      input: declineInput,
+      input: declineRestoreInput,
       ...running,
       permission: "restore.approve",
       audit: "change",
@@ -160,14 +160,14 @@ export function createRestoreOperations(
     "restores.returnToSafety": defineOperation({
       api: ["POST /restores/{id}/return", "Roll back to the safety snapshot", { status: 202 }],
       uses: "restore",
-      input: returnInput,
+      input: rollbackInput,
       ...running,
       audit: "long-act",
       auditAction: "restore.run",
       target: (_, input) => loadRollbackTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepareReturn(input, toRequester(context), context.tx)),
+        beginAfterCommit(context, await restores.prepareRollback(input, toRequester(context), context.tx)),
     }),
     "restores.checkAgain": defineOperation({
       api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],

@@ -4,9 +4,9 @@ import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import {
-  alwaysRequired,
-  type PreflightLine,
-  type PreflightName,
+  alwaysRequiredWarnings,
+  type PreflightCheckView,
+  type PreflightCheckName,
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";
@@ -14,12 +14,12 @@ import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./pref
 import { findOriginInChecks } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
-import { maySkipSafety } from "./without-safety.ts";
+import { checkMaySkipSafety } from "./without-safety.ts";
 
 /** What a restore takes over from its preflight. */
-export type Binding = {
+export type PreflightBinding = {
   liveIndex: bigint | null;
-  accepted: PreflightName[];
+  accepted: PreflightCheckName[];
   withoutSafety: WithoutSafety;
   origin: Origin | null;
 };
@@ -31,9 +31,9 @@ export function createPreflightBinding(deps: {
   snapshots: SnapshotService;
   clusters: ClusterService;
   clock: Clock;
-  row: (id: string) => Promise<PreflightRecord>;
+  loadRecord: (id: string) => Promise<PreflightRecord>;
 }) {
-  const { store, checks, clusters, clock, row } = deps;
+  const { store, checks, clusters, clock, loadRecord } = deps;
 
   /**
    * Checks that the preflight is still valid: no restore has been sent since, and the cluster is the same.
@@ -45,7 +45,7 @@ export function createPreflightBinding(deps: {
       throw createConflictError(
         "The cluster settings have changed since the preflight. Run the checks again.",
       );
-    if ((await store.sentSince(preflight, preflight.sendsBefore)) > 0)
+    if ((await store.countSentSince(preflight, preflight.sendsBefore)) > 0)
       throw createConflictError(
         `${preflight.datacenter} has been restored since the preflight. Run the checks again.`,
       );
@@ -63,12 +63,12 @@ export function createPreflightBinding(deps: {
         snapshotId: string;
         clusterId: string;
         datacenter: string;
-        accepted: readonly PreflightName[];
+        accepted: readonly PreflightCheckName[];
         strict: boolean;
       },
       archiveSha256: string,
-    ): Promise<Binding> {
-      const preflight = await row(request.preflightId);
+    ): Promise<PreflightBinding> {
+      const preflight = await loadRecord(request.preflightId);
       const isSameRestore =
         preflight.snapshotId === request.snapshotId &&
         preflight.clusterId === request.clusterId &&
@@ -92,7 +92,8 @@ export function createPreflightBinding(deps: {
         );
       const warnings = lines.filter(({ result }) => result === "warning");
       const unacceptedWarnings = warnings.filter(
-        ({ name }) => !request.accepted.includes(name) && (request.strict || alwaysRequired.includes(name)),
+        ({ name }) =>
+          !request.accepted.includes(name) && (request.strict || alwaysRequiredWarnings.includes(name)),
       );
       if (unacceptedWarnings.length > 0)
         throw new AppError({
@@ -101,7 +102,7 @@ export function createPreflightBinding(deps: {
           userMessage: `Accept all warnings first. Missing: ${unacceptedWarnings.map(formatWarningWithName).join("; ")}.`,
         });
       const accepted = warnings.map(({ name }) => name).filter((name) => request.accepted.includes(name));
-      const withoutSafety = await maySkipSafety(deps, preflight, lines);
+      const withoutSafety = await checkMaySkipSafety(deps, preflight, lines);
       return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };
     },
 
@@ -116,11 +117,11 @@ export function createPreflightBinding(deps: {
       target: { snapshotId: string; clusterId: string; datacenter: string },
       preflightId: string | null,
       token: string | undefined,
-    ): Promise<PreflightLine[]> {
+    ): Promise<PreflightCheckView[]> {
       const lines = await checks.repeatQuickChecks(target, token);
       const blockers = lines.filter(({ result }) => result === "block");
       if (preflightId === null) return blockers;
-      const earlierLines = parsePreflightChecks(await row(preflightId));
+      const earlierLines = parsePreflightChecks(await loadRecord(preflightId));
       return [
         ...blockers,
         ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, earlierLines)),

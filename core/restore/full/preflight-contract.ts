@@ -7,7 +7,7 @@ import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";
 
-export const preflightLine = z.object({
+export const preflightCheckView = z.object({
   name: z.enum(preflightNames),
   result: z.enum(["pass", "warning", "block"]),
   /** A sentence without a full stop: "Your token disappears after the restore". */
@@ -29,7 +29,7 @@ export const preflightLine = z.object({
   /** For `token`: the current token stops working, and `repair` can save the token that took the snapshot instead. */
   hasPreviousToken: z.boolean().optional(),
 });
-export type PreflightLine = z.infer<typeof preflightLine>;
+export type PreflightCheckView = z.infer<typeof preflightCheckView>;
 
 const counts = { comesBack: z.number(), reverts: z.number(), disappears: z.number() };
 export const impactKey = z.object({
@@ -62,7 +62,7 @@ export const impact = z.object({
   /** `/comparisons?id=<id>` shows all differences while this process keeps them. */
   comparisonId: z.string(),
 });
-export type Impact = z.infer<typeof impact>;
+export type RestoreImpact = z.infer<typeof impact>;
 
 const snapshotFacts = z.object({
   id: z.string(),
@@ -122,7 +122,7 @@ export const preflight = z.object({
   /** After this time, it must run again. null until it is ready. */
   validUntil: z.string().nullable(),
   /** Blockers first, then warnings, then passed checks. Grows during the preflight. */
-  lines: z.array(preflightLine),
+  lines: z.array(preflightCheckView),
   /** The checks have found that ACLs are disabled in the target. */
   isWithoutAcls: z.boolean(),
   /** null until it is ready, or if the live state could not be read (a blocker says why). */
@@ -135,7 +135,7 @@ export const preflight = z.object({
   restoreId: z.string().nullable(),
   failureText: z.string().nullable(),
 });
-export type Preflight = z.infer<typeof preflight>;
+export type PreflightView = z.infer<typeof preflight>;
 
 export const snapshotAndTarget = {
   snapshotId: z.string().min(1).max(60),

@@ -2,7 +2,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import type { PreflightLine } from "./contract.ts";
+import type { PreflightCheckView } from "./contract.ts";
 import type { PreflightFindings } from "./preflight/deps.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 
@@ -33,8 +33,8 @@ export function buildPreflightEnd(
   };
 }
 
-function formatPreflightSummary(lines: readonly PreflightLine[]): string {
-  const countByResult = (result: PreflightLine["result"]) =>
+function formatPreflightSummary(lines: readonly PreflightCheckView[]): string {
+  const countByResult = (result: PreflightCheckView["result"]) =>
     lines.filter((line) => line.result === result).length;
   return `${countByResult("pass")} passed, ${pluralize(countByResult("warning"), "warning")}, ${pluralize(countByResult("block"), "blocker")}`;
 }

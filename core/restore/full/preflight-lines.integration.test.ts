@@ -15,7 +15,7 @@ import {
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Preflight, PreflightName } from "./contract.ts";
+import type { PreflightView, PreflightCheckName } from "./contract.ts";
 
 const { path: consul, version } = await findConsul({ fetch: true });
 
@@ -31,7 +31,8 @@ beforeEach(() => fixture.proxy.clear());
 
 const dc = { clusterId, datacenter: "dc1" };
 const dc1 = () => fixture.consul.primary.target();
-const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
+const line = (found: PreflightView, name: PreflightCheckName) =>
+  found.lines.find((each) => each.name === name);
 
 const lookWith = (snapkeep: TestRuntime, snapshotId: string) =>
   endedPreflight(snapkeep, { snapshotId, ...dc });

@@ -7,18 +7,18 @@ import { origin } from "#core/restore/origin/contract.ts";
 import { findOrigin, type OriginDeps, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
 import { formatRestoreLabel } from "./label.ts";
-import type { Preflights } from "./preflights.ts";
+import type { PreflightService } from "./preflights.ts";
 
 export function createPreflightOperations(
   deps: OriginDeps & {
-    preflights: Preflights;
+    preflights: PreflightService;
     clusters: ClusterService;
   },
 ) {
   const { preflights, clusters, snapshots } = deps;
   const loadNewRestoreTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
   const loadPreflightTarget = async (_: OperationRunContext, { id }: { id: string }) => {
-    const row = await preflights.row(id);
+    const row = await preflights.loadRecord(id);
     const { snapshotId, clusterId, datacenter } = row;
     const sourceScope = await snapshots.readScope(snapshotId);
     const scopes = [{ clusterId, datacenter }, sourceScope];

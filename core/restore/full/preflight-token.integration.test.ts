@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
-import type { Preflight, PreflightName } from "./contract.ts";
+import type { PreflightView, PreflightCheckName } from "./contract.ts";
 
 const secretId = "5ec2e7ad-0000-4000-8000-000000000001";
 const looking = 'acl = "write" operator = "read" node_prefix "" { policy = "read" }';
@@ -22,7 +22,8 @@ beforeAll(async () => {
 afterAll(() => fixture?.close());
 
 const dc1 = () => fixture.consul.primary.target();
-const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
+const line = (found: PreflightView, name: PreflightCheckName) =>
+  found.lines.find((each) => each.name === name);
 const tokenAs = (accessorId: string) => ({
   AccessorID: accessorId,
   SecretID: secretId,

@@ -18,7 +18,7 @@ import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Preflight, PreflightName, StartPreflightInput } from "./contract.ts";
+import type { PreflightView, PreflightCheckName, StartPreflightInput } from "./contract.ts";
 
 const { version } = await findConsul({ fetch: true });
 
@@ -36,7 +36,8 @@ beforeEach(() => fixture.proxy.clear());
 const dc = { clusterId, datacenter: "dc1" };
 const dc1 = () => fixture.consul.primary.target();
 const look = (more: Partial<StartPreflightInput> = {}) => fixture.preflight(more);
-const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
+const line = (found: PreflightView, name: PreflightCheckName) =>
+  found.lines.find((each) => each.name === name);
 const upload = (records: Parameters<typeof writeArchive>[0]) =>
   uploadArchive(fixture.snapkeep(), writeArchive(records), dc);
 describe("a preflight where nothing is wrong", () => {

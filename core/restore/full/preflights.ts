@@ -11,23 +11,27 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { createJobs, type Job, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
-import { redactHiddenOrigin, redactHiddenSourceWarnings, storedLabelOf } from "#core/restore/origin/index.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
 import {
-  type Impact,
+  redactHiddenOrigin,
+  redactHiddenSourceWarnings,
+  formatStoredLabel,
+} from "#core/restore/origin/index.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
+import {
+  type RestoreImpact,
   impact as impactSchema,
-  type Preflight,
-  preflightLine,
+  type PreflightView,
+  preflightCheckView,
   preflightValidMs,
   type startPreflightInput,
   type TokenCheck,
 } from "./contract.ts";
 import { describeCopyWarning, foldForCopy } from "./copy/lines.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
-import { type CheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/line.ts";
+import { type PreflightCheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/line.ts";
 import { findOriginInChecks } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
-import { createTargetFacts } from "./preflight/target-facts.ts";
+import { createTargetFactsReader } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
 import { buildPreflightEnd } from "./preflight-end.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
@@ -48,18 +52,18 @@ export type PreflightsDeps = {
   /** A running preflight has new results. */
   onNews: () => void;
 };
-export type Preflights = ReturnType<typeof createPreflights>;
+export type PreflightService = ReturnType<typeof createPreflightService>;
 
 type Progress = {
-  lines: readonly CheckResult[];
+  lines: readonly PreflightCheckResult[];
   phase: "target" | "taking" | "comparing";
   comparisonId: string | null;
 };
 
 /** Stores preflights as rows, which restores are bound to. */
-export function createPreflights(deps: PreflightsDeps) {
+export function createPreflightService(deps: PreflightsDeps) {
   const { store, checks, snapshots, comparisons, clusters, clock, log, onNews, db, audit } = deps;
-  const readTargetFacts = createTargetFacts(deps);
+  const readTargetFacts = createTargetFactsReader(deps);
   const jobs = createJobs<Progress>({ audit, db, log, noun: "preflight" });
 
   async function run(
@@ -68,12 +72,12 @@ export function createPreflights(deps: PreflightsDeps) {
     { token, subject, copyRole }: { token: string | undefined; copyRole: CopyRole; subject: AuditSubject },
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
-    const foldWarnings = (lines: readonly CheckResult[]) =>
-      foldForCopy(lines, isCopy(findOriginInChecks(lines)) ? "copy" : copyRole, storedLabelOf(row));
+    const foldWarnings = (lines: readonly PreflightCheckResult[]) =>
+      foldForCopy(lines, isCopyOrigin(findOriginInChecks(lines)) ? "copy" : copyRole, formatStoredLabel(row));
     const context = {
       token,
       signal,
-      onLines: (lines: readonly CheckResult[]) => {
+      onLines: (lines: readonly PreflightCheckResult[]) => {
         progress.lines = foldWarnings(lines);
         onNews();
       },
@@ -96,14 +100,14 @@ export function createPreflights(deps: PreflightsDeps) {
     await end(buildPreflightEnd(deps, row, findings, subject));
   }
 
-  async function row(id: string): Promise<PreflightRecord> {
+  async function loadRecord(id: string): Promise<PreflightRecord> {
     const preflight = await store.findPreflight(id);
     if (preflight === null) throw createNotFoundError("preflight");
     return preflight;
   }
 
   /** The progress of a running comparison, from 0 to 1. */
-  function getPhaseAndProgress(jobProgress: Progress | null): Pick<Preflight, "phase" | "progress"> {
+  function getPhaseAndProgress(jobProgress: Progress | null): Pick<PreflightView, "phase" | "progress"> {
     if (jobProgress === null) return { phase: "done", progress: null };
     if (jobProgress.comparisonId === null) return { phase: jobProgress.phase, progress: null };
     try {
@@ -129,7 +133,7 @@ export function createPreflights(deps: PreflightsDeps) {
           clusterName: cluster.name,
           datacenter: input.datacenter,
           clusterUpdatedAt: new Date(cluster.updatedAt),
-          sendsBefore: await store.sendsSoFar(tx),
+          sendsBefore: await store.readLastSendNumber(tx),
           byUserId: by.userId,
           byName: by.name,
           startedAt: new Date(clock.nowMs()),
@@ -148,10 +152,10 @@ export function createPreflights(deps: PreflightsDeps) {
       return { id, start };
     },
 
-    row,
+    loadRecord,
 
-    async get(id: string, reach: Reach = null): Promise<Preflight> {
-      const preflight = await row(id);
+    async get(id: string, reach: Reach = null): Promise<PreflightView> {
+      const preflight = await loadRecord(id);
       const jobProgress = jobs.get(id)?.progress ?? null;
       const snapshot = await snapshots.get(preflight.snapshotId);
       const finishedAt = preflight.finishedAt?.toISOString() ?? null;
@@ -159,11 +163,11 @@ export function createPreflights(deps: PreflightsDeps) {
       const origin = findOriginInChecks(results);
       const impact = parsePreflightImpact(preflight);
       const lines = redactHiddenSourceWarnings(
-        preflightLine.array().parse(results),
+        preflightCheckView.array().parse(results),
         origin,
         reach,
-        isCopy(origin)
-          ? describeCopyWarning("another datacenter", storedLabelOf(preflight), origin)
+        isCopyOrigin(origin)
+          ? describeCopyWarning("another datacenter", formatStoredLabel(preflight), origin)
           : undefined,
       );
       return {
@@ -176,7 +180,7 @@ export function createPreflights(deps: PreflightsDeps) {
           archiveBytes: snapshot.archiveBytes,
         }),
         origin: redactHiddenOrigin(origin, reach),
-        isCopy: isCopy(origin),
+        isCopy: isCopyOrigin(origin),
         byName: preflight.byName,
         startedAt: preflight.startedAt.toISOString(),
         finishedAt,
@@ -188,20 +192,20 @@ export function createPreflights(deps: PreflightsDeps) {
         isWithoutAcls: isWithoutAcls(results),
         impact,
         valueScopes: impact && deps.comparisons.findScopes(impact.comparisonId),
-        restoreId: (await store.byPreflight(id))?.id ?? null,
+        restoreId: (await store.findByPreflight(id))?.id ?? null,
         failureText: preflight.failureText,
       };
     },
 
-    ...createPreflightBinding({ store, checks, snapshots, clusters, clock, row }),
+    ...createPreflightBinding({ store, checks, snapshots, clusters, clock, loadRecord }),
 
     async checkToken(id: string, token: string): Promise<TokenCheck> {
-      return checks.checkToken((await row(id)).snapshotId, token);
+      return checks.checkToken((await loadRecord(id)).snapshotId, token);
     },
 
     /** Ends the preflights of an earlier process. */
     async cleanUpAfterCrash(): Promise<number> {
-      const interrupted = await store.runningPreflights();
+      const interrupted = await store.listRunningPreflights();
       for (const preflight of interrupted) {
         const failureText = "Snapkeep stopped during the preflight. Run the checks again.";
         const subject = createRestoreSubject(preflight, { action: "restore.preflight", by: "restart" });
@@ -216,7 +220,7 @@ export function createPreflights(deps: PreflightsDeps) {
 
 const storedImpact = defineStoredJson("the impact of a restore", impactSchema);
 
-function parsePreflightImpact(row: PreflightRecord): Impact | null {
+function parsePreflightImpact(row: PreflightRecord): RestoreImpact | null {
   return row.impactJson === null ? null : storedImpact.read(row.impactJson);
 }
 

@@ -4,20 +4,20 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
-import { approvalValidMs, type returnInput, type startRestoreInput } from "./contract.ts";
+import { approvalValidMs, type rollbackInput, type startRestoreInput } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
-import { type createNewRows, toRestoreSecrets } from "./new-row.ts";
+import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
 import { findComparisonObstacle, findRollbackObstacle } from "./rows.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
-import { assertMaySkipSafety, maySkipSafety } from "./without-safety.ts";
+import { assertMaySkipSafety, checkMaySkipSafety } from "./without-safety.ts";
 
 type Deps = Pick<RestoreRunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchMs"> & {
   runner: string;
   jobs: RestoreJobs;
-  newRows: ReturnType<typeof createNewRows>;
-  row: (id: string) => Promise<RestoreRecord>;
+  newRows: ReturnType<typeof createRestoreRowWriter>;
+  loadRecord: (id: string) => Promise<RestoreRecord>;
   findSafetySnapshot: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
 };
 
@@ -25,7 +25,7 @@ type Requester = StartedBy & { subject?: AuditSubject };
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
 export function createPreparations(deps: Deps) {
-  const { store, clusters, clock, jobs, newRows, row, findSafetySnapshot } = deps;
+  const { store, clusters, clock, jobs, newRows, loadRecord, findSafetySnapshot } = deps;
 
   const needsApproval = async (clusterId: string) =>
     (await clusters.get(clusterId)).restoreApproval === "second-person";
@@ -93,13 +93,13 @@ export function createPreparations(deps: Deps) {
      * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
      * covers its rollback during the monitoring.
      */
-    async prepareReturn(input: z.output<typeof returnInput>, by: Requester, tx: Tx): Promise<Prepared> {
+    async prepareRollback(input: z.output<typeof rollbackInput>, by: Requester, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
-      const restore = await row(input.id);
+      const restore = await loadRecord(input.id);
       const { safetySnapshotId, clusterId, datacenter } = restore;
       await assertConfirmed(input.confirmDatacenter, restore);
       const parts = {
-        sentLater: await store.sentLater(restore, tx),
+        sentLater: await store.findSentLater(restore, tx),
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       };
@@ -112,7 +112,7 @@ export function createPreparations(deps: Deps) {
         );
       await newRows.assertNoOtherWriter(clusterId, datacenter, tx);
       const { reason, withoutSafetyReason } = input;
-      assertMaySkipSafety(withoutSafetyReason, await maySkipSafety(deps, restore, []));
+      assertMaySkipSafety(withoutSafetyReason, await checkMaySkipSafety(deps, restore, []));
       const created = await newRows.create(
         {
           snapshotId: safetySnapshotId,
@@ -146,9 +146,9 @@ export function createPreparations(deps: Deps) {
       saveTokenFor?: AuditSubject,
     ): Promise<Prepared> {
       jobs.assertNotStopping();
-      const restore = await row(id);
+      const restore = await loadRecord(id);
       const obstacle = findComparisonObstacle(restore, {
-        sentLater: await store.sentLater(restore, tx),
+        sentLater: await store.findSentLater(restore, tx),
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       });

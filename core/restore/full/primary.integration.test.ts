@@ -11,7 +11,7 @@ import {
   type RestoreFixture,
 } from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Preflight, PreflightName } from "./contract.ts";
+import type { PreflightView, PreflightCheckName } from "./contract.ts";
 
 // dc2 gets its ACLs and config entries from dc1, replicated between two real servers.
 
@@ -19,7 +19,8 @@ import type { Preflight, PreflightName } from "./contract.ts";
 const keepsOldAcls = !isAtLeast((await findConsul({ fetch: true })).version, 1, 11);
 const put = { method: "PUT", path: "/v1/snapshot" } as const;
 type Token = { AccessorID: string; SecretID: string };
-const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
+const line = (found: PreflightView, name: PreflightCheckName) =>
+  found.lines.find((each) => each.name === name);
 
 let fixture: RestoreFixture;
 /** A snapshot of dc2 with `deleted` and the first rules of `changed`. */

@@ -5,7 +5,7 @@ import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts
 import { endedPreflight, quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { type Preflight, preflightNames, type RestoreDetail } from "./contract.ts";
+import { type PreflightView, preflightNames, type RestoreDetail } from "./contract.ts";
 
 // Five servers, so that there is a leader with two down.
 let cluster: ConsulCluster;
@@ -31,17 +31,17 @@ afterAll(async () => {
 
 const look = () => endedPreflight(snapkeep, { snapshotId, ...dc });
 
-const serversIn = (found: Preflight) => found.lines.find(({ name }) => name === "servers")?.title;
+const serversIn = (found: PreflightView) => found.lines.find(({ name }) => name === "servers")?.title;
 
 /** Waits for a preflight with this result for the servers. */
-const examineUntil = (title: string): Promise<Preflight> =>
+const examineUntil = (title: string): Promise<PreflightView> =>
   waitFor(`the preflight to say ${title}`, async () => {
     const found = await look();
     return serversIn(found) === title ? found : null;
   });
 
 /** Restores, and accepts all warnings of this preflight. */
-async function restore(found: Preflight): Promise<RestoreDetail> {
+async function restore(found: PreflightView): Promise<RestoreDetail> {
   const { id } = await snapkeep.execute("restores.start", {
     snapshotId,
     ...dc,

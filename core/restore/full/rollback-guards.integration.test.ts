@@ -10,7 +10,7 @@ import {
   user,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { returnInput } from "./contract.ts";
+import { rollbackInput } from "./contract.ts";
 import { createFreshSnapshots } from "./run/sides.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
@@ -38,14 +38,16 @@ const setLoadProblem = (isCertain: boolean) =>
 
 /** @param refused a part of the reason, or null if the rollback starts. */
 async function expectRollback(refused: string | null, more: object = {}): Promise<void> {
-  const input = returnInput.parse({
+  const input = rollbackInput.parse({
     id: "r-1",
     confirmDatacenter: "dc1",
     reason: "a test of rollbacks",
     ...more,
   });
   const { restores } = fixture.services;
-  const rollback = fixture.act(user("ada"), (act) => restores.prepareReturn(input, toStartedBy(act), act.tx));
+  const rollback = fixture.act(user("ada"), (act) =>
+    restores.prepareRollback(input, toStartedBy(act), act.tx),
+  );
   expect(await refusal(rollback)).toMatch(refused ?? /^ok$/);
   expect(
     await fixture.prisma.restore.findMany({ where: { returnOf: "r-1", NOT: { id: "r-2" } } }),

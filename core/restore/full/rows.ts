@@ -6,10 +6,10 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { evaluateAccess, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { redactHiddenDatacenter, redactHiddenOrigin } from "#core/restore/origin/index.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import {
   type IdentityView,
-  type KeptAuthMethods,
+  type SavedAuthMethods,
   type RestoreDetail,
   type RestoreRow,
   type RestoreSample,
@@ -21,15 +21,15 @@ import type { CopyRole } from "./copy/role.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { withDeletedTokens } from "./preflight/late-impact.ts";
-import { type CheckResult, findUnacceptedWarnings } from "./preflight/line.ts";
+import { type PreflightCheckResult, findUnacceptedWarnings } from "./preflight/line.ts";
 import { findNodeRepairSource } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { parseRestoreDoubts } from "./run/doubts.ts";
 import { resolveLateImpact } from "./run/late-impact.ts";
 import { mayServersDiffer, parseAcceptedWarningNames } from "./run/outcome-words.ts";
 import { summarizeRemovedRecords } from "./run/removed.ts";
-import { toStep } from "./step-titles.ts";
-import type { EventRecord, RestoreRecord, SampleRecord, SentLater } from "./store.ts";
+import { toRestoreStepView } from "./step-titles.ts";
+import type { RestoreEventRecord, RestoreRecord, RestoreSampleRecord, SentLater } from "./store.ts";
 import { parseRestoreOrigin } from "./stored-origin.ts";
 
 const storedFindings = defineStoredJson(
@@ -41,7 +41,7 @@ const toIsoOrNull = (date: Date | null): string | null => date?.toISOString() ??
 
 type RowParts = { isRolledBack: boolean; reach: Reach };
 
-export function toRow(
+export function toRestoreRow(
   row: RestoreRecord,
   live: RestoreProgress | null,
   { isRolledBack, reach }: RowParts,
@@ -59,21 +59,21 @@ export function toRow(
   });
 }
 
-export type DetailParts = RowParts & {
-  steps: readonly EventRecord[];
-  log: { lines: readonly EventRecord[]; total: number };
-  samples: readonly SampleRecord[];
+export type RestoreDetailParts = RowParts & {
+  steps: readonly RestoreEventRecord[];
+  log: { lines: readonly RestoreEventRecord[]; total: number };
+  samples: readonly RestoreSampleRecord[];
   safety: SnapshotDetail | null;
   returns: readonly { id: string }[];
   sentLater: SentLater;
   /** The cluster no longer has the addresses of this restore. */
   isOtherConsul: boolean;
   withoutSafety: WithoutSafety;
-  authMethods: KeptAuthMethods | null;
+  authMethods: SavedAuthMethods | null;
   /** The checks of its preflight. */
-  lines: readonly CheckResult[];
+  lines: readonly PreflightCheckResult[];
   /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
-  undoneLines: readonly CheckResult[] | null;
+  undoneLines: readonly PreflightCheckResult[] | null;
   /** For a rollback, whether its snapshot has Vault's storage. null: unknown, or another restore. */
   hasVault: boolean | null;
   copyRole: CopyRole;
@@ -82,13 +82,13 @@ export type DetailParts = RowParts & {
   nowMs: number;
 };
 
-export function toDetail(
+export function toRestoreDetail(
   row: RestoreRecord,
   live: RestoreProgress | null,
-  parts: DetailParts,
+  parts: RestoreDetailParts,
   viewer: Caller,
 ): RestoreDetail {
-  const listRow = toRow(row, live, parts);
+  const listRow = toRestoreRow(row, live, parts);
   const findings = parseFindings(row);
   const { hasMetOtherServers = false } = parseRestoreDoubts(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
@@ -97,7 +97,7 @@ export function toDetail(
   const { openRepairs, copyRole, hasVault } = parts;
   return {
     ...listRow,
-    steps: parts.steps.map(toStep).filter((step) => step !== null),
+    steps: parts.steps.map(toRestoreStepView).filter((step) => step !== null),
     log: parts.log.lines.map(({ at, text }) => ({ at: at.toISOString(), text })),
     logTotal: parts.log.total,
     safetySnapshot: toSafety(parts.safety),
@@ -129,7 +129,7 @@ export function toDetail(
       withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
       workloads,
     ),
-    isCopy: isCopy(parseRestoreOrigin(row)),
+    isCopy: isCopyOrigin(parseRestoreOrigin(row)),
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),
@@ -185,7 +185,7 @@ function toSafety(safety: SnapshotDetail | null): RestoreDetail["safetySnapshot"
   return { id, takenAt, archiveBytes, raftIndex, pinned, state };
 }
 
-type SinceThen = Pick<DetailParts, "sentLater" | "isOtherConsul" | "nowMs">;
+type SinceThen = Pick<RestoreDetailParts, "sentLater" | "isOtherConsul" | "nowMs">;
 
 /** After this time, later changes hide the effects of a restore. */
 const checkForMs = 7 * 24 * 3_600_000;

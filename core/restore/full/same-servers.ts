@@ -58,7 +58,7 @@ const createOtherServersError = ({ returnOf }: RestoreRecord): OtherServersError
   );
 
 /** @throws AppError `conflict` if these are known not to be the servers of the restore. */
-export async function assertSameServers(
+export async function assertRestoreServers(
   deps: SameServersDeps,
   row: RestoreRecord,
   servers: RaftServers,
@@ -68,7 +68,7 @@ export async function assertSameServers(
 
 /** An archive names its servers even if the token can't list them. @throws AppError `conflict`. */
 export async function assertSafetyOfSameServers(deps: SameServersDeps, row: RestoreRecord): Promise<void> {
-  await assertSameServers(deps, row, await readSafetyServers(deps, row));
+  await assertRestoreServers(deps, row, await readSafetyServers(deps, row));
 }
 
 /** Whether the servers that answer now are known not to be those of the restore. */

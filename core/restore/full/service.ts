@@ -14,7 +14,7 @@ import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { createCancelledByError, type Prepared } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
-import { createKeptMethods } from "./auth-methods/kept.ts";
+import { createSavedAuthMethods } from "./auth-methods/kept.ts";
 import type {
   AuthMethodsCheck,
   RestoreDetail,
@@ -26,18 +26,18 @@ import { resolveCopyRole } from "./copy/role.ts";
 import { decideTokenPlan } from "./copy/token-plan.ts";
 import { resumeInterruptedRestores } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
-import { createNewRows, type NewRowDeps, toRestoreSecrets } from "./new-row.ts";
+import { createRestoreRowWriter, type NewRestoreRowDeps, toRestoreSecrets } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
 import type { PreflightDeps } from "./preflight/deps.ts";
 import { createPreparations } from "./preparations.ts";
-import { createRepairs } from "./repairs/service.ts";
-import { toDetail, toRow } from "./rows.ts";
+import { createRestoreRepairs } from "./repairs/service.ts";
+import { toRestoreDetail, toRestoreRow } from "./rows.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
-import { maySkipSafety } from "./without-safety.ts";
+import { checkMaySkipSafety } from "./without-safety.ts";
 
 export type RestoreServiceDeps = Omit<RestoreRunDeps, "saveAuthMethods" | "repairs"> &
-  Pick<NewRowDeps, "runner" | "countWritingPartialRestores"> & { box: SecretBox };
+  Pick<NewRestoreRowDeps, "runner" | "countWritingPartialRestores"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLinesMax = 200;
@@ -50,10 +50,10 @@ const unknownHoldsMs = 24 * 3_600_000;
  */
 export function createRestoreService(deps: RestoreServiceDeps) {
   const { store, snapshots, clusters, preflights, clock, log, runner, db, audit, watchMs, checks } = deps;
-  const authMethods = createKeptMethods(deps);
-  const repairs = createRepairs(deps);
+  const authMethods = createSavedAuthMethods(deps);
+  const repairs = createRestoreRepairs(deps);
   const jobs = createRestoreJobs({ ...deps, saveAuthMethods: authMethods.save, repairs });
-  const newRows = createNewRows(deps);
+  const newRows = createRestoreRowWriter(deps);
   const approvals = createRestoreApprovals({
     snapshots,
     preflights,
@@ -74,7 +74,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   });
 
   clusters.addChangeGuard(async (clusterId) =>
-    (await store.busyInCluster(clusterId)) > 0
+    (await store.countBusyInCluster(clusterId)) > 0
       ? "A restore is running in this cluster. Wait until it finishes before you change the cluster."
       : null,
   );
@@ -88,7 +88,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     return `This snapshot is ${roleText} of restore ${dependentRestore.id}, which hasn't finished yet.`;
   });
 
-  async function row(id: string): Promise<RestoreRecord> {
+  async function loadRecord(id: string): Promise<RestoreRecord> {
     const restore = await store.find(id);
     if (restore === null) throw createNotFoundError("restore");
     return restore;
@@ -96,21 +96,26 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
   /** The restore that a chain of rollbacks began with. Only that has a preflight. */
   const loadOriginalRestore = async (restore: RestoreRecord): Promise<RestoreRecord> =>
-    restore.returnOf === null ? restore : loadOriginalRestore(await row(restore.returnOf));
+    restore.returnOf === null ? restore : loadOriginalRestore(await loadRecord(restore.returnOf));
   const findSafetySnapshot = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
 
   return {
-    row,
+    loadRecord,
     repairs,
 
-    async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
-      const restores = await store.page(parseTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
+    async listPage(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
+      const restores = await store.listPage(
+        parseTimeCursor(input.cursor),
+        input.limit,
+        reach,
+        input.snapshotId,
+      );
       const { rows, nextCursor } = toTimePage(restores, input.limit, ({ startedAt }) => startedAt);
-      const rolledBack = await store.rolledBack(rows.map(({ id }) => id));
+      const rolledBack = await store.filterRolledBackIds(rows.map(({ id }) => id));
       return {
         rows: rows.map((restore) =>
-          toRow(restore, jobs.get(restore.id)?.progress ?? null, {
+          toRestoreRow(restore, jobs.get(restore.id)?.progress ?? null, {
             isRolledBack: rolledBack.has(restore.id),
             reach,
           }),
@@ -120,8 +125,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     async get(id: string, viewer: Caller, reach: Reach = null): Promise<RestoreDetail> {
-      const restore = await row(id);
-      const lines = await store.linesToShow(restore);
+      const restore = await loadRecord(id);
+      const lines = await store.readPreflightChecksOrEmpty(restore);
       const copyRole = await resolveCopyRole(store, restore);
       const isWaitingCopy = restore.state === "waiting" && copyRole === "copy";
       const cluster = isWaitingCopy
@@ -129,26 +134,28 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         : null;
       const parts = {
         reach,
-        isRolledBack: (await store.rolledBack([id])).has(id),
-        steps: await store.steps(id),
-        log: await store.log(id, logLinesMax),
-        samples: await store.samples(id),
+        isRolledBack: (await store.filterRolledBackIds([id])).has(id),
+        steps: await store.listSteps(id),
+        log: await store.readLog(id, logLinesMax),
+        samples: await store.listSamples(id),
         safety: await findSafetySnapshot(restore),
         returns: await store.listRollbacks(id),
-        sentLater: await store.sentLater(restore),
+        sentLater: await store.findSentLater(restore),
         isOtherConsul: await isOtherConsul(clusters, restore),
-        withoutSafety: await maySkipSafety(deps, restore, []),
-        authMethods: await authMethods.of(restore),
+        withoutSafety: await checkMaySkipSafety(deps, restore, []),
+        authMethods: await authMethods.readSaved(restore),
         lines,
         undoneLines:
-          restore.returnOf === null ? null : await store.linesToShow(await loadOriginalRestore(restore)),
+          restore.returnOf === null
+            ? null
+            : await store.readPreflightChecksOrEmpty(await loadOriginalRestore(restore)),
         hasVault: await hasRestoredVault(deps, restore),
         copyRole,
         tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.readOpenRepairs(restore),
         nowMs: clock.nowMs(),
       };
-      return toDetail(restore, jobs.get(id)?.progress ?? null, parts, viewer);
+      return toRestoreDetail(restore, jobs.get(id)?.progress ?? null, parts, viewer);
     },
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
@@ -162,19 +169,19 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       runner,
       jobs,
       newRows,
-      row,
+      loadRecord,
       findSafetySnapshot,
     }),
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
-      return approvals.approve(await row(id), approver, tx);
+      return approvals.approve(await loadRecord(id), approver, tx);
     },
     decline: approvals.decline,
 
     /** @throws AppError `conflict` after the first byte was sent to Consul. */
     async cancel(id: string, byName: string): Promise<void> {
-      if ((await row(id)).state === "waiting") return approvals.cancel(id, byName);
+      if ((await loadRecord(id)).state === "waiting") return approvals.cancel(id, byName);
       const job = jobs.get(id);
       if (job === null) throw createConflictError("This restore has already finished.");
       const { firstByteSent, safetyId } = job.progress;
@@ -187,13 +194,14 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Creates auth methods from before the restore that neither snapshot may contain. */
     writeAuthMethods: async (id: string, token: string | undefined): Promise<WrittenAuthMethods> =>
-      authMethods.writeBack(await row(id), toRestoreSecrets({ token }).token),
-    checkAuthMethods: async (id: string): Promise<AuthMethodsCheck> => authMethods.check(await row(id)),
+      authMethods.writeBack(await loadRecord(id), toRestoreSecrets({ token }).token),
+    checkAuthMethods: async (id: string): Promise<AuthMethodsCheck> =>
+      authMethods.checkRoute(await loadRecord(id)),
 
     /** Ends the monitoring early. */
     async finishWatch(id: string): Promise<void> {
       const job = jobs.get(id);
-      if ((await row(id)).phase !== "watching" || job === null)
+      if ((await loadRecord(id)).phase !== "watching" || job === null)
         throw createConflictError("This restore isn't being monitored.");
       job.progress.watching.abort();
       await job.done;
@@ -228,6 +236,6 @@ async function hasRestoredVault(
 ): Promise<boolean | null> {
   if (returnOf === null || (state !== "succeeded" && state !== "unknown")) return null;
   // The restore's page must still open if the snapshot is deleted, or its disk fails.
-  const index = await contents.openWhole(snapshotId, null).catch(() => null);
+  const index = await contents.openForSinglePass(snapshotId, null).catch(() => null);
   return index === null ? null : (getIndexFacts(index).hasVault ?? null);
 }

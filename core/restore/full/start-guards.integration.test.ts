@@ -13,11 +13,11 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import type { SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createKeptMethods } from "./auth-methods/kept.ts";
+import { createSavedAuthMethods } from "./auth-methods/kept.ts";
 import { preflightValidMs, startRestoreInput } from "./contract.ts";
 import { parsePreflightChecks } from "./preflight/line.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
-import { createRepairs } from "./repairs/service.ts";
+import { createRestoreRepairs } from "./repairs/service.ts";
 import { assertSafetySnapshot } from "./run/final-checks.ts";
 
 type RestoreChange = Parameters<typeof restoreRow>[1];
@@ -206,7 +206,7 @@ it.each<[string, string, RestoreChange]>([
     firstByteSentAt: at(0),
     ...change,
   });
-  expect(await refusal(createKeptMethods(fixture.services).writeBack(row, undefined))).toMatch(reason);
+  expect(await refusal(createSavedAuthMethods(fixture.services).writeBack(row, undefined))).toMatch(reason);
 });
 
 it.each<[string, string, RestoreChange, RestoreChange]>([
@@ -229,7 +229,7 @@ it.each<[string, string, RestoreChange, RestoreChange]>([
   await fixture.changeCluster({ addressesJson: "[]" });
   const row = await addRestore(own);
   await addRestore(other, "r-2");
-  const repairs = createRepairs(fixture.services);
+  const repairs = createRestoreRepairs(fixture.services);
   expect(await refusal(repairs.repairNodes(row, undefined, true))).toMatch(reason);
   expect(await refusal(repairs.usePreviousToken(row))).toMatch(reason);
 });
@@ -267,7 +267,7 @@ it.each([
   const binding = createPreflightBinding({
     ...fixture.services,
     checks: { ...fixture.services.preflightChecks, repeatQuickChecks: async () => parsePreflightChecks(now) },
-    row: (id) => fixture.prisma.restorePreflight.findUniqueOrThrow({ where: { id } }),
+    loadRecord: (id) => fixture.prisma.restorePreflight.findUniqueOrThrow({ where: { id } }),
   });
   expect(
     await binding.recheck({ ...dc1, snapshotId: "s-1" }, kind === "restore" ? "p-1" : null, undefined),

@@ -1,5 +1,5 @@
 import type { RestoreStep, RestoreStepView } from "./contract.ts";
-import type { EventRecord } from "./store.ts";
+import type { RestoreEventRecord } from "./store.ts";
 
 /** The titles of each step, by its state. */
 const titles: Record<RestoreStep, { running: string; done: string; failed: string; skipped: string }> = {
@@ -79,7 +79,7 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
   },
 };
 
-export function toStep(event: EventRecord): RestoreStepView | null {
+export function toRestoreStepView(event: RestoreEventRecord): RestoreStepView | null {
   const { step, state } = event;
   if (step === "") return null;
   return {

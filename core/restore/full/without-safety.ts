@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { type PreflightLine, preflightValidMs, type WithoutSafety } from "./contract.ts";
+import { type PreflightCheckView, preflightValidMs, type WithoutSafety } from "./contract.ts";
 import type { RestoreStore } from "./store.ts";
 
 type Target = { clusterId: string | null; datacenter: string };
@@ -23,10 +23,10 @@ const inconclusiveFailures = new Set<string | null>([
  * taken: a preflight that could not read the live state, or a safety snapshot that just failed.
  * @param lines the checks of the preflight; empty for a rollback, which has none.
  */
-export async function maySkipSafety(
+export async function checkMaySkipSafety(
   deps: Deps,
   dc: Target,
-  lines: readonly PreflightLine[],
+  lines: readonly PreflightCheckView[],
 ): Promise<WithoutSafety> {
   const failedImpactCheck = lines.find(({ name, result }) => name === "impact" && result !== "pass");
   if (failedImpactCheck !== undefined) return { allowed: true, why: `${failedImpactCheck.title}.` };
@@ -47,7 +47,7 @@ async function findRestoreWithFailedSafety(
   const nowMs = clock.nowMs();
   // A failure in the future is from a wrong clock, and would allow skipping the snapshot until that time.
   const span = { since: new Date(nowMs - preflightValidMs), until: new Date(nowMs) };
-  for (const { id, safetySnapshotId } of await store.safetiesSince(dc, span)) {
+  for (const { id, safetySnapshotId } of await store.listWithSafetySnapshot(dc, span)) {
     const safety = await snapshots.get(safetySnapshotId ?? "").catch(nullIfExpected);
     if (safety === null || inconclusiveFailures.has(safety.failureCode)) continue;
     return safety.state === "failed" ? id : null;

@@ -12,27 +12,27 @@ export type ArchivedNode = {
   hasServiceAddress: boolean;
 };
 /** An ACL record that grants some of its permissions only in these datacenters. */
-export type BoundRecord = { kind: "policy" | "role" | "token"; name: string; datacenters: string[] };
+export type DatacenterBoundAcl = { kind: "policy" | "role" | "token"; name: string; datacenters: string[] };
 
-export type Archived = {
+export type ArchivedNodeFacts = {
   /** Nodes with an ID, by their name in lower case: Consul ignores the case. */
   nodes: ReadonlyMap<string, ArchivedNode>;
   /** Sessions without a TTL by their ID, each with the keys that it locks. */
   sessions: ReadonlyMap<string, string[]>;
-  bound: readonly BoundRecord[];
+  bound: readonly DatacenterBoundAcl[];
   /** The nodes that have the service `consul`. */
   servers: ReadonlySet<ArchivedNode>;
 };
 
 /** Collects the facts from records in the order of an archive, where nodes and sessions come before what refers to them. */
-export function createArchived() {
+export function createArchivedFactsCollector() {
   const nodes = new Map<string, ArchivedNode>();
   const sessions = new Map<string, string[]>();
-  const bound: BoundRecord[] = [];
+  const bound: DatacenterBoundAcl[] = [];
   const servers = new Set<ArchivedNode>();
 
   function addBoundRecords(
-    kind: BoundRecord["kind"],
+    kind: DatacenterBoundAcl["kind"],
     name: DecodedFieldValue | undefined,
     lists: string[][],
   ): void {
@@ -41,7 +41,7 @@ export function createArchived() {
   }
 
   return {
-    take(kind: RecordKind, { identity, fields }: { identity: string; fields: RecordFields }): void {
+    addRecord(kind: RecordKind, { identity, fields }: { identity: string; fields: RecordFields }): void {
       // Records of a peer or of another partition start with brackets.
       if (identity.startsWith("[")) return;
       const name = toText(fields.Node);
@@ -63,10 +63,10 @@ export function createArchived() {
       if (kind === "acl-role") addBoundRecords("role", fields.Name, getIdentityDatacenters(fields));
       if (kind === "acl-token") addBoundRecords("token", fields.AccessorID, getIdentityDatacenters(fields));
     },
-    lock({ key, session }: { key: Uint8Array; session: string }): void {
+    addLockedKey({ key, session }: { key: Uint8Array; session: string }): void {
       sessions.get(session)?.push(Buffer.from(key).toString("utf8"));
     },
-    result: (): Archived => ({ nodes, sessions, bound, servers }),
+    getFacts: (): ArchivedNodeFacts => ({ nodes, sessions, bound, servers }),
   };
 }
 

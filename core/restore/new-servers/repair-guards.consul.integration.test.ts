@@ -3,9 +3,9 @@ import { beforeAll, expect, it } from "vitest";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { createArchived } from "./archived.ts";
+import { createArchivedFactsCollector } from "./archived.ts";
 import { readCatalog, readSessions } from "./consul-nodes.ts";
-import { repairNodes } from "./repair.ts";
+import { repairStaleNodes } from "./repair.ts";
 import type { ReplacedNode } from "./replaced.ts";
 
 /** By default, the snapshot has a session without a TTL on the server's node, which had another ID then. */
@@ -43,17 +43,17 @@ it.each<[string, string, Situation, RegExp?]>([
   const { isSameHost, isOnOtherNode, archivedSession, endSessions = true } = situation;
   const session = { Node: isOnOtherNode ? "living" : server.Node, Checks: [], NodeChecks: [] };
   const { ID } = await consul.call<{ ID: string }>("PUT", "/v1/session/create", session);
-  const archived = createArchived();
-  archived.take("node", {
+  const archived = createArchivedFactsCollector();
+  archived.addRecord("node", {
     identity: server.Node,
     fields: { Node: server.Node, ID: isSameHost ? server.ID : randomUUID() },
   });
-  archived.take("session", { identity: ID, fields: { ID, ...archivedSession } });
+  archived.addRecord("session", { identity: ID, fields: { ID, ...archivedSession } });
   const where = consul.connection();
   if (situation.rules !== undefined) where.token = await consul.tokenWith(situation.rules);
 
   expect(
-    await refusal(repairNodes(where, { archived: archived.result(), replaced: [] }, { endSessions })),
+    await refusal(repairStaleNodes(where, { archived: archived.getFacts(), replaced: [] }, { endSessions })),
   ).toMatch(outcome);
   const left = await readSessions(consul.connection());
   expect(left.some((one) => one.ID === ID)).toBe(verb === "keeps");
@@ -85,7 +85,7 @@ it.each<[string, string, { rules?: string; failingPath?: RegExp }]>([
     );
   if (situation.rules) connection.token = await consul.tokenWith(situation.rules);
 
-  expect(await refusal(repairNodes(connection, { archived, replaced }, { endSessions: true }))).toMatch(
+  expect(await refusal(repairStaleNodes(connection, { archived, replaced }, { endSessions: true }))).toMatch(
     words,
   );
   expect(await readSessions(consul.connection())).toContainEqual(expect.objectContaining({ ID }));
@@ -108,9 +108,9 @@ it("a repair that tries again leaves a node that wasn't in its plan", async () =
   const { connection, proxy } = await consul.behindProxy();
   await proxy.use({ kind: "answer-at-once", status: 200, text: "[]" }, { path: "/v1/agent/members" });
   const catalog = await proxy.hold("answer", { path: /catalog\/nodes/ });
-  const basis = { archived: createArchived().result(), replaced: [planned, later] };
+  const basis = { archived: createArchivedFactsCollector().getFacts(), replaced: [planned, later] };
 
-  const repair = repairNodes(connection, basis, { endSessions: false });
+  const repair = repairStaleNodes(connection, basis, { endSessions: false });
   await catalog.reached;
   // Consul refuses the first transaction because of this change.
   await register(planned, { rack: "2" });

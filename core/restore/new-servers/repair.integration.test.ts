@@ -8,14 +8,14 @@ import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { buildNodeRepairPlan, type ReplacedNode, repairNodes, type Where } from "./index.ts";
+import { buildNodeRepairPlan, type ReplacedNode, repairStaleNodes, type DatacenterAccess } from "./index.ts";
 
 // Through an agent of dc1, which doesn't know the members of dc2. So dc2's nodes are those that the preflight found.
 
 let consul: Federation;
 let agent: ConsulAgent;
 let proxy: FaultProxy;
-let where: Where;
+let where: DatacenterAccess;
 const archived = { nodes: new Map(), sessions: new Map() };
 
 beforeAll(async () => {
@@ -64,7 +64,7 @@ async function replace(names: readonly string[]): Promise<ReplacedNode[]> {
 
 it("repairs more nodes than fit into one transaction, and keeps their metadata but no dead address", async () => {
   const replaced = await replace(Array.from({ length: 70 }, (_, at) => `many-${at}`));
-  const { repaired } = await repairNodes(where, { archived, replaced }, { endSessions: false });
+  const { repaired } = await repairStaleNodes(where, { archived, replaced }, { endSessions: false });
   expect(repaired).toEqual(replaced.map(({ name }) => name));
   expect(proxy.requests.filter(({ method }) => method === "PUT")).toHaveLength(3);
   expect(await listed("many-69")).toMatchObject({
@@ -82,7 +82,7 @@ it("repairs more nodes than fit into one transaction, and keeps their metadata b
 it("leaves a node alone that someone else has replaced since it was read, and repairs the others", async () => {
   const replaced = await replace(["raced-1", "raced-2"]);
   const held = await proxy.hold("answer", { path: "/v1/catalog/nodes", times: 1 });
-  const repairing = repairNodes(where, { archived, replaced }, { endSessions: false });
+  const repairing = repairStaleNodes(where, { archived, replaced }, { endSessions: false });
   await held.reached;
   const newer = { Node: "raced-1", ID: randomUUID(), Address: "192.0.2.3" };
   await register(newer);
@@ -94,7 +94,7 @@ it("leaves a node alone that someone else has replaced since it was read, and re
 it("names a node that Consul refuses, and repairs the others", async () => {
   const [refused, ...others] = await replace(["refused", "accepted"]);
   const replaced = refused === undefined ? [] : [{ ...refused, id: "no ID" }, ...others];
-  await expect(repairNodes(where, { archived, replaced }, { endSessions: false })).rejects.toThrow(
+  await expect(repairStaleNodes(where, { archived, replaced }, { endSessions: false })).rejects.toThrow(
     /^Consul refused to change refused \(Bad node ID.*\)\. Snapkeep repaired 1 other node\.$/,
   );
   expect(await listed("accepted")).toMatchObject({ Address: "192.0.2.2" });
@@ -119,7 +119,10 @@ it("doesn't touch a failed member, but counts it while Consul returns its old ho
   await expect
     .poll(() => buildNodeRepairPlan(own, known))
     .toMatchObject({ stale: [], unsynced: ["client-1"] });
-  expect(await repairNodes(own, known, { endSessions: true })).toEqual({ repaired: [], endedSessions: 0 });
+  expect(await repairStaleNodes(own, known, { endSessions: true })).toEqual({
+    repaired: [],
+    endedSessions: 0,
+  });
   expect((await node())?.Node).toMatchObject(old);
 });
 

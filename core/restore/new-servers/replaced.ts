@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { GossipMember } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import type { Archived } from "./archived.ts";
-import { type LiveNode, readCatalog, readMembers, type Where } from "./consul-nodes.ts";
+import type { ArchivedNodeFacts } from "./archived.ts";
+import { type LiveNode, readCatalog, readMembers, type DatacenterAccess } from "./consul-nodes.ts";
 
 /** A node of the archive whose name belongs to another host now. Stored with a preflight. */
 export const replacedNode = z.object({
@@ -16,9 +16,9 @@ export const replacedNode = z.object({
 export type ReplacedNode = z.output<typeof replacedNode>;
 
 /** Compares the archive with the live members before a restore, or with the catalog if no agent knows the members. */
-export async function findReplaced(
-  where: Where,
-  archived: Archived,
+export async function findReplacedNodes(
+  where: DatacenterAccess,
+  archived: ArchivedNodeFacts,
 ): Promise<{ replaced: ReplacedNode[]; members: GossipMember[] | null }> {
   const members = await readMembers(where);
   const live =
@@ -29,7 +29,7 @@ export async function findReplaced(
 
 export function matchReplacedNodes(
   live: readonly LiveNode[],
-  { nodes }: Pick<Archived, "nodes">,
+  { nodes }: Pick<ArchivedNodeFacts, "nodes">,
 ): ReplacedNode[] {
   const replaced = live.flatMap(({ name, id, address }) => {
     const archivedNode = nodes.get(name.toLowerCase());

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { CatalogNode, Member } from "./consul-nodes.ts";
+import type { CatalogNode, LiveMember } from "./consul-nodes.ts";
 import { matchStaleNodes } from "./stale-nodes.ts";
 
 const listed = (more: Partial<CatalogNode> = {}): CatalogNode => ({
@@ -9,7 +9,7 @@ const listed = (more: Partial<CatalogNode> = {}): CatalogNode => ({
   ModifyIndex: 7,
   ...more,
 });
-const member = (more: Partial<Member> = {}): Member => ({
+const member = (more: Partial<LiveMember> = {}): LiveMember => ({
   name: "web-1",
   id: "new",
   address: "10.0.0.2",

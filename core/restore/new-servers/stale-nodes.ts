@@ -3,11 +3,11 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import {
   type CatalogNode,
   type LiveNode,
-  type Member,
+  type LiveMember,
   readCatalog,
   readMembers,
   readServiceAddresses,
-  type Where,
+  type DatacenterAccess,
 } from "./consul-nodes.ts";
 import type { ReplacedNode } from "./replaced.ts";
 
@@ -23,7 +23,7 @@ export type StaleNodes = {
   /** Those of them that haven't joined. A client that kept running needs up to half a minute for that. */
   absent: string[];
   /** null: no agent of this datacenter could be asked, so the nodes are those from before the restore. */
-  members: Member[] | null;
+  members: LiveMember[] | null;
 };
 
 export const hasSameAddress = ({ listed, live }: StaleNode): boolean => listed.Address === live.address;
@@ -34,7 +34,7 @@ export const hasSameAddress = ({ listed, live }: StaleNode): boolean => listed.A
  * @returns null if the token can't read the nodes. Consul then responds with an empty list instead of an error.
  */
 export async function findStaleNodes(
-  where: Where,
+  where: DatacenterAccess,
   replaced: readonly ReplacedNode[],
 ): Promise<StaleNodes | null> {
   const [catalog, members] = await Promise.all([readCatalog(where), readMembers(where)]);
@@ -61,9 +61,9 @@ export async function findStaleNodes(
  * that joins before that finds its name reserved.
  */
 async function findAbsentNodes(
-  where: Where,
+  where: DatacenterAccess,
   catalog: readonly CatalogNode[],
-  members: readonly Member[],
+  members: readonly LiveMember[],
 ): Promise<string[]> {
   const names = new Set(members.map(({ name }) => name.toLowerCase()));
   const absent = catalog
@@ -80,7 +80,7 @@ async function findAbsentNodes(
 
 export function matchStaleNodes(
   catalog: readonly CatalogNode[],
-  members: readonly Member[] | null,
+  members: readonly LiveMember[] | null,
   replaced: readonly ReplacedNode[],
 ): StaleNode[] {
   const byName = new Map(catalog.map((node) => [node.Node.toLowerCase(), node]));

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { createArchived } from "./archived.ts";
-import type { LiveNode, Member } from "./consul-nodes.ts";
+import { createArchivedFactsCollector } from "./archived.ts";
+import type { LiveNode, LiveMember } from "./consul-nodes.ts";
 import { areStillStranded, findStrandedClients } from "./stranded.ts";
 
 const addresses = {
@@ -11,10 +11,13 @@ const addresses = {
   odd: "not an address",
   external: "192.0.2.7",
 };
-const archived = createArchived();
+const archived = createArchivedFactsCollector();
 for (const [Node, Address] of Object.entries(addresses))
-  archived.take("node", { identity: Node, fields: { Node, Address, ID: `old ${Node}` } });
-archived.take("service", { identity: "consul", fields: { Node: "server", Service: { Service: "consul" } } });
+  archived.addRecord("node", { identity: Node, fields: { Node, Address, ID: `old ${Node}` } });
+archived.addRecord("service", {
+  identity: "consul",
+  fields: { Node: "server", Service: { Service: "consul" } },
+});
 const server = { name: "server-b", id: "new", address: "10.0.1.1" };
 
 it.each<[string, LiveNode[], string[]]>([
@@ -28,12 +31,12 @@ it.each<[string, LiveNode[], string[]]>([
   ["a server has an old address", [{ ...server, address: addresses.server }], []],
   ["an old client has joined", [server, { name: "db", id: "old db", address: addresses.db }], []],
 ])("finds the clients to join if %s", (_, members, found) => {
-  expect(findStrandedClients(members, archived.result(), ["server", "Web", "db", "odd"])).toEqual(found);
+  expect(findStrandedClients(members, archived.getFacts(), ["server", "Web", "db", "odd"])).toEqual(found);
 });
 
-const member = (isServer: boolean): Member => ({ ...server, isServer, isAlive: true, segment: "" });
+const member = (isServer: boolean): LiveMember => ({ ...server, isServer, isAlive: true, segment: "" });
 
-it.each<[string, Member[] | null, number, boolean]>([
+it.each<[string, LiveMember[] | null, number, boolean]>([
   ["ends when a client has joined", [member(true), member(false)], 0, false],
   ["goes on while all members are servers", [member(true)], dayMs - 1, true],
   ["goes on while the members are unknown", null, 0, true],
@@ -43,9 +46,9 @@ it.each<[string, Member[] | null, number, boolean]>([
 });
 
 it("names at most 20 clients", () => {
-  const many = createArchived();
+  const many = createArchivedFactsCollector();
   const names = Array.from({ length: 21 }, (_, at) => `web-${at}`);
   for (const [at, Node] of names.entries())
-    many.take("node", { identity: Node, fields: { Node, Address: `10.0.2.${at}`, ID: Node } });
-  expect(findStrandedClients([server], many.result(), names)).toHaveLength(20);
+    many.addRecord("node", { identity: Node, fields: { Node, Address: `10.0.2.${at}`, ID: Node } });
+  expect(findStrandedClients([server], many.getFacts(), names)).toHaveLength(20);
 });

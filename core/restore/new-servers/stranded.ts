@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Archived } from "./archived.ts";
-import type { LiveNode, Member } from "./consul-nodes.ts";
+import type { ArchivedNodeFacts } from "./archived.ts";
+import type { LiveNode, LiveMember } from "./consul-nodes.ts";
 
 /** Clients still gossip with each other, so one that responds brings the others along. */
 const addressesMax = 20;
@@ -13,7 +13,7 @@ const addressesMax = 20;
  */
 export function findStrandedClients(
   members: readonly LiveNode[],
-  { nodes, servers }: Pick<Archived, "nodes" | "servers">,
+  { nodes, servers }: Pick<ArchivedNodeFacts, "nodes" | "servers">,
   agentNodes: readonly string[],
 ): string[] {
   const serverAddresses = new Set([...servers].map(({ address }) => address));
@@ -39,6 +39,6 @@ export function findStrandedClients(
  * The leader removes the nodes of stranded clients within a minute. The catalog is then right, but their applications are
  * still down. After a day, the datacenter is taken to have no clients on purpose.
  */
-export function areStillStranded(members: readonly Member[] | null, sinceRestoreMs: number): boolean {
+export function areStillStranded(members: readonly LiveMember[] | null, sinceRestoreMs: number): boolean {
   return sinceRestoreMs < dayMs && !members?.some(({ isServer }) => !isServer);
 }

@@ -1,25 +1,25 @@
 import { expect, it } from "vitest";
-import { createArchived } from "./archived.ts";
+import { createArchivedFactsCollector } from "./archived.ts";
 import { createDatacenterNameWarning } from "./words.ts";
 
-const archived = createArchived();
-archived.take("acl-policy", { identity: "1", fields: { Name: "only-dc1", Datacenters: ["dc1"] } });
-archived.take("acl-policy", { identity: "2", fields: { Name: "both", Datacenters: ["dc1", "dc2"] } });
-archived.take("acl-policy", { identity: "3", fields: { Name: "everywhere", Datacenters: null } });
-archived.take("acl-policy", { identity: "4", fields: { Name: "only-dc3", Datacenters: ["dc3"] } });
-archived.take("acl-role", {
+const archived = createArchivedFactsCollector();
+archived.addRecord("acl-policy", { identity: "1", fields: { Name: "only-dc1", Datacenters: ["dc1"] } });
+archived.addRecord("acl-policy", { identity: "2", fields: { Name: "both", Datacenters: ["dc1", "dc2"] } });
+archived.addRecord("acl-policy", { identity: "3", fields: { Name: "everywhere", Datacenters: null } });
+archived.addRecord("acl-policy", { identity: "4", fields: { Name: "only-dc3", Datacenters: ["dc3"] } });
+archived.addRecord("acl-role", {
   identity: "5",
   fields: { Name: "web", ServiceIdentities: [{ Datacenters: ["dc1"] }, { Datacenters: ["dc1"] }] },
 });
-archived.take("acl-token", {
+archived.addRecord("acl-token", {
   identity: "6",
   fields: { AccessorID: "agent", NodeIdentities: [{ Datacenter: "dc1" }] },
 });
-archived.take("acl-token", {
+archived.addRecord("acl-token", {
   identity: "7",
   fields: { AccessorID: "dns", TemplatedPolicies: [{ Datacenters: ["dc1"] }] },
 });
-const { bound } = archived.result();
+const { bound } = archived.getFacts();
 
 it("another datacenter name disables what is limited to the old one", () => {
   expect(createDatacenterNameWarning(bound, { from: "dc1", to: "dc2" })).toEqual({

@@ -1,12 +1,12 @@
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import type { BoundRecord } from "./archived.ts";
+import type { DatacenterBoundAcl } from "./archived.ts";
 import { oldIdsText } from "./names.ts";
 import type { ReplacedNode } from "./replaced.ts";
 
 /** A title without a full stop, and whole sentences about it. */
-export type Warning = { title: string; detail: string };
+export type NewServersWarning = { title: string; detail: string };
 
-export function createReplacedNodesWarning(replaced: readonly ReplacedNode[]): Warning | null {
+export function createReplacedNodesWarning(replaced: readonly ReplacedNode[]): NewServersWarning | null {
   if (replaced.length === 0) return null;
   const consequence = replaced.every(({ oldAddress, address }) => oldAddress === address)
     ? oldIdsText
@@ -27,9 +27,9 @@ const kinds = [
 
 /** Names the ACL records that worked in the snapshot's datacenter, and don't in one with another name. */
 export function createDatacenterNameWarning(
-  bound: readonly BoundRecord[],
+  bound: readonly DatacenterBoundAcl[],
   { from, to }: { from: string | null; to: string },
-): Warning | null {
+): NewServersWarning | null {
   const unusableRecords = bound.filter(
     ({ datacenters }) => from !== null && datacenters.includes(from) && !datacenters.includes(to),
   );

@@ -6,7 +6,7 @@ const source = z.object({
   clusterName: z.string(),
   datacenter: z.string().nullable(),
 });
-export type Source = z.infer<typeof source>;
+export type SnapshotOriginSource = z.infer<typeof source>;
 
 /** Whether a snapshot is from a given datacenter. */
 export const origin = z.object({

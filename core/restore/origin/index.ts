@@ -1,6 +1,6 @@
 export { determineSnapshotOrigin } from "./origin.ts";
 export {
-  areOfOtherCluster,
+  areServersOfOtherCluster,
   findOrigin,
   findOtherWriter,
   isMislabelled,
@@ -8,6 +8,6 @@ export {
   readLatestSnapshotServers,
   readSnapshotServers,
 } from "./service.ts";
-export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";
+export { formatStoredLabel, writeSourceEntry } from "./source-entry.ts";
 export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings } from "./within-reach.ts";
-export { createOriginWarning, type Route } from "./words.ts";
+export { createOriginWarning, type OriginContext } from "./words.ts";

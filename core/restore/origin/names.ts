@@ -13,5 +13,5 @@ export function describeOriginSource({ kind, source }: Origin, formatLabel: Data
 }
 
 /** Whether a restore with this origin copies another connected datacenter. Ask before the source is hidden from a user. */
-export const isCopy = (origin: Origin | null): boolean =>
+export const isCopyOrigin = (origin: Origin | null): boolean =>
   origin?.source?.clusterId != null && origin.source.datacenter !== null && origin.sourceServers !== "shared";

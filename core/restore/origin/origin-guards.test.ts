@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { extractServerIds } from "#core/kernel/consul-servers.ts";
-import type { Source } from "./contract.ts";
+import type { SnapshotOriginSource } from "./contract.ts";
 import { determineSnapshotOrigin } from "./origin.ts";
 
 const target = { clusterId: "c-1", clusterName: "staging", datacenter: "dc1" };
@@ -13,7 +13,7 @@ const connected = [
   { ...target, servers: withIds("t1", "t2", "shared") },
 ];
 
-it.each<[string, Source, string[], string[], string, Source | null]>([
+it.each<[string, SnapshotOriginSource, string[], string[], string, SnapshotOriginSource | null]>([
   ["one server of the target is enough", production, ["gone", "t2"], ["dc1"], "same", null],
   ["an ID that two clusters have proves nothing", unlabelled, ["shared"], ["dc1"], "unknown", null],
   ["the label decides despite such an ID", production, ["shared"], ["dc1"], "other", production],

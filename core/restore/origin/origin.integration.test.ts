@@ -4,7 +4,7 @@ import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
 import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { alwaysRequired } from "#core/restore/full/names.ts";
+import { alwaysRequiredWarnings } from "#core/restore/full/names.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { oldAddress } from "#testing/consul/rebuilt-cluster.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
@@ -92,7 +92,7 @@ async function expectOrigin(
   const { preflight, restore } = words(snapshots[name]);
   const partial = await plan(snapshots[name], dc);
   const checked = await preflight(dc);
-  const restored = await restore({ ...dc, preflightId: checked.id, accepted: [...alwaysRequired] });
+  const restored = await restore({ ...dc, preflightId: checked.id, accepted: [...alwaysRequiredWarnings] });
   expect(restored.state, restored.outcomeText ?? "").toBe("succeeded");
   for (const { origin } of [partial, checked, restored])
     expect(origin?.source?.clusterName ?? origin?.kind).toBe(expected);
@@ -146,7 +146,7 @@ describe("into another cluster", { tags: ["linux"] }, () => {
   it("a strict caller has to accept the new warning", async () => {
     const start = words(snapshots.unlabelled).begin({
       ...staging,
-      accepted: [...alwaysRequired],
+      accepted: [...alwaysRequiredWarnings],
       strict: true,
     });
     expect(await refusal(start)).toContain('"origin"');
@@ -176,7 +176,7 @@ describe("into another cluster", { tags: ["linux"] }, () => {
       "gets all secrets and tokens of another datacenter",
     );
     expect(lines.find(({ name }) => name === "age")).toMatchObject({ result: "warning", isFolded: true });
-    const restored = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequired] });
+    const restored = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequiredWarnings] });
     const { nextSteps } = await snapkeep.execute("restores.get", { id: restored.id }, user);
     expect(nextSteps[0]?.text).toContain("live hosts of another datacenter");
   });
@@ -293,7 +293,7 @@ it("a copy of a source that is down has advice for a disaster recovery, too", {
   const { preflight, restore } = words(snapshots.taken);
   const { id, lines } = await preflight(staging);
   expect(lines[0]).toMatchObject({ name: "same_cluster", todo: expect.stringContaining("takes its place") });
-  const { nextSteps } = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequired] });
+  const { nextSteps } = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequiredWarnings] });
   expect(nextSteps[0]?.title).toContain("Unless this datacenter takes the place of production/dc1");
   expect(JSON.stringify([lines, nextSteps])).not.toContain("live hosts");
 });

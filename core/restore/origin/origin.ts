@@ -1,18 +1,18 @@
 import { type RaftServerIds, type RaftServers, toServerIds } from "#core/kernel/consul-servers.ts";
 import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
-import type { Origin, Source } from "./contract.ts";
+import type { Origin, SnapshotOriginSource } from "./contract.ts";
 
 export type SnapshotTraces = {
   /** Where Snapkeep took the snapshot, or where a user has said that a file is from. */
-  label: Source;
+  label: SnapshotOriginSource;
   /** What the archive says about itself. null: Snapkeep took the snapshot. */
   file: { serverIds: RaftServerIds; datacenters: readonly string[] } | null;
 };
-type ConnectedDatacenter = Source & { servers: RaftServers };
+type ConnectedDatacenter = SnapshotOriginSource & { servers: RaftServers };
 
 const same: Origin = { kind: "same", source: null };
 const unknown: Origin = { kind: "unknown", source: null };
-const toOtherOrigin = ({ clusterId, clusterName, datacenter }: Source): Origin => ({
+const toOtherOrigin = ({ clusterId, clusterName, datacenter }: SnapshotOriginSource): Origin => ({
   kind: "other",
   source: { clusterId, clusterName, datacenter },
 });

@@ -12,7 +12,7 @@ type Transfer = {
 };
 
 /** A stored text always names the cluster, because more clusters can be added later. */
-export const storedLabelOf = createDatacenterLabeler([], true);
+export const formatStoredLabel = createDatacenterLabeler([], true);
 
 /** Records in the source's part of the audit log that its data, with any secrets in it, went to another datacenter. */
 export async function writeSourceEntry(
@@ -21,7 +21,7 @@ export async function writeSourceEntry(
   tx?: Tx,
 ): Promise<void> {
   if (origin?.source?.clusterId == null) return;
-  const label = `${describeOriginSource(origin, storedLabelOf)} to ${storedLabelOf(row)}`;
+  const label = `${describeOriginSource(origin, formatStoredLabel)} to ${formatStoredLabel(row)}`;
   // Without a snapshot ID, the entry stays out of the snapshot's activity, whose readers may only see one of the two.
   const target = { id: row.id, label, scopes: [origin.source] };
   const detail = `${kind} ${row.id} of snapshot ${row.snapshotId}, requested by ${row.byName}.`;

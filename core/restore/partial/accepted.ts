@@ -6,7 +6,7 @@ import type { PlanWarning } from "./contract.ts";
  * @returns a sentence about the warnings that weren't accepted. Empty if there are none.
  * @throws AppError `conflict` if there are some for a strict caller.
  */
-export function checkAccepted(
+export function checkWarningsAccepted(
   warnings: readonly PlanWarning[],
   { accepted, strict }: { accepted: readonly string[]; strict: boolean },
 ): string {

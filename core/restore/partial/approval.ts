@@ -5,7 +5,7 @@ import { createConflictError } from "#core/kernel/errors.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
-import { assertReadable, parseFacts, parseSelections } from "./rows.ts";
+import { assertPlanReadable, parseStoredPlanFacts, parseSelections } from "./rows.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
@@ -37,22 +37,22 @@ export function createApprovalCheck(deps: {
     userId: string | null,
     userName: string,
   ): Promise<string | null> {
-    assertReadable(plan);
+    assertPlanReadable(plan);
     const { clusterId, datacenter } = plan;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
     if (hasAclSelection(parseSelections(plan))) return "can change ACL records";
-    const { keys, counts } = parseFacts(plan);
+    const { keys, counts } = parseStoredPlanFacts(plan);
     if (counts.delete > 0) return "deletes keys or records";
     if (keys === null) return "was created by an older version";
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
-    const applied = await store.appliedBy({ clusterId, datacenter, userId, since });
+    const applied = await store.listAppliedByUser({ clusterId, datacenter, userId, since });
     const findApproval = await audit.approvals.ofPartialRestores(applied.map(({ id }) => id));
     const unapprovedRestores = applied.filter(({ id }) => findApproval(id) === null);
-    for (const other of unapprovedRestores) assertReadable(other);
+    for (const other of unapprovedRestores) assertPlanReadable(other);
     const earlierKeyCount = unapprovedRestores.reduce(
-      (sum, other) => sum + (parseFacts(other).keys?.written ?? 0),
+      (sum, other) => sum + (parseStoredPlanFacts(other).keys?.written ?? 0),
       0,
     );
     const keyCount = Math.min(keys.all, (await readLatestKeyCount(clusterId, datacenter)) ?? keys.all);
@@ -64,13 +64,16 @@ export function createApprovalCheck(deps: {
   }
 
   /** @returns why someone else must approve it, or null. */
-  async function whyNeeded(plan: PartialRestoreRecord, userId = plan.byUserId): Promise<string | null> {
+  async function explainApprovalNeed(
+    plan: PartialRestoreRecord,
+    userId = plan.byUserId,
+  ): Promise<string | null> {
     const cause = await findCause(plan, userId, "you");
     return cause === null ? null : `This plan ${cause}, so someone else must approve it.`;
   }
 
   return {
-    whyNeeded,
+    explainApprovalNeed,
     /** The same for the approver. */
     async explainRequest(
       plan: PartialRestoreRecord,
@@ -81,7 +84,7 @@ export function createApprovalCheck(deps: {
     },
     /** @throws AppError `conflict` if someone else must approve it. */
     async assertNotNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
-      const text = await whyNeeded(plan, userId);
+      const text = await explainApprovalNeed(plan, userId);
       if (text !== null) throw createConflictError(text);
     },
   };

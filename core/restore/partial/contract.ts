@@ -1,7 +1,7 @@
 import { z } from "zod";
 import {
   fieldDifference,
-  keyName,
+  keyNameSchema,
   keyValue,
   maskedInput,
   revealReason,
@@ -55,7 +55,7 @@ export const selection = z.union([
       "Add an identity, or set onlyMissing",
     ),
 ]);
-export type Selection = z.infer<typeof selection>;
+export type PartialRestoreSelection = z.infer<typeof selection>;
 /** A plan from a comparison names its folders and record types, because it can have 200,000 single keys. */
 const plannedSelection = z.union([
   ...selection.options,
@@ -81,7 +81,7 @@ export const partialRestoreItem = z.object({
   kind: z.enum(["kv", ...restorableKinds]),
   label: z.string(),
   /** Only for keys. */
-  name: keyName.nullable(),
+  name: keyNameSchema.nullable(),
   action: z.enum(partialRestoreActions),
   /** The size of the value in the datacenter and in the snapshot; for other kinds, that of the record as JSON. */
   liveBytes: z.number().nullable(),
@@ -155,7 +155,7 @@ const missing = z.object({
   /** What to do, once for each cause. */
   todos: z.array(z.string()),
 });
-export type Missing = z.infer<typeof missing>;
+export type UnrestoredItems = z.infer<typeof missing>;
 /** The user and the reason are null if the audit log no longer has the entry. */
 const planEvent = z.object({ byName: z.string().nullable(), at: z.string(), reason: z.string().nullable() });
 export type PartialRestoreEvent = z.infer<typeof planEvent>;
@@ -228,7 +228,7 @@ const onePartialRestore = partialRestore.extend({
   /** Why someone else must approve the plan before it can be applied, or null. */
   approvalText: z.string().nullable(),
 });
-export type OnePartialRestore = z.infer<typeof onePartialRestore>;
+export type PartialRestoreWithApproval = z.infer<typeof onePartialRestore>;
 export const partialRestoreDetail = onePartialRestore.extend({
   /** Why the caller only gets the sizes of its values, or null. */
   withoutValuesText: z.string().nullable(),
@@ -299,7 +299,7 @@ export const itemValues = plannedValues.extend({
   /** Whether it has changed in Consul since the plan was created. null once the plan was applied. */
   live: liveItem.nullable(),
 });
-export type ItemValues = z.infer<typeof itemValues>;
+export type PlanItemValues = z.infer<typeof itemValues>;
 
 export const addFoldersInput = partialRestoreRef.extend({ token });
 

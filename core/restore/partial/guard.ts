@@ -4,13 +4,13 @@ import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/
 import type { PartialRestoreRecord } from "./store.ts";
 
 /** What partial restores need to know about full restores. */
-export type RestoresThere = {
+export type FullRestoreQueries = {
   /** The number of running or interrupted restores in a datacenter. */
   countBusyRestores: (clusterId: string, datacenter: string, tx: Tx) => Promise<number>;
   /** The number of the latest restore that has sent data. */
-  sendsSoFar: (tx: Tx) => Promise<number>;
+  readLastSendNumber: (tx: Tx) => Promise<number>;
   /** How many restores have sent data to the datacenter since then. */
-  sentSince: (
+  countSentSince: (
     dc: { clusterId: string | null; datacenter: string },
     sendNumber: number,
     more: { tx: Tx },
@@ -22,12 +22,12 @@ type PlannedTarget = Pick<
 >;
 
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
-export function createGuard({
+export function createPartialRestoreGuard({
   clusters,
   restoreStore,
 }: {
   clusters: ClusterService;
-  restoreStore: RestoresThere;
+  restoreStore: FullRestoreQueries;
 }) {
   async function assertNoRestore({ clusterId, datacenter }: PlannedTarget, tx: Tx): Promise<void> {
     if (clusterId !== null && (await restoreStore.countBusyRestores(clusterId, datacenter, tx)) > 0)
@@ -44,7 +44,7 @@ export function createGuard({
         throw createConflictError(
           "The cluster settings have changed since this plan was created. Create a new plan.",
         );
-      if ((await restoreStore.sentSince(plan, sendsBefore, { tx })) > 0)
+      if ((await restoreStore.countSentSince(plan, sendsBefore, { tx })) > 0)
         throw createConflictError(
           `${datacenter} has been restored since this plan was created. Create a new plan.`,
         );
@@ -59,7 +59,7 @@ export function createGuard({
         );
       await assertNoRestore(plan, tx);
       // A restore resets Raft's index, so an old index can belong to a newer write.
-      if ((await restoreStore.sentSince(plan, sendsBefore, { tx })) > 0)
+      if ((await restoreStore.countSentSince(plan, sendsBefore, { tx })) > 0)
         throw createConflictError(
           `${datacenter} has been fully restored since then, so there is nothing to undo.`,
         );

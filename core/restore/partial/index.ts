@@ -1,14 +1,14 @@
 export { isLock } from "./keys/locks.ts";
-export { type KeyReading, readKeys } from "./keys/read-keys.ts";
+export { type LiveKeyResult, readLiveKeys } from "./keys/read-keys.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { estimateRemovedByUndo } from "./outcome/removed-by-undo.ts";
 export { readDeletedItems } from "./plan-files/deleted-items.ts";
 export { createPartialRestoreFiles, type PartialRestoreFiles } from "./plan-files/files.ts";
 export { readWrittenItems, type WrittenItem } from "./plan-files/written-items.ts";
 export { createSelectionTooLargeError, toWantedRecord, type WantedRecord } from "./planning/plan-archive.ts";
-export { compareStored, type LinkNames } from "./records/compare-stored.ts";
+export { compareStoredRecords, type LinkNames } from "./records/compare-stored.ts";
 export { hasSameName } from "./records/find-same.ts";
-export { parseFacts, parseSelections } from "./rows.ts";
+export { parseStoredPlanFacts, parseSelections } from "./rows.ts";
 export { toBulkChoice, toKindAndIdentity } from "./selection/selection.ts";
 export { formatPartialRestoreLabel, formatSelectionNames } from "./selection/selection-names.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";

@@ -13,21 +13,21 @@ import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { countWrites } from "./contract.ts";
 import { buildPartialRestoreEnd } from "./outcome/end.ts";
 import {
-  activeStates,
+  activePartialRestoreStates,
   createInterruptedPlanSubject,
-  type ReadingFor,
+  type OpenPlanConnection,
   readTransactionResult,
   resolveInterruptedPartialRestore,
 } from "./outcome/interrupted.ts";
-import { withLeftToDo } from "./outcome/left-to-do.ts";
-import { type RunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
+import { addRemainingWork } from "./outcome/left-to-do.ts";
+import { type PlanRunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
 import type { PartialRestoreFiles } from "./plan-files/files.ts";
 import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";
-import { findFirstRefusal, type Journal } from "./plan-files/results.ts";
+import { findFirstRefusal, type PlanJournal } from "./plan-files/results.ts";
 import { updateOlderPlan } from "./planning/older-plan.ts";
 import { createPlan } from "./planning/plan.ts";
-import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson } from "./rows.ts";
-import { type Choice, isDirectSelection } from "./selection/selection.ts";
+import { type PartialRestoreProgress, parseStoredPlanFacts, parseSelections, toFactsJson } from "./rows.ts";
+import { type PlanChoice, isDirectSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { applyPlan } from "./writing/apply.ts";
 import { createPlanClient } from "./writing/planned-servers.ts";
@@ -55,7 +55,7 @@ export function createPartialRestoreJobs(deps: Deps) {
   const { store, snapshots, clusters, log, files, planCleanup, db, audit } = deps;
   const jobs = createJobs<PartialRestoreProgress>({ audit, db, log, noun: "recovery" });
 
-  const readingFor: ReadingFor = async (row, { client, token, signal, stopping, progress }) => {
+  const openConnection: OpenPlanConnection = async (row, { client, token, signal, stopping, progress }) => {
     const retryingClient = createRetryingClient(client ?? (await clusters.client(row.clusterId ?? "")), {
       stopped: stopping,
       onWait: (text) => {
@@ -64,7 +64,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     });
     return { client: retryingClient, datacenter: row.datacenter, token, signal };
   };
-  const interruptedDeps = { ...deps, readingFor };
+  const interruptedDeps = { ...deps, openConnection };
 
   /** If the run fails, its results show how far it came. */
   function begin(action: PlanAction, run: (job: PartialRestoreJob) => Promise<void>): Promise<void> {
@@ -73,7 +73,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     const resume = async (job: PartialRestoreJob): Promise<void> => {
       const row = await store.find(id);
       // The row may already have its outcome.
-      if (row === null || !activeStates.includes(row.state)) return;
+      if (row === null || !activePartialRestoreStates.includes(row.state)) return;
       await job.end(
         await resolveInterruptedPartialRestore(
           interruptedDeps,
@@ -87,13 +87,13 @@ export function createPartialRestoreJobs(deps: Deps) {
 
   async function runPlanningJob(
     { row, token, subject }: PlanAction,
-    choose: () => Promise<Choice>,
+    choose: () => Promise<PlanChoice>,
     job: PartialRestoreJob,
   ): Promise<void> {
-    const facts = parseFacts(row);
+    const facts = parseStoredPlanFacts(row);
     const { signal, stopping, progress } = job;
     const buildPlan = async (): Promise<JobEnd> => {
-      const reading = await readingFor(row, { token, signal, stopping, progress });
+      const reading = await openConnection(row, { token, signal, stopping, progress });
       const servers = await readAnsweringServers(reading);
       await deps.health.assertOwnServers({ ...row, clusterId: row.clusterId ?? "" }, { servers });
       const archive = await snapshots.stored(row.snapshotId);
@@ -103,8 +103,8 @@ export function createPartialRestoreJobs(deps: Deps) {
         nowMs: deps.clock.nowMs(),
         readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
       };
-      const labelOf = createLabelerForClusters(await clusters.list());
-      const route = { origin, label: snapshot, target: row, labelOf };
+      const formatLabel = createLabelerForClusters(await clusters.list());
+      const route = { origin, label: snapshot, target: row, formatLabel };
       const planDeps = {
         files,
         id: row.id,
@@ -144,20 +144,20 @@ export function createPartialRestoreJobs(deps: Deps) {
   async function applyOrUndo(action: PlanAction, isUndo: boolean, job: PartialRestoreJob): Promise<void> {
     const { row, token, subject } = action;
     const { progress, stopping } = job;
-    let facts = parseFacts(row);
+    let facts = parseStoredPlanFacts(row);
     const isStopping = () => stopping.aborted;
     progress.counts = facts.counts;
     progress.progress = 0;
-    let latestResults: Journal["results"] | null = null;
-    const updateProgressCounts = async ({ results }: Journal) => {
+    let latestResults: PlanJournal["results"] | null = null;
+    const updateProgressCounts = async ({ results }: PlanJournal) => {
       progress.counts = countResults(facts.counts, results.byItem.values());
       latestResults = results;
     };
-    const sendChanges = async (): Promise<RunEnd> => {
+    const sendChanges = async (): Promise<PlanRunEnd> => {
       // Sent requests aren't aborted, so that their responses arrive.
       const { signal } = new AbortController();
       const client = await createPlanClient(deps, row, { token, isUndo });
-      const reading = await readingFor(row, { client, token, signal, stopping, progress });
+      const reading = await openConnection(row, { client, token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
         const olderPlanDeps = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
         const selections = parseSelections(row).filter(isDirectSelection);
@@ -178,25 +178,25 @@ export function createPartialRestoreJobs(deps: Deps) {
         firstRefusal: latestResults && findFirstRefusal(latestResults),
       };
     };
-    const runEnd = await sendChanges().catch(async (error: unknown): Promise<RunEnd> => {
+    const runEnd = await sendChanges().catch(async (error: unknown): Promise<PlanRunEnd> => {
       const { code, message, userMessage } = toAppError(error);
       log.error({ err: error, recoveryId: row.id }, "partial restore ended early");
       await readTransactionResult(interruptedDeps, { row, token }, stopping);
       return { stoppedBy: code === "internal" ? message : userMessage, stopped: false };
     });
-    const counts = await planCleanup.count(row.id, facts.counts);
+    const counts = await planCleanup.countStoredResults(row.id, facts.counts);
     const outcome = isUndo
       ? toUndoOutcome(counts, runEnd)
       : toApplyOutcome(counts, runEnd, facts.missing.count);
     log.info({ recoveryId: row.id, state: outcome.state, counts }, "partial restore finished");
-    if (!isUndo) facts = await withLeftToDo(files, row.id, facts);
+    if (!isUndo) facts = await addRemainingWork(files, row.id, facts);
     await job.end(await buildPartialRestoreEnd(deps, { row, outcome, facts: { ...facts, counts }, subject }));
   }
 
   return {
     get: jobs.get,
     assertNotStopping: jobs.assertNotStopping,
-    plan: (action: PlanAction, choose: () => Promise<Choice>) =>
+    plan: (action: PlanAction, choose: () => Promise<PlanChoice>) =>
       begin(action, (job) => runPlanningJob(action, choose, job)),
     apply: (action: PlanAction) => begin(action, (job) => applyOrUndo(action, false, job)),
     undo: (action: PlanAction) => begin(action, (job) => applyOrUndo(action, true, job)),
@@ -207,7 +207,7 @@ export function createPartialRestoreJobs(deps: Deps) {
      * @returns how many there were.
      */
     async resumeInterrupted(): Promise<number> {
-      const interrupted = await store.inStates(activeStates);
+      const interrupted = await store.listInStates(activePartialRestoreStates);
       const options = { isStop: true, stopping: new AbortController().signal };
       for (const row of interrupted) {
         const action = { row, token: undefined, subject: createInterruptedPlanSubject(row) };

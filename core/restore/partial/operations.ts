@@ -7,7 +7,7 @@ import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
-import { checkAccepted } from "./accepted.ts";
+import { checkWarningsAccepted } from "./accepted.ts";
 import {
   addFoldersInput,
   applyInput,
@@ -24,12 +24,12 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
-import { type RequestDeps, readRequests } from "./requests.ts";
-import { assertNotIntended, type FindLoss, readLosses } from "./selection/loss-records.ts";
-import { hasAclSelection, toChoice } from "./selection/selection.ts";
+import { type PlanRequestDeps, readApprovalRequests } from "./requests.ts";
+import { assertNotIntended, type FindLoss, readSelectedLosses } from "./selection/loss-records.ts";
+import { hasAclSelection, toPlanChoice } from "./selection/selection.ts";
 import { formatPartialRestoreLabel } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
-import { createTargets } from "./targets.ts";
+import { createPlanTargetLoaders } from "./targets.ts";
 import { createValueOperations } from "./values/operations.ts";
 
 const allPartialRestores = { kind: "recovery", id: null, label: "recoveries" };
@@ -39,26 +39,26 @@ export function createPartialRestoreOperations(deps: {
   clusters: ClusterService;
   snapshots: SnapshotService;
   approvals: Pick<ApprovalService, "hold" | "listPlanRequests">;
-  audit: RequestDeps["audit"];
+  audit: PlanRequestDeps["audit"];
   findLoss: FindLoss;
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
-  const { loadTarget, bothTarget, valuesTarget } = createTargets(deps);
+  const { loadTarget, loadTargetWithSource, loadValuesTarget } = createPlanTargetLoaders(deps);
   async function findValuesObstacle({ caller }: OperationRunContext, id: string): Promise<string | null> {
-    const obstacle = await partialRestores.values.whyUnavailable(await partialRestores.row(id));
+    const obstacle = await partialRestores.values.findUnavailableReason(await partialRestores.loadRecord(id));
     if (obstacle !== null || caller.kind === "system") return obstacle;
-    if (evaluateAccess(caller, "snapshot.values", (await valuesTarget(id)).scopes).allowed) return null;
+    if (evaluateAccess(caller, "snapshot.values", (await loadValuesTarget(id)).scopes).allowed) return null;
     return `To see values, you need the ${formatNeededRoles("snapshot.values")} role for the source and the target.`;
   }
   const choose = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.readScope(input.snapshotId)];
-    return toChoice(input.selections, await readLosses(input, datacenters, deps.findLoss));
+    return toPlanChoice(input.selections, await readSelectedLosses(input, datacenters, deps.findLoss));
   };
   const readAccess = {
     permission: "restore.read" as const,
     seenWith: "restore.read" as const,
     audit: "none" as const,
-    target: (_: OperationRunContext, input: { id: string }) => bothTarget(input.id),
+    target: (_: OperationRunContext, input: { id: string }) => loadTargetWithSource(input.id),
   };
 
   return {
@@ -71,8 +71,8 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.list",
       target: () => allPartialRestores,
       run: async (context, input) => {
-        const page = await partialRestores.page(input, context.reach);
-        const findRequest = await readRequests(deps, page.rows, context.caller);
+        const page = await partialRestores.listPage(input, context.reach);
+        const findRequest = await readApprovalRequests(deps, page.rows, context.caller);
         return { ...page, rows: page.rows.map((row) => ({ ...row, requestState: findRequest(row)?.state })) };
       },
     }),
@@ -84,10 +84,10 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.get",
       run: async (context, { id }) => {
         const plan = await partialRestores.get(id, context.reach);
-        const request = (await readRequests(deps, [plan], context.caller))(plan);
+        const request = (await readApprovalRequests(deps, [plan], context.caller))(plan);
         const whyText =
           request?.state === "waiting"
-            ? await partialRestores.explainRequest(await partialRestores.row(id), request)
+            ? await partialRestores.explainRequest(await partialRestores.loadRecord(id), request)
             : null;
         return {
           ...plan,
@@ -115,7 +115,7 @@ export function createPartialRestoreOperations(deps: {
       input: partialRestoreItemsInput,
       output: partialRestoreItemsPage,
       auditAction: "recovery.items",
-      run: (_, input) => partialRestores.items(input),
+      run: (_, input) => partialRestores.listItems(input),
     }),
     ...createValueOperations(deps),
     "recoveries.plan": defineOperation({
@@ -153,10 +153,10 @@ export function createPartialRestoreOperations(deps: {
       audit: "long-act",
       auditAction: "recovery.plan",
       seenWith: "restore.read",
-      target: (_, input) => bothTarget(input.id),
-      before: async ({ id }) => snapshots.checkArchive((await partialRestores.row(id)).snapshotId),
+      target: (_, input) => loadTargetWithSource(input.id),
+      before: async ({ id }) => snapshots.checkArchive((await partialRestores.loadRecord(id)).snapshotId),
       run: async (context, { id, token }) => {
-        const request = await partialRestores.withFolders(id, choose);
+        const request = await partialRestores.buildAddFoldersRequest(id, choose);
         context.subject.target = { ...context.subject.target, label: formatPartialRestoreLabel(request) };
         return beginAfterCommit(
           context,
@@ -174,11 +174,11 @@ export function createPartialRestoreOperations(deps: {
       signIn: "recent",
       auditAction: "recovery.apply",
       seenWith: "restore.read",
-      target: (_, input) => bothTarget(input.id),
+      target: (_, input) => loadTargetWithSource(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
         const plan = await partialRestores.get(input.id);
-        await assertNotIntended(plan, deps.findLoss, () => partialRestores.createdAcls(plan.id));
+        await assertNotIntended(plan, deps.findLoss, () => partialRestores.readCreatedAcls(plan.id));
         const { cause } = context.request;
         const isApproved = cause?.kind === "approval" && cause.state === input.id;
         const by = { ...toStartedBy(context), isApproved };
@@ -194,14 +194,14 @@ export function createPartialRestoreOperations(deps: {
       signIn: "recent",
       auditAction: "recovery.apply",
       seenWith: "restore.read",
-      target: (_, input) => bothTarget(input.id),
+      target: (_, input) => loadTargetWithSource(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
         const plan = await partialRestores.get(input.id);
         const { clusterId, datacenter, counts, snapshotId, snapshotTakenAt: takenAt } = plan;
         if (clusterId === null || !plan.canApply)
           throw createConflictError("This plan can no longer be applied. Create a new one.");
-        checkAccepted(plan.warnings, input);
+        checkWarningsAccepted(plan.warnings, input);
         const writeCount = countWrites(counts);
         const changes = writeCount === 1 ? "1 key or record" : `${writeCount} keys and records`;
         // The approver may only see this sentence.

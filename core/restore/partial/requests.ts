@@ -3,7 +3,7 @@ import type { ApprovalService, PlanRequest } from "#core/platform/approvals/inde
 import type { AuditService, LoggedRequest } from "#core/platform/audit/index.ts";
 import type { ApprovalRequest, PartialRestore } from "./contract.ts";
 
-export type RequestDeps = {
+export type PlanRequestDeps = {
   approvals: Pick<ApprovalService, "listPlanRequests">;
   audit: Pick<AuditService, "approvals">;
 };
@@ -20,8 +20,8 @@ const closedRequestFields = {
 } as const;
 
 /** Reads the request for approval of each plan. Only call it for plans that the caller can read. */
-export async function readRequests(
-  { approvals, audit }: RequestDeps,
+export async function readApprovalRequests(
+  { approvals, audit }: PlanRequestDeps,
   plans: readonly PartialRestore[],
   caller: Caller,
 ): Promise<RequestOfPlan> {

@@ -19,8 +19,8 @@ import {
   valuesKeptDays,
 } from "./contract.ts";
 import type { PartialRestoreState } from "./names.ts";
-import { nothingMissing } from "./outcome/missing.ts";
-import { byteRange } from "./plan-files/plan-item.ts";
+import { noUnrestoredItems } from "./outcome/missing.ts";
+import { planFileRange } from "./plan-files/plan-item.ts";
 import type { PartialRestoreRecord } from "./store.ts";
 import { noCounts } from "./writing/run.ts";
 
@@ -34,7 +34,7 @@ export const undoableStates: readonly PartialRestoreState[] = [
 const { shape } = partialRestore;
 const planFacts = z.object({
   notes: shape.notes.default([]),
-  missing: shape.missing.default(nothingMissing),
+  missing: shape.missing.default(noUnrestoredItems),
   /** Known once the plan was applied. */
   steps: z.array(z.enum(nextStepNames)).default([]),
   warnings: shape.warnings.default([]),
@@ -53,11 +53,11 @@ const planFacts = z.object({
   /** The servers that the plan was created for. */
   servers: raftServerList.default([]),
   /** Where the plan's file has the selection from a list of differences. Only stored if a warning offers a new plan. */
-  listedAt: byteRange.nullable().default(null),
+  listedAt: planFileRange.nullable().default(null),
   counts: shape.counts,
 });
 /** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */
-export type Facts = z.infer<typeof planFacts>;
+export type StoredPlanFacts = z.infer<typeof planFacts>;
 
 /** The counts are stored beside the other facts. */
 const flatFacts = z
@@ -67,17 +67,17 @@ const flatFacts = z
 const storedFacts = defineStoredJson("the summary of a partial restore", flatFacts);
 const storedSelections = defineStoredJson("the selection of a partial restore", shape.selections);
 
-export function parseFacts(row: Pick<PartialRestoreRecord, "countsJson">): Facts {
+export function parseStoredPlanFacts(row: Pick<PartialRestoreRecord, "countsJson">): StoredPlanFacts {
   return storedFacts.readOr(row.countsJson, null) ?? flatFacts.parse({});
 }
 
 /** Lists show an unreadable row as empty, but no decision can rest on that. @throws AppError `storage_failed` */
-export function assertReadable(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">): void {
+export function assertPlanReadable(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">): void {
   storedFacts.read(row.countsJson);
   storedSelections.read(row.selectionJson);
 }
 
-export function toFactsJson({ counts, ...rest }: Facts): string {
+export function toFactsJson({ counts, ...rest }: StoredPlanFacts): string {
   return JSON.stringify({ ...counts, ...rest });
 }
 
@@ -111,7 +111,7 @@ export function toPartialRestore(
     snapshotTakenAt,
     snapshotDatacenter,
     origin,
-  } = parseFacts(row);
+  } = parseStoredPlanFacts(row);
   const counts = jobProgress?.counts ?? stored;
   const { state } = row;
   const isKept = computeValuesExpiryMs(row) > nowMs;

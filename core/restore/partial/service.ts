@@ -12,12 +12,12 @@ import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
 import type { OriginDeps } from "#core/restore/origin/index.ts";
-import { checkAccepted } from "./accepted.ts";
+import { checkWarningsAccepted } from "./accepted.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
 import type {
   applyInput,
-  OnePartialRestore,
+  PartialRestoreWithApproval,
   PartialRestore,
   PartialRestoreItemsPage,
   PartialRestorePage,
@@ -28,24 +28,24 @@ import type {
   planInput,
   undoInput,
 } from "./contract.ts";
-import { createGuard, type RestoresThere } from "./guard.ts";
+import { createPartialRestoreGuard, type FullRestoreQueries } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { checkLatestSnapshot } from "./outcome/latest-snapshot.ts";
-import { nothingMissing } from "./outcome/missing.ts";
+import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
-import { readCreatedAcls, readItems } from "./plan-files/items.ts";
+import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
-  assertReadable,
+  assertPlanReadable,
   computeValuesExpiryMs,
-  type Facts,
-  parseFacts,
+  type StoredPlanFacts,
+  parseStoredPlanFacts,
   toFactsJson,
   toPartialRestore,
   undoableStates,
 } from "./rows.ts";
-import type { Choice } from "./selection/selection.ts";
-import { type Choose, withFolders } from "./selection/with-folders.ts";
+import type { PlanChoice } from "./selection/selection.ts";
+import { type ResolvePlanChoice, buildAddFoldersRequest } from "./selection/with-folders.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
@@ -64,13 +64,13 @@ export type PartialRestoreServiceDeps = OriginDeps & {
   fingerprintKey: string;
   /** The folder for plans. */
   folder: string;
-  restoreStore: RestoresThere;
+  restoreStore: FullRestoreQueries;
 };
 type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
   /** For pages, approvals and the audit log. */
   selections: readonly PlannedSelection[];
   /** Runs in the job, outside of the transaction. */
-  choose: () => Promise<Choice>;
+  choose: () => Promise<PlanChoice>;
 };
 export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
@@ -78,11 +78,11 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const { store, snapshots, clusters, clock, log, contents, db, health, fingerprintKey } = deps;
   const files = createPartialRestoreFiles(deps.folder, deps.box);
   const planCleanup = createPlanCleanup({ store, files, clock, log });
-  const guard = createGuard(deps);
+  const guard = createPartialRestoreGuard(deps);
   const approval = createApprovalCheck(deps);
   const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
 
-  async function row(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
+  async function loadRecord(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
     const stored = await store.find(id, tx);
     if (stored === null) throw createNotFoundError("recovery");
     return stored;
@@ -117,7 +117,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     tx: Tx,
   ): Promise<PartialRestoreRecord> {
     jobs.assertNotStopping();
-    const stored = await row(id, tx);
+    const stored = await loadRecord(id, tx);
     if ((await store.countWriting(stored.clusterId, stored.datacenter, tx)) > 0) {
       const userMessage = `Another partial restore of ${stored.datacenter} is running. Wait until it finishes.`;
       throw new AppError({ code: "conflict", userMessage });
@@ -133,12 +133,12 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   }
 
   return {
-    async page(
+    async listPage(
       input: z.output<typeof partialRestoreListInput>,
       reach: Reach = null,
     ): Promise<PartialRestorePage> {
       const { snapshotId, limit } = input;
-      const storedRows = await store.page(
+      const storedRows = await store.listPage(
         { snapshotId, before: parseTimeCursor(input.cursor), limit },
         reach,
       );
@@ -149,22 +149,22 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       };
     },
 
-    async get(id: string, reach: Reach = null): Promise<OnePartialRestore> {
-      const stored = await row(id);
+    async get(id: string, reach: Reach = null): Promise<PartialRestoreWithApproval> {
+      const stored = await loadRecord(id);
       const isPlanned = stored.state === "planned";
       const partialRestore = toCurrentView(stored, reach);
       const withUsers = await readUsers([stored]);
       return {
         ...withUsers(partialRestore),
-        approvalText: isPlanned ? await approval.whyNeeded(stored) : null,
+        approvalText: isPlanned ? await approval.explainApprovalNeed(stored) : null,
       };
     },
-    items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
-      readItems(files, input),
-    row,
+    listItems: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
+      readPlanItemsPage(files, input),
+    loadRecord,
     explainRequest: approval.explainRequest,
     checkLatestSnapshot: async (id: string) =>
-      checkLatestSnapshot({ snapshots, contents, files }, await row(id)),
+      checkLatestSnapshot({ snapshots, contents, files }, await loadRecord(id)),
     /** @returns null if the plan is gone or was used. */
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
@@ -177,18 +177,19 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       };
     },
     values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),
-    withFolders: async (id: string, choose: Choose) => withFolders(files, await row(id), choose),
-    createdAcls: (id: string) => readCreatedAcls(files, id),
+    buildAddFoldersRequest: async (id: string, choose: ResolvePlanChoice) =>
+      buildAddFoldersRequest(files, await loadRecord(id), choose),
+    readCreatedAcls: (id: string) => readCreatedAcls(files, id),
 
     /** Writes the row. Call `start` after the commit. */
     async preparePlan(input: PlanRequest, by: StartedBy, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
-      const facts: Facts = {
+      const facts: StoredPlanFacts = {
         counts: noCounts,
         notes: [],
-        missing: nothingMissing,
+        missing: noUnrestoredItems,
         steps: [],
         warnings: [],
         unacceptedText: "",
@@ -215,7 +216,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
           plannedAt: now,
           clusterUpdatedAt: new Date(cluster.updatedAt),
           addressesJson: JSON.stringify(cluster.addresses),
-          sendsBefore: await deps.restoreStore.sendsSoFar(tx),
+          sendsBefore: await deps.restoreStore.readLastSendNumber(tx),
           countsJson: toFactsJson(facts),
           correlationId: by.correlationId,
           heartbeatAt: now,
@@ -235,15 +236,18 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       tx: Tx,
     ): Promise<Prepared> {
       const { id, reason, token } = input;
-      if (!by.isApproved) await approval.assertNotNeeded(await row(id, tx), by.userId);
+      if (!by.isApproved) await approval.assertNotNeeded(await loadRecord(id, tx), by.userId);
       const { correlationId, userId: byUserId, name: byName } = by;
       const appliedAt = new Date(clock.nowMs());
-      const sendsBefore = await deps.restoreStore.sendsSoFar(tx);
+      const sendsBefore = await deps.restoreStore.readLastSendNumber(tx);
       const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
       const claimed = await claimForWriting(id, ["planned"], to, tx);
-      assertReadable(claimed);
-      const facts = parseFacts(claimed);
-      const countsJson = toFactsJson({ ...facts, unacceptedText: checkAccepted(facts.warnings, input) });
+      assertPlanReadable(claimed);
+      const facts = parseStoredPlanFacts(claimed);
+      const countsJson = toFactsJson({
+        ...facts,
+        unacceptedText: checkWarningsAccepted(facts.warnings, input),
+      });
       await store.update(id, { sendsBefore, countsJson }, tx);
       return {
         id,

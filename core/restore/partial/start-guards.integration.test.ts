@@ -107,7 +107,7 @@ it("the cleanup only deletes values that have expired and aren't in use", async 
     files,
   });
   cleanup.start();
-  await expect.poll(() => files.has("old-plan", "plan")).toBe(false);
+  await expect.poll(() => files.exists("old-plan", "plan")).toBe(false);
   await cleanup.stop();
-  expect((await files.withValues()).sort()).toEqual([...Object.keys(staying), "without-a-row"].sort());
+  expect((await files.listIdsWithValues()).sort()).toEqual([...Object.keys(staying), "without-a-row"].sort());
 });

@@ -23,10 +23,10 @@ export function createPartialRestoreStore(db: Database) {
       data: Prisma.RecoveryUncheckedUpdateInput,
       tx: Tx,
     ) => (await tx.recovery.updateMany({ where: { id, state: { in: [...states] } }, data })).count === 1,
-    inStates: (states: readonly PartialRestoreState[]) =>
+    listInStates: (states: readonly PartialRestoreState[]) =>
       prisma.recovery.findMany({ where: { state: { in: [...states] } } }),
     /** A user's recent or running writes to a datacenter. */
-    appliedBy: (by: { clusterId: string; datacenter: string; userId: string | null; since: Date }) =>
+    listAppliedByUser: (by: { clusterId: string; datacenter: string; userId: string | null; since: Date }) =>
       prisma.recovery.findMany({
         where: {
           clusterId: by.clusterId,
@@ -57,7 +57,7 @@ export function createPartialRestoreStore(db: Database) {
         select: { id: true, selectionJson: true },
       }),
     /** The latest that was applied in a datacenter since then. */
-    lastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
+    findLastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
       prisma.recovery.findFirst({
         where: { clusterId, datacenter, appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
         orderBy: { appliedAt: "desc" },
@@ -67,7 +67,7 @@ export function createPartialRestoreStore(db: Database) {
     countWriting: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
     /** Every datacenter that a partial restore is writing to, by `toScopeKey`. */
-    async writingDatacenters(): Promise<string[]> {
+    async listWritingDatacenters(): Promise<string[]> {
       const rows = await prisma.recovery.findMany({
         where: { state: { in: ["applying", "undoing"] } },
         select: { clusterId: true, datacenter: true },
@@ -75,7 +75,7 @@ export function createPartialRestoreStore(db: Database) {
       return rows.map(toScopeKey);
     },
     /** Newest first; `before` is the last row of the previous page. */
-    page: (
+    listPage: (
       query: {
         snapshotId?: string | undefined;
         before: TimeCursor | null;

@@ -9,7 +9,7 @@ type License = {
 };
 export type ConsulBinary = { readonly file: string; readonly version: string; readonly license?: License };
 /** The environment variables that locate consul and its license. */
-export type WhereConsulIs = License & {
+export type ConsulBinaryEnv = License & {
   readonly CONSUL_BIN?: string | undefined;
   readonly PATH?: string | undefined;
 };
@@ -21,7 +21,7 @@ const help = "Install Consul so that consul is on the PATH, or set CONSUL_BIN to
  * The file in CONSUL_BIN, or the first `consul` on the PATH. Fast, because it isn't run.
  * @throws AppError `conflict` with the searched locations.
  */
-export async function locateConsul(env: WhereConsulIs): Promise<string> {
+export async function locateConsul(env: ConsulBinaryEnv): Promise<string> {
   const file =
     env.CONSUL_BIN === undefined ? await findConsulOnPath(env.PATH ?? "") : path.resolve(env.CONSUL_BIN);
   if (file === null) throw toMissingError(`consul is not on Snapkeep's PATH. ${help}`);
@@ -33,7 +33,7 @@ export async function locateConsul(env: WhereConsulIs): Promise<string> {
  * Finds the consul program and reads its version, so that a binary that can't run on this host is reported immediately.
  * @throws AppError `conflict`
  */
-export async function findConsulBinary(env: WhereConsulIs): Promise<ConsulBinary> {
+export async function findConsulBinary(env: ConsulBinaryEnv): Promise<ConsulBinary> {
   const file = await locateConsul(env);
   const version = await readBinaryVersion(file);
   if (version !== null) return { file, version, license: resolveLicensePath(env) };

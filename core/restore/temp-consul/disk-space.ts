@@ -10,7 +10,7 @@ const stateSizeFactor = 4;
 const neededBytesMin = 64 * 1024 * 1024;
 
 /** @throws AppError `storage_full` if a drill with a state of this size would fill the disk. */
-export async function assertDiskSpace(folder: string, stateBytes: number): Promise<void> {
+export async function assertDrillDiskSpace(folder: string, stateBytes: number): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const { freeBytes } = await readDiskSize(folder);
   const neededBytes = Math.max(stateBytes * stateSizeFactor, neededBytesMin);

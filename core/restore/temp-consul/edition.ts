@@ -9,7 +9,7 @@ type DrillResult = Pick<TempConsulResult, "outcome" | "text" | "isProof">;
  * records, so its failure proves nothing about such a snapshot.
  * @param edition of the snapshot; null if Consul never got it
  */
-export function withEdition(
+export function appendEditionNote(
   result: DrillResult,
   edition: ArchiveRestoreFacts["edition"] | null,
   version: string,

@@ -16,17 +16,17 @@ export function shortenToOneLine(text: string): string {
 export const isFullDisk = (text: string): boolean => /no space left on device|ENOSPC/i.test(text);
 
 /** Whether the host is the reason, and not the archive: Consul was killed, or the disk is full. */
-export function isEndedByMachine(consul: TempConsulProcess): boolean {
-  return consul.killedBy() !== null || isFullDisk(consul.log());
+export function isEndedByHost(consul: TempConsulProcess): boolean {
+  return consul.getKillSignal() !== null || isFullDisk(consul.getLog());
 }
 
 /** Why Consul ended, in its own words: its panic, or otherwise its last error. */
 export function describeConsulExit(consul: TempConsulProcess, version: string): string {
-  const log = consul.log();
+  const log = consul.getLog();
   const panics = [...log.matchAll(/^\s*(?:panic|fatal error): (.*)$/gm)];
   const panic = panics.at(-1)?.[1];
   if (panic !== undefined) return `Consul ${version} panicked: ${shortenToOneLine(panic)}`;
-  const killedBy = consul.killedBy();
+  const killedBy = consul.getKillSignal();
   if (killedBy === "SIGKILL")
     return `Consul ${version} was killed (SIGKILL). It may have run out of memory: check the memory limit of the container or service.`;
   if (killedBy !== null) return `Consul ${version} was killed (${killedBy}).`;

@@ -5,13 +5,13 @@ import { pipeline } from "node:stream/promises";
 // A separate client from core/engine/consul, which applies the target policy and supports certificates, proxies and several
 // addresses. This one only connects to a loopback port of our own child process.
 
-export type TempConsulApi = ReturnType<typeof createApi>;
+export type TempConsulApi = ReturnType<typeof createTempConsulApi>;
 export type ApiAnswer = { readonly status: number; readonly text: string };
 
 const answerBytesMax = 256 * 1024 * 1024;
 
 /** The HTTP API of the temporary Consul. Every call ends with `signal`, and with the connection. */
-export function createApi(port: number, token: string | null, signal: AbortSignal) {
+export function createTempConsulApi(port: number, token: string | null, signal: AbortSignal) {
   function send(
     method: string,
     path: string,

@@ -3,10 +3,10 @@ export {
   findConsulBinary,
   locateConsul,
   stripVersionSuffix,
-  type WhereConsulIs,
+  type ConsulBinaryEnv,
 } from "./binary.ts";
 export type * from "./contract.ts";
-export { assertDiskSpace } from "./disk-space.ts";
-export { removeLeftovers } from "./leftovers.ts";
+export { assertDrillDiskSpace } from "./disk-space.ts";
+export { removeDrillLeftovers } from "./leftovers.ts";
 export { isMemoryRefusal } from "./memory.ts";
 export { runTempConsul } from "./run.ts";

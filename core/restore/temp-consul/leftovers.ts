@@ -13,7 +13,7 @@ const exitTimeoutMs = 10_000;
  * stored process ID could belong to another process by now.
  * @returns how many folders there were.
  */
-export async function removeLeftovers(parent: string): Promise<number> {
+export async function removeDrillLeftovers(parent: string): Promise<number> {
   const names = await readdir(parent).catch(() => []);
   for (const name of names) {
     const folder = path.resolve(parent, name);

@@ -6,12 +6,12 @@ import { getTempConsulConfigPath, killLeftoverConsuls } from "./leftovers.ts";
 
 const logCharsMax = 64 * 1024;
 
-export type TempConsulProcess = ReturnType<typeof startProcess>;
+export type TempConsulProcess = ReturnType<typeof startTempConsulProcess>;
 
 /**
  * Starts the consul program with the configuration in `folder`. It ends with our own process, except after a SIGKILL.
  */
-export function startProcess(binary: ConsulBinary, folder: string) {
+export function startTempConsulProcess(binary: ConsulBinary, folder: string) {
   // The environment is nearly empty, because Consul must not see our other CONSUL_* variables.
   const child: ChildProcess = spawn(
     binary.file,
@@ -62,9 +62,9 @@ export function startProcess(binary: ConsulBinary, folder: string) {
 
   return {
     pid: child.pid ?? null,
-    log: () => log,
+    getLog: () => log,
     hasEnded: () => hasEnded,
-    killedBy: () => killedBy,
+    getKillSignal: () => killedBy,
     ended,
     /** Kills the process, and removes its folder after it has ended. */
     async remove(): Promise<void> {

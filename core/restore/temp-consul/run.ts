@@ -12,20 +12,14 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
-import { assertDiskSpace } from "./disk-space.ts";
-import { withEdition } from "./edition.ts";
-import {
-  DrillFailed,
-  describeConsulExit,
-  isEndedByMachine,
-  isFullDisk,
-  shortenToOneLine,
-} from "./failure.ts";
+import { assertDrillDiskSpace } from "./disk-space.ts";
+import { appendEditionNote } from "./edition.ts";
+import { DrillFailed, describeConsulExit, isEndedByHost, isFullDisk, shortenToOneLine } from "./failure.ts";
 import { assertMemory } from "./memory.ts";
 import { readSample } from "./sample.ts";
 import { startTempConsul, type TempConsul } from "./start.ts";
 
-export type RunOptions = {
+export type TempConsulRunOptions = {
   readonly binary: ConsulBinary;
   /** Opens the archive from its beginning; called three times. */
   readonly open: () => Promise<AsyncIterable<Buffer>>;
@@ -49,14 +43,14 @@ const readBytes = 1024 * 1024;
  * all its files. Contacts no other host.
  * @throws AppError `storage_full` if there is not enough disk space; the reason of `signal` if that aborts
  */
-export async function runTempConsul(options: RunOptions): Promise<TempConsulResult> {
+export async function runTempConsul(options: TempConsulRunOptions): Promise<TempConsulResult> {
   const startedMs = performance.now();
   const limit = AbortSignal.timeout(options.timeLimitMs);
   const signal = AbortSignal.any([options.signal, limit]);
   const runState: RunState = { archiveVersions: [], edition: null, tempConsul: null, isSent: false };
   const toResult = (fields: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
     ...fields,
-    ...withEdition(fields, runState.edition, options.binary.version),
+    ...appendEditionNote(fields, runState.edition, options.binary.version),
     archiveVersions: runState.archiveVersions,
     durationMs: Math.round(performance.now() - startedMs),
   });
@@ -83,7 +77,10 @@ type RunState = {
   isSent: boolean;
 };
 
-async function restoreAndCompare(options: RunOptions, runState: RunState): Promise<TempConsulReport> {
+async function restoreAndCompare(
+  options: TempConsulRunOptions,
+  runState: RunState,
+): Promise<TempConsulReport> {
   const { binary, open, signal, inThread, onPhase } = options;
   const folder = path.resolve(options.parent, options.name);
   const measureLapMs = createLaps();
@@ -94,7 +91,7 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
   runState.archiveVersions = facts.versions;
   assertVerified(facts);
   assertMemory(facts.report);
-  await assertDiskSpace(options.parent, facts.report.stateBytes);
+  await assertDrillDiskSpace(options.parent, facts.report.stateBytes);
   const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
   const tempConsul = await startTempConsul({
     binary,
@@ -107,12 +104,12 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
   const startMs = measureLapMs();
 
   onPhase("restoring");
-  const liveIndex = await tempConsul.appliedIndex();
+  const liveIndex = await tempConsul.readAppliedIndex();
   const archive = await open();
   runState.isSent = true;
   runState.edition = facts.edition;
   await putSnapshot(tempConsul, archive, binary.version);
-  await tempConsul.ready();
+  await tempConsul.waitUntilReady();
   const restoreMs = measureLapMs();
 
   onPhase("comparing");
@@ -247,7 +244,7 @@ type Failure = Pick<TempConsulResult, "text" | "isProof">;
 async function diagnoseFailure(error: unknown, runState: RunState, version: string): Promise<Failure> {
   const consul = runState.tempConsul?.consul;
   const toFailure = (text: string): Failure => {
-    const isHostFault = isFullDisk(text) || (consul !== undefined && isEndedByMachine(consul));
+    const isHostFault = isFullDisk(text) || (consul !== undefined && isEndedByHost(consul));
     return { text, isProof: runState.isSent && !isHostFault };
   };
   if (error instanceof DrillFailed) return toFailure(error.message);

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { beforeAll, expect, it } from "vitest";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
-import { createApi } from "./http.ts";
+import { createTempConsulApi } from "./http.ts";
 import { readSample } from "./sample.ts";
 
 const consul = prepareConsul();
@@ -19,6 +19,6 @@ it.each([
   ["is missing", 1, { key: "b" }],
 ])("if the second key of a drill %s, %i of two are equal", async (_, equal, change) => {
   const { token, signal } = consul.connection();
-  const api = createApi(Number(new URL(consul.address()).port), token, signal);
+  const api = createTempConsulApi(Number(new URL(consul.address()).port), token, signal);
   expect(await readSample(api, [sampled, { ...sampled, ...change }])).toEqual({ read: 2, equal });
 });

@@ -5,15 +5,15 @@ import { z } from "zod";
 import type { ConsulBinary } from "./binary.ts";
 import { toTempConsulConfig } from "./config.ts";
 import { DrillFailed, describeConsulExit } from "./failure.ts";
-import { type ApiAnswer, createApi, type TempConsulApi } from "./http.ts";
+import { type ApiAnswer, createTempConsulApi, type TempConsulApi } from "./http.ts";
 import { getTempConsulConfigPath } from "./leftovers.ts";
 import { findFreePorts } from "./ports.ts";
-import { removeFolder, startProcess, type TempConsulProcess } from "./process.ts";
+import { removeFolder, startTempConsulProcess, type TempConsulProcess } from "./process.ts";
 
 const startAttempts = 5;
 const pollMs = 50;
 
-export type StartOptions = {
+export type TempConsulStartOptions = {
   readonly binary: ConsulBinary;
   /** `startTempConsul` creates it, and `consul.remove` removes it. */
   readonly folder: string;
@@ -26,22 +26,22 @@ export type TempConsul = {
   readonly api: TempConsulApi;
   readonly consul: TempConsulProcess;
   /** Resolves when there is a leader that serves consistent reads with our token. */
-  readonly ready: () => Promise<void>;
-  readonly appliedIndex: () => Promise<number>;
+  readonly waitUntilReady: () => Promise<void>;
+  readonly readAppliedIndex: () => Promise<number>;
 };
 
 /**
  * Starts a separate Consul that is ready to receive an archive.
  * @throws DrillFailed with Consul's words, after removing all its files.
  */
-export async function startTempConsul(options: StartOptions): Promise<TempConsul> {
+export async function startTempConsul(options: TempConsulStartOptions): Promise<TempConsul> {
   for (let attempt = 1; ; attempt += 1) {
     const tempConsul = await launchConsul(options);
     try {
-      await tempConsul.ready();
+      await tempConsul.waitUntilReady();
       return tempConsul;
     } catch (error) {
-      const wasPortTaken = /address already in use|bind: /.test(tempConsul.consul.log());
+      const wasPortTaken = /address already in use|bind: /.test(tempConsul.consul.getLog());
       await tempConsul.consul.remove();
       if (!wasPortTaken || attempt === startAttempts || options.signal.aborted) throw error;
     }
@@ -54,7 +54,7 @@ async function launchConsul({
   datacenter,
   withAcl,
   signal,
-}: StartOptions): Promise<TempConsul> {
+}: TempConsulStartOptions): Promise<TempConsul> {
   const token = withAcl ? randomUUID() : null;
   const ports = await findFreePorts();
   try {
@@ -67,13 +67,13 @@ async function launchConsul({
     await removeFolder(folder);
     throw error;
   }
-  const consul = startProcess(binary, folder);
-  const api = createApi(ports.http, token, signal);
+  const consul = startTempConsulProcess(binary, folder);
+  const api = createTempConsulApi(ports.http, token, signal);
   return {
     api,
     consul,
-    ready: () => waitUntilReady(api, consul, binary.version, signal),
-    appliedIndex: async () => parseAppliedIndex(await api.get("/v1/agent/self")),
+    waitUntilReady: () => waitUntilReady(api, consul, binary.version, signal),
+    readAppliedIndex: async () => parseAppliedIndex(await api.get("/v1/agent/self")),
   };
 }
 

@@ -23,11 +23,11 @@ import { DrillFailed } from "./failure.ts";
 import {
   type ConsulBinary,
   findConsulBinary,
-  removeLeftovers,
+  removeDrillLeftovers,
   runTempConsul,
   type TempConsulPhase,
 } from "./index.ts";
-import type { RunOptions } from "./run.ts";
+import type { TempConsulRunOptions } from "./run.ts";
 
 let binary: ConsulBinary;
 let withAcl: Buffer;
@@ -73,7 +73,7 @@ async function* inPieces(archive: Buffer) {
   for (let at = 0; at < archive.length; at += 16_384) yield archive.subarray(at, at + 16_384);
 }
 
-function run(archive: Buffer, more: Partial<RunOptions> = {}) {
+function run(archive: Buffer, more: Partial<TempConsulRunOptions> = {}) {
   return runTempConsul({
     binary,
     open: async () => inPieces(archive),
@@ -369,7 +369,7 @@ describe("the end of our own process", () => {
     await gone;
     await waitFor("Consul to be gone", async () => (processesOn(parent).length === 0 ? true : null));
     // A killed Consul can still write while its folder is removed. The next start removes the rest then.
-    await removeLeftovers(parent);
+    await removeDrillLeftovers(parent);
     expect(tracesIn(parent)).toEqual(noTraces);
   });
 
@@ -391,12 +391,12 @@ describe("the end of our own process", () => {
     ]);
     registerChild(other);
     await once(other, "spawn");
-    expect(await removeLeftovers(parent)).toBe(1);
+    expect(await removeDrillLeftovers(parent)).toBe(1);
     expect(tracesIn(parent)).toEqual({ processes: [other.pid], files: [] });
     const otherGone = once(other, "exit");
     other.kill("SIGKILL");
     await otherGone;
-    expect(await removeLeftovers(parent)).toBe(0);
+    expect(await removeDrillLeftovers(parent)).toBe(0);
   });
 });
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { AppError } from "#core/kernel/errors.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { TempConsulReport } from "./contract.ts";
-import { isEndedByMachine } from "./failure.ts";
+import { isEndedByHost } from "./failure.ts";
 import type { TempConsulProcess } from "./process.ts";
 import { judgeDrillReport, runTempConsul } from "./run.ts";
 
@@ -29,8 +29,8 @@ it.each([
 ])(
   "if Consul ends with the log %j and the signal %s, the host is the reason, and not the archive: %s",
   (log, signal, isOfHost) => {
-    const consul = { killedBy: () => signal, log: () => log } as TempConsulProcess;
-    expect(isEndedByMachine(consul)).toBe(isOfHost);
+    const consul = { getKillSignal: () => signal, getLog: () => log } as TempConsulProcess;
+    expect(isEndedByHost(consul)).toBe(isOfHost);
   },
 );
 

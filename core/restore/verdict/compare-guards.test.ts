@@ -2,16 +2,24 @@ import { describe, expect, it } from "vitest";
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, session, sideOf } from "#testing/data/verdict-sides.ts";
-import { type CompareOptions, compareSides, type Sides } from "./compare.ts";
+import {
+  type RestoreComparisonOptions,
+  compareRestoreSides,
+  type RestoreComparisonSides,
+} from "./compare.ts";
 
 const restored = key("a", "restored", 10);
 const previous = key("a", "previous", 15);
 const added = (index: number) => key("b", "added", index);
 const primary: ConsulPrimary = { datacenter: "dc1", acls: "tokens", isReplicating: true };
 
-function compare(found: TestRecord[], sides: Partial<Sides> = {}, options: Partial<CompareOptions> = {}) {
+function compare(
+  found: TestRecord[],
+  sides: Partial<RestoreComparisonSides> = {},
+  options: Partial<RestoreComparisonOptions> = {},
+) {
   const usual = { sent: sideOf([restored]), before: sideOf([previous]), liveIndex: 20, sentIndex: 10 };
-  return compareSides(
+  return compareRestoreSides(
     sideOf(found).open,
     { ...usual, isAnswered: false, ...sides },
     { endsBeforeMs: 1_000, primary: null, signal: new AbortController().signal, inProcess: true, ...options },
@@ -44,7 +52,7 @@ describe("the result of a restore, if a key that isn't in the snapshot", () => {
 
 describe("the safety snapshot", () => {
   const same = { before: sideOf([restored]) };
-  it.each<[string, TestRecord[], Partial<Sides>, string]>([
+  it.each<[string, TestRecord[], Partial<RestoreComparisonSides>, string]>([
     ["is ignored after a 200 and a match", [restored], { ...same, isAnswered: true }, "snapshot"],
     ["prevents a success without a 200 if it has the same data", [restored], same, "both"],
     ["doesn't prevent it if it has other data", [restored], {}, "snapshot"],
@@ -99,7 +107,7 @@ describe("two archives that match equally well", () => {
 
 describe("the result of a restore, if a missing ACL token", () => {
   const expiring = (record: TestRecord) => sideOf([record, aclToken], 999);
-  it.each<[string, TestRecord, Partial<Sides>, Partial<CompareOptions>, string]>([
+  it.each<[string, TestRecord, Partial<RestoreComparisonSides>, Partial<RestoreComparisonOptions>, string]>([
     ["has expired", restored, { sent: expiring(restored), before: null }, {}, "snapshot"],
     [
       "is still valid",

@@ -5,20 +5,20 @@ import { decideRestoreVerdict, type RestoreVerdict } from "./verdict.ts";
 type Open = () => Promise<AsyncIterable<Buffer>>;
 
 /** One of the two archives whose data the target can have. */
-export type Side = {
+export type RestoreComparisonSide = {
   open: Open;
   /**
    * Records that Consul removes automatically, with names from `toKindAndIdentityKey`. Includes tokens that expire before this
    * time.
    */
-  endsByItself: (endsBeforeMs: number) => Promise<readonly string[]>;
+  listExpiringRecords: (endsBeforeMs: number) => Promise<readonly string[]>;
 };
 
-export type Sides = {
+export type RestoreComparisonSides = {
   /** The restored snapshot. */
-  sent: Side;
+  sent: RestoreComparisonSide;
   /** The target's data before the restore. null: there is no safety snapshot. */
-  before: Side | null;
+  before: RestoreComparisonSide | null;
   /** The raft index of the target before the restore. Null: unknown. */
   liveIndex: number | null;
   /** The raft index of the restored snapshot. null: unknown. */
@@ -27,7 +27,7 @@ export type Sides = {
   isAnswered: boolean;
 };
 
-export type Examination = {
+export type RestoreComparison = {
   verdict: RestoreVerdict;
   snapshot: IdentityReport;
   /** Null: there is no safety snapshot, or it didn't have to be compared. */
@@ -36,7 +36,7 @@ export type Examination = {
   isMissingOnNewLeader?: boolean;
 };
 
-export type CompareOptions = {
+export type RestoreComparisonOptions = {
   endsBeforeMs: number;
   /**
    * The datacenter that replicates ACLs and config entries to the target, which a restore can't change. null: the
@@ -52,17 +52,20 @@ export type CompareOptions = {
  * Compares a new snapshot of the target with the restored snapshot and with the data before the restore.
  * @throws AppError with the reason if an archive can't be read.
  */
-export async function compareSides(
+export async function compareRestoreSides(
   openTarget: Open,
-  { sent, before, liveIndex, sentIndex, isAnswered }: Sides,
-  { endsBeforeMs, primary, signal, inProcess = false }: CompareOptions,
-): Promise<Examination> {
-  const compareWithSide = async ({ open, endsByItself }: Side, sinceIndex: number | null) =>
+  { sent, before, liveIndex, sentIndex, isAnswered }: RestoreComparisonSides,
+  { endsBeforeMs, primary, signal, inProcess = false }: RestoreComparisonOptions,
+): Promise<RestoreComparison> {
+  const compareWithSide = async (
+    { open, listExpiringRecords }: RestoreComparisonSide,
+    sinceIndex: number | null,
+  ) =>
     compareIdentity({
       wanted: open,
       found: openTarget,
       sinceIndex,
-      endsByItself: await endsByItself(endsBeforeMs),
+      endsByItself: await listExpiringRecords(endsBeforeMs),
       primary,
       inProcess,
       signal,
@@ -92,7 +95,7 @@ function computeRestoreBoundaryIndex({
   liveIndex,
   sentIndex,
   isAnswered,
-}: Pick<Sides, "liveIndex" | "sentIndex" | "isAnswered">): number | null {
+}: Pick<RestoreComparisonSides, "liveIndex" | "sentIndex" | "isAnswered">): number | null {
   if (liveIndex === null) return isAnswered ? sentIndex : null;
   return Math.max(liveIndex, sentIndex ?? 0);
 }

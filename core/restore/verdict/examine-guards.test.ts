@@ -5,7 +5,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, sideOf } from "#testing/data/verdict-sides.ts";
-import { type Examined, examine } from "./examine.ts";
+import { type RestoreVerificationInput, verifyRestoredData } from "./examine.ts";
 import { sleepOrThrowOnAbort } from "./examine-until.ts";
 
 // The time limit of a comparison is checked at an interval.
@@ -25,7 +25,11 @@ const largeBytes = minuteMs * 10_000;
 type Response = TestRecord[] | ErrorCode | Error | number | "cancel";
 
 /** Examines a datacenter that gives these responses in order. Time only passes in pauses and responses. */
-async function run(responses: Response[], about: Partial<Examined> = {}, { isCancelled = false } = {}) {
+async function run(
+  responses: Response[],
+  about: Partial<RestoreVerificationInput> = {},
+  { isCancelled = false } = {},
+) {
   const left = [...responses];
   const cancelling = new AbortController();
   const cancel = () => cancelling.abort(new Error("cancelled"));
@@ -52,7 +56,7 @@ async function run(responses: Response[], about: Partial<Examined> = {}, { isCan
   const remove = async () => {
     seen.files = 0;
   };
-  const result = await examine(
+  const result = await verifyRestoredData(
     {
       sent: sideOf(restored),
       before: sideOf(previous),
@@ -84,7 +88,7 @@ async function run(responses: Response[], about: Partial<Examined> = {}, { isCan
 
 describe("a second comparison", () => {
   const lost = { isAnswered: false };
-  it.each<[string, Response[], Partial<Examined>, string, number[]]>([
+  it.each<[string, Response[], Partial<RestoreVerificationInput>, string, number[]]>([
     ["finds a restore that Consul was still applying", [previous, restored], lost, "snapshot", [5_000]],
     ["proves that nothing was replaced", [previous, previous], lost, "safety", [5_000]],
     ["also follows data that matches neither archive", [other, restored], lost, "snapshot", [5_000]],
@@ -134,7 +138,7 @@ describe("a failed comparison", () => {
     readPrimary: async () => ({ datacenter: "dc1", acls, isReplicating: true }),
   });
   const deniedFor = (ms: number): Response[] => [denied, ms - 250, denied];
-  it.each<[string, Response[], Partial<Examined>, string]>([
+  it.each<[string, Response[], Partial<RestoreVerificationInput>, string]>([
     ["is repeated during an election", [noLeader], {}, "snapshot"],
     ["is repeated after an interrupted snapshot", ["consul_broken_stream"], {}, "snapshot"],
     ["isn't repeated if an archive is missing", ["not_found"], {}, "not_found"],
@@ -172,7 +176,7 @@ describe("a failed comparison", () => {
 });
 
 describe("a running comparison", () => {
-  it.each<[string, Response[], Partial<Examined>, string]>([
+  it.each<[string, Response[], Partial<RestoreVerificationInput>, string]>([
     ["can take almost 10 min", [10 * minuteMs - 1], {}, "snapshot"],
     ["is aborted after 10 min", [10 * minuteMs], {}, "consul_unreachable"],
     ["can take longer for a large state", [11 * minuteMs - 1], { stateBytes: largeBytes }, "snapshot"],
@@ -196,7 +200,7 @@ describe("a running comparison", () => {
     expect(result).toMatchObject({ problem: expect.stringMatching(problem) });
   });
 
-  it.each<[string, number, Examined["readPrimary"], string]>([
+  it.each<[string, number, RestoreVerificationInput["readPrimary"], string]>([
     ["excuses a token that expires within a minute", minuteMs - 1, async () => null, "snapshot"],
     ["reports a missing token that expires later", minuteMs, async () => null, "neither"],
     [

@@ -9,7 +9,7 @@ const limitEveryMs = 250;
 const permanentErrorCodes: ReadonlySet<ErrorCode> = new Set(["not_found", "archive_invalid", "conflict"]);
 
 /** Why the datacenter could not be compared. */
-export type Unexamined = {
+export type FailedRestoreComparison = {
   problem: string;
   code: ErrorCode;
   reason?: ErrorReason | undefined;
@@ -21,7 +21,7 @@ export type RetryLimits = {
   nowMs: () => number;
   untilMs: number;
   /** Right after a restore, ACLs may not be loaded yet. A token that is denied for longer will stay denied. */
-  deniedForMs: () => Promise<number>;
+  readDeniedForMs: () => Promise<number>;
   signal: AbortSignal;
   onRetry: (problem: string) => Promise<void>;
   sleep?: Timer["sleep"] | undefined;
@@ -32,10 +32,10 @@ export type RetryLimits = {
  * is aborted: a Consul that accepts the request and never responds must not block other restores.
  * @returns the last problem if the time was not enough.
  */
-export async function examineUntil<Result>(
+export async function retryComparisonUntil<Result>(
   compare: (signal: AbortSignal) => Promise<Result>,
   limits: RetryLimits,
-): Promise<Result | Unexamined> {
+): Promise<Result | FailedRestoreComparison> {
   let lastProblem = "";
   let deniedSinceMs: number | null = null;
   for (let round = 0; ; round += 1) {
@@ -50,7 +50,7 @@ export async function examineUntil<Result>(
       const problem = code === "internal" ? failure.message : failure.userMessage;
       const nowMs = limits.nowMs();
       deniedSinceMs = code === "consul_denied" ? (deniedSinceMs ?? nowMs) : null;
-      const isDenied = deniedSinceMs !== null && nowMs - deniedSinceMs > (await limits.deniedForMs());
+      const isDenied = deniedSinceMs !== null && nowMs - deniedSinceMs > (await limits.readDeniedForMs());
       const pauseMs = pausesMs[Math.min(round, pausesMs.length - 1)] ?? 0;
       if (isDenied || permanentErrorCodes.has(code) || nowMs + pauseMs > limits.untilMs)
         return { problem, code, reason };
@@ -63,7 +63,7 @@ export async function examineUntil<Result>(
   }
 }
 
-function createTimedOutResult(lastProblem: string): Unexamined {
+function createTimedOutResult(lastProblem: string): FailedRestoreComparison {
   const before = lastProblem === "" ? "" : ` Before that: ${ensureFullStop(lastProblem)}`;
   return {
     problem: `The comparison timed out before Consul sent a complete response.${before}`,

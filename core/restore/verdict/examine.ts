@@ -8,9 +8,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Timer } from "#core/kernel/timer.ts";
-import { compareSides, type Examination, type Sides } from "./compare.ts";
-import { examineUntil, sleepOrThrowOnAbort, type Unexamined } from "./examine-until.ts";
-import { dataWords } from "./words.ts";
+import { compareRestoreSides, type RestoreComparison, type RestoreComparisonSides } from "./compare.ts";
+import { retryComparisonUntil, sleepOrThrowOnAbort, type FailedRestoreComparison } from "./examine-until.ts";
+import { verdictDataTexts } from "./words.ts";
 
 /** Gives up if the datacenter can't be read for this long. A large one gets more time. */
 const examineForMs = 10 * 60_000;
@@ -26,7 +26,7 @@ type TemporarySnapshot = {
   remove?: () => Promise<unknown>;
 };
 
-export type Examined = Sides & {
+export type RestoreVerificationInput = RestoreComparisonSides & {
   fresh: TemporarySnapshot;
   /** Reads from Consul which datacenter replicates ACLs and config entries to the target. */
   readPrimary: () => Promise<ConsulPrimary | null>;
@@ -46,16 +46,16 @@ export type Examined = Sides & {
   inProcess?: boolean;
 };
 
-export type ExamineDeps = {
+export type RestoreVerificationDeps = {
   clock: Clock;
   signal: AbortSignal;
   say: (text: string) => Promise<void>;
   /** Gets a result that still needs a second comparison, to save what that one may no longer see. */
-  onFirstResult?: (examination: Examination) => Promise<void>;
+  onFirstResult?: (examination: RestoreComparison) => Promise<void>;
   sleep?: Timer["sleep"];
 };
 
-export type ExaminationResult = Examination & {
+export type RestoreVerification = RestoreComparison & {
   /** Which of the tokens worked. */
   tokenAt: number;
 };
@@ -64,19 +64,19 @@ export type ExaminationResult = Examination & {
  * Finds out which data the target has after a restore. If Consul didn't respond with 200, only a second comparison
  * proves that nothing was replaced.
  */
-export async function examine(
-  question: Examined,
-  deps: ExamineDeps,
-): Promise<ExaminationResult | Unexamined> {
+export async function verifyRestoredData(
+  question: RestoreVerificationInput,
+  deps: RestoreVerificationDeps,
+): Promise<RestoreVerification | FailedRestoreComparison> {
   const { clock, signal, say, sleep } = deps;
   // A large datacenter takes longer to fetch and compare.
   const forMs = estimateMaxApplyMs(examineForMs, question.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
   const compareWithRetries = (pausedMs = 0) =>
-    examineUntil((limited) => compareOnce(question, clock, limited), {
+    retryComparisonUntil((limited) => compareOnce(question, clock, limited), {
       nowMs: clock.monotonicMs,
       untilMs: untilMs + pausedMs,
-      deniedForMs: async () =>
+      readDeniedForMs: async () =>
         (await fetchPrimaryOrNull(question))?.acls === "tokens"
           ? replicatedAfterRestoreMs
           : deniedAfterRestoreMs,
@@ -93,7 +93,9 @@ export async function examine(
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
   const settleMs = estimateMaxApplyMs(question.settleMs, question.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
-  await say(`The datacenter currently has ${dataWords[first.verdict]}. Checking again in ${seconds} s…`);
+  await say(
+    `The datacenter currently has ${verdictDataTexts[first.verdict]}. Checking again in ${seconds} s…`,
+  );
   await sleepOrThrowOnAbort(settleMs, signal, sleep);
   const second = await compareWithRetries(settleMs);
   // The previous leader may be back by now. Its data says nothing about the other servers.
@@ -101,20 +103,20 @@ export async function examine(
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-const fetchPrimaryOrNull = (question: Examined): Promise<ConsulPrimary | null> =>
+const fetchPrimaryOrNull = (question: RestoreVerificationInput): Promise<ConsulPrimary | null> =>
   question.readPrimary().catch(nullIfExpected);
 
 async function compareOnce(
-  question: Examined,
+  question: RestoreVerificationInput,
   clock: Clock,
   signal: AbortSignal,
-): Promise<ExaminationResult> {
+): Promise<RestoreVerification> {
   const { fresh, inProcess } = question;
   try {
     const tokenAt = await takeWithFirstWorkingToken(question, signal);
     const endsBeforeMs = clock.nowMs() + endsSoonMs;
     const options = { endsBeforeMs, primary: await fetchPrimaryOrNull(question), signal, inProcess };
-    return { ...(await compareSides(fresh.open, question, options)), tokenAt };
+    return { ...(await compareRestoreSides(fresh.open, question, options)), tokenAt };
   } finally {
     await fresh.remove?.();
   }
@@ -122,7 +124,7 @@ async function compareOnce(
 
 /** @returns the index of the token that worked. */
 async function takeWithFirstWorkingToken(
-  { fresh, tokens, lastToken }: Examined,
+  { fresh, tokens, lastToken }: RestoreVerificationInput,
   signal: AbortSignal,
 ): Promise<number> {
   let denialError: unknown = null;

@@ -1,12 +1,18 @@
-export type { Examination, Side } from "./compare.ts";
-export { type ExaminationResult, type Examined, examine } from "./examine.ts";
-export { sleepOrThrowOnAbort, type Unexamined } from "./examine-until.ts";
-export { joinSteps, type NextStep, type NextStepName, nextStepNames, toNextSteps } from "./next-steps.ts";
+export type { RestoreComparison, RestoreComparisonSide } from "./compare.ts";
+export { type RestoreVerification, type RestoreVerificationInput, verifyRestoredData } from "./examine.ts";
+export { sleepOrThrowOnAbort, type FailedRestoreComparison } from "./examine-until.ts";
+export {
+  buildAgentJoinSteps,
+  type NextStep,
+  type NextStepName,
+  nextStepNames,
+  toNextSteps,
+} from "./next-steps.ts";
 export type { RestoreVerdict } from "./verdict.ts";
 export {
-  dataWords,
+  verdictDataTexts,
   describeFailedComparison,
   describeRestoreProof,
-  isUnchanged,
-  type Proof,
+  isProvenUnchanged,
+  type RestoreProof,
 } from "./words.ts";

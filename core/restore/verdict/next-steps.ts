@@ -121,7 +121,7 @@ export function toNextSteps(neededSteps: Partial<Record<NextStepName, boolean>>)
  * The step for the clients that can't find new servers, if the checks of a preflight have found any.
  * @param options.keepsCommand also gives the command for an unknown origin, where the user has no way to state it.
  */
-export function joinSteps(
+export function buildAgentJoinSteps(
   lines: readonly { stranded?: string[] | undefined }[],
   { isOriginUnknown, keepsCommand = false }: { isOriginUnknown: boolean; keepsCommand?: boolean },
 ): ExplainedStep[] {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
 import type { RestoreVerdict } from "./verdict.ts";
-import { describeRestoreProof, type Restored } from "./words.ts";
+import { describeRestoreProof, type RestoreAttempt } from "./words.ts";
 
-const prove = (verdict: RestoreVerdict, report = {}, restored: Partial<Restored> = {}) =>
+const prove = (verdict: RestoreVerdict, report = {}, restored: Partial<RestoreAttempt> = {}) =>
   describeRestoreProof(
     { verdict, snapshot: identityReport(report), safety: null },
     { datacenter: "dc1", consulStatus: null, hasSafety: false, cutBy: null, ...restored },

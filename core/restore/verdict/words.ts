@@ -2,11 +2,11 @@ import { describeExpectedLosses, type IdentityReport } from "#core/engine/archiv
 import { tooLargeHelp } from "#core/engine/consul/index.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
-import type { Examination } from "./compare.ts";
-import type { Unexamined } from "./examine-until.ts";
+import type { RestoreComparison } from "./compare.ts";
+import type { FailedRestoreComparison } from "./examine-until.ts";
 import type { RestoreVerdict } from "./verdict.ts";
 
-export const dataWords: Record<RestoreVerdict, string> = {
+export const verdictDataTexts: Record<RestoreVerdict, string> = {
   snapshot: "the restored data",
   safety: "its previous data",
   both: "data that both snapshots have",
@@ -14,9 +14,9 @@ export const dataWords: Record<RestoreVerdict, string> = {
 };
 
 /** `restored` and `unchanged` (nothing was replaced) are proven. `unproven`: a user must check the datacenter. */
-export type Proof = { end: "restored" | "unchanged" | "unproven"; text: string };
+export type RestoreProof = { end: "restored" | "unchanged" | "unproven"; text: string };
 
-export type Restored = {
+export type RestoreAttempt = {
   datacenter: string;
   /** Null: Consul's response was lost. */
   consulStatus: number | null;
@@ -33,30 +33,30 @@ export type Restored = {
 const isRefusal = (status: number | null): boolean => status !== null && status >= 400 && status < 500;
 
 /** Whether a result proves that nothing was replaced. If both archives have the same data, only a refusal tells. */
-export const isUnchanged = (verdict: RestoreVerdict | null, consulStatus: number | null): boolean =>
+export const isProvenUnchanged = (verdict: RestoreVerdict | null, consulStatus: number | null): boolean =>
   verdict === "both" ? isRefusal(consulStatus) : verdict === "safety" && consulStatus !== 200;
 
 /** Whether the data differs from the safety snapshot by more than what agents and applications write all the time. */
-const hasChanged = ({ snapshot, safety }: Examination): boolean =>
+const hasChanged = ({ snapshot, safety }: RestoreComparison): boolean =>
   safety !== null && (!safety.matches || safety.writtenSince > snapshot.writtenSince);
 
 /** Describes what a comparison after a restore proves, in one sentence. */
-export function describeRestoreProof(examination: Examination, attempt: Restored): Proof {
+export function describeRestoreProof(examination: RestoreComparison, attempt: RestoreAttempt): RestoreProof {
   const { verdict, snapshot: report } = examination;
   const { datacenter, consulStatus, cutBy, hasSafety } = attempt;
   const isAnswered = consulStatus === 200;
   const because = cutBy === null ? "" : ` (${cutBy})`;
   const answered = `${consulStatus === null ? "Consul's response was lost" : `Consul responded with ${consulStatus}`}${because}`;
-  const toUnprovenResult = (text: string): Proof => ({
+  const toUnprovenResult = (text: string): RestoreProof => ({
     end: "unproven",
     text: `${answered}${text} Check the datacenter before you do anything else.`,
   });
   if (attempt.mayServersDiffer)
     return {
       end: "unproven",
-      text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${dataWords[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
+      text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${verdictDataTexts[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
     };
-  if (isUnchanged(verdict, consulStatus))
+  if (isProvenUnchanged(verdict, consulStatus))
     return {
       end: "unchanged",
       text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
@@ -111,8 +111,8 @@ function describeMatchCounts(report: IdentityReport): string {
 
 /** Nothing is proven: the target could not be compared. */
 export function describeFailedComparison(
-  { problem, code }: Unexamined,
-  attempt: Pick<Restored, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
+  { problem, code }: FailedRestoreComparison,
+  attempt: Pick<RestoreAttempt, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
 ): string {
   const { datacenter, isAnswered, before, mayServersDiffer } = attempt;
   const opening = isAnswered ? "Consul responded with 200, but" : before;

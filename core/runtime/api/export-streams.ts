@@ -73,7 +73,7 @@ export function createExportStreams(
         fileName: "differences.json",
         pieces: streamDifferencesJson(
           JSON.stringify({ a, b, summary }).slice(0, -1),
-          comparisons.rows(objectId),
+          comparisons.streamRows(objectId),
         ),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>

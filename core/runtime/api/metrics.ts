@@ -59,8 +59,8 @@ export function createMetrics(services: Services) {
 
   const countRunningJobs = async () => ({
     snapshots: await snapshots.runningAnywhere(),
-    restores: await restoreStore.busyAnywhere(),
-    drills: (await drillStore.running()).length,
+    restores: await restoreStore.countAllBusy(),
+    drills: (await drillStore.listRunning()).length,
   });
 
   /**

@@ -186,7 +186,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     checkRemovals: secondLooks.runRound,
     /** Compares new snapshots, and runs the live check of every datacenter now. */
     async checkLive(): Promise<void> {
-      await Promise.all([services.health.refresh(), summarizer.work()]);
+      await Promise.all([services.health.refresh(), summarizer.compareAllNow()]);
       await losses.checks.checkAll();
     },
     /** Creates missing copies now. Runs every 15 seconds. */

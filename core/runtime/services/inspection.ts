@@ -1,12 +1,12 @@
 import {
   createChangeService,
-  createGrowth,
-  createLosses,
-  createSummaries,
+  createGrowthDetector,
+  createLossService,
+  createSummaryWorker,
 } from "#core/inspect/changes/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
 import { createOutageService } from "#core/monitoring/datacenters/index.ts";
-import { createChoiceStore, createFindToRestore } from "#core/restore/full/index.ts";
+import { createChoiceStore, createSnapshotToRestoreFinder } from "#core/restore/full/index.ts";
 import type { TestIntervals } from "../base.ts";
 import type { NotificationServices } from "./notifications.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -21,11 +21,11 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
   const { restoringDatacenters, sendSummary, snapshots, usualCounts } = deps;
   const { changeStore, lossStore, outageStore, restoreStore } = deps;
   const { readRecordCounts } = usualCounts;
-  const findToRestore = createFindToRestore({
+  const findToRestore = createSnapshotToRestoreFinder({
     snapshots,
     store: createChoiceStore(db),
     readRecordCounts,
-    listLargeLosses: (dc) => lossStore.lowering(dc, new Date(0)),
+    listLargeLosses: (dc) => lossStore.listLoweringCounts(dc, new Date(0)),
   });
   const outages = createOutageService({
     health,
@@ -38,9 +38,9 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     store: outageStore,
     findToRestore,
     readRecordCounts,
-    lossesSince: lossStore.urgent,
+    lossesSince: lossStore.listUrgent,
   });
-  const losses = createLosses({
+  const losses = createLossService({
     clusters,
     contents,
     restoringDatacenters,
@@ -50,12 +50,12 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     clock,
     log,
     store: lossStore,
-    summarize: (): Promise<void> => summarizer.work(),
+    summarize: (): Promise<void> => summarizer.compareAllNow(),
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
     onSearched: (id): void => summarizer.retry(id),
     judgeHistory: outages.judgeHistory,
     datacenters: health.lastKnown,
-    findReplacingRestore: restoreStore.lastReplacing,
+    findReplacingRestore: restoreStore.findLastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,
     readDeletedNames: deps.ownWrites.readDeletedNames,
     onNews: () => events.tell(["datacenters"]),
@@ -67,7 +67,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     store: changeStore,
     archives: deletion.archives,
   });
-  const summarizer = createSummaries({
+  const summarizer = createSummaryWorker({
     contents,
     snapshots,
     clusters,
@@ -78,7 +78,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     db,
     log,
     store: changeStore,
-    searchLosses: losses.search.snapshots,
+    searchLosses: losses.search.searchNewSnapshots,
     onNew: async (id) => {
       const change = await changes.get(id);
       if (change === null) return;
@@ -97,6 +97,6 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     live: createFolderStore(dataFolder, "comparisons", "live"),
     results: createFolderStore(dataFolder, "comparisons", "differences"),
   });
-  const growth = createGrowth({ store: changeStore, contents });
+  const growth = createGrowthDetector({ store: changeStore, contents });
   return { findToRestore, outages, losses, changes, summarizer, comparisons, growth };
 }

@@ -6,7 +6,7 @@ import {
 } from "#core/monitoring/alerts/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
-import type { FindToRestore } from "#core/restore/full/index.ts";
+import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
 import { createProxyWatch } from "../api/proxy-watch.ts";
 import type { DatabaseBackupServices } from "./database-backups.ts";
 import type { DestinationServices } from "./destinations.ts";
@@ -18,7 +18,7 @@ type Deps = SnapshotServices &
   NotificationServices &
   InspectionServices &
   DestinationServices &
-  DatabaseBackupServices & { findToRestore: FindToRestore };
+  DatabaseBackupServices & { findToRestore: FindSnapshotToRestore };
 
 /** Alerts, the protection of each datacenter, and its status. */
 export function wireMonitoring(deps: Deps) {
@@ -75,7 +75,7 @@ export function wireMonitoring(deps: Deps) {
     alerts,
     protection,
     store: createDatacenterStore(db),
-    goodAmong: changeStore.goodAmong,
+    goodAmong: changeStore.filterGoodIds,
   });
   return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
 }

@@ -6,14 +6,14 @@ import {
   estimateRemovedByUndo,
   type PartialRestoreFiles,
   type PartialRestoreStore,
-  parseFacts,
+  parseStoredPlanFacts,
   readDeletedItems,
   readWrittenItems,
 } from "#core/restore/partial/index.ts";
 
 type WriteStores = {
-  restoreStore: Pick<RestoreStore, "lastReplacing">;
-  partialRestoreStore: Pick<PartialRestoreStore, "listInEffect" | "lastApplied" | "listUndone">;
+  restoreStore: Pick<RestoreStore, "findLastReplacing">;
+  partialRestoreStore: Pick<PartialRestoreStore, "listInEffect" | "findLastApplied" | "listUndone">;
 };
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
@@ -24,14 +24,14 @@ export function createOwnWrites(
   async function listDeletingPlans(dc: Datacenter, since: Date, until: Date) {
     return (await partialRestoreStore.listInEffect(dc, since, until)).flatMap((row) => {
       const { id, snapshotId, appliedAt: at } = row;
-      const count = parseFacts(row).counts.delete;
+      const count = parseStoredPlanFacts(row).counts.delete;
       return at === null || count === 0 ? [] : [{ id, snapshotId, at, count }];
     });
   }
 
   return {
     async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
-      const restore = await restoreStore.lastReplacing(dc, since, until);
+      const restore = await restoreStore.findLastReplacing(dc, since, until);
       const undone = await partialRestoreStore.listUndone(dc, since, until);
       return {
         restored:
@@ -63,7 +63,7 @@ export function createOwnWrites(
 
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
     async restoredFrom(dc: Datacenter, since: Date, until: Date): Promise<string[]> {
-      const restore = await restoreStore.lastReplacing(dc, since, until);
+      const restore = await restoreStore.findLastReplacing(dc, since, until);
       const appliedRestores = [
         ...(restore?.returnOf === null ? [restore] : []),
         ...(await partialRestoreStore.listInEffect(dc, since, until)),
@@ -73,8 +73,8 @@ export function createOwnWrites(
 
     /** When something was last written back. */
     async findLastWriteTime(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
-      const restored = await restoreStore.lastReplacing(dc, since, until);
-      const applied = await partialRestoreStore.lastApplied(dc, since);
+      const restored = await restoreStore.findLastReplacing(dc, since, until);
+      const applied = await partialRestoreStore.findLastApplied(dc, since);
       const times = [restored?.firstByteSentAt, applied?.appliedAt]
         .filter((at) => at != null)
         .map((at) => at.getTime());

@@ -1,7 +1,11 @@
 import path from "node:path";
 import { createDifferenceService } from "#core/restore/differences/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
-import { createPreflightChecks, createPreflights, createRestoreService } from "#core/restore/full/index.ts";
+import {
+  createPreflightChecks,
+  createPreflightService,
+  createRestoreService,
+} from "#core/restore/full/index.ts";
 import { createPartialRestoreService } from "#core/restore/partial/index.ts";
 import type { InspectionServices } from "./inspection.ts";
 import type { NotificationServices } from "./notifications.ts";
@@ -14,7 +18,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
   const { announceRestore, clusters, comparisons, contents, findToRestore } = deps;
   const { fingerprintKey, health, outages, snapshots } = deps;
   const { drillStore, partialRestoreStore, restoreStore } = deps;
-  const preflights = createPreflights({
+  const preflights = createPreflightService({
     snapshots,
     comparisons,
     clusters,

@@ -9,7 +9,7 @@ type Stores = { restoreStore: RestoreStore; partialRestoreStore: PartialRestoreS
  */
 export async function findRestoringDatacenters(stores: Stores): Promise<ReadonlySet<string>> {
   return new Set([
-    ...(await stores.restoreStore.busyDatacenters()),
-    ...(await stores.partialRestoreStore.writingDatacenters()),
+    ...(await stores.restoreStore.listBusyDatacenters()),
+    ...(await stores.partialRestoreStore.listWritingDatacenters()),
   ]);
 }

@@ -18,7 +18,7 @@ export function wireRetention(deps: SnapshotServices) {
     clock,
     store: retentionStore,
     loadFullSnapshotFinder: async (datacenters) => {
-      const full = await usualCounts.latestFull(datacenters, new Date(clock.nowMs()));
+      const full = await usualCounts.findLatestFullSnapshots(datacenters, new Date(clock.nowMs()));
       return (dc) => full.get(toScopeKey(dc)) ?? { latest: null, withoutLoss: null };
     },
   });

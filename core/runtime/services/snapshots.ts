@@ -2,7 +2,7 @@ import { createObjectives } from "#core/backup/schedules/index.ts";
 import { createSnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   createCountStore,
-  createEarlierSnapshots,
+  createEarlierSnapshotFinder,
   createLossHolds,
   createLossReports,
   createUsualCounts,
@@ -29,7 +29,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const plans = createPartialRestoreFiles(getPlansFolder(deps.dataFolder), deps.box);
   const ownWrites = createOwnWrites({ restoreStore, partialRestoreStore }, plans);
   const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
-  const isRestoring = async () => (await restoreStore.busyAnywhere()) > 0;
+  const isRestoring = async () => (await restoreStore.countAllBusy()) > 0;
   const health = createHealthMonitor({
     clusters,
     clock,
@@ -40,7 +40,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
       scheduled: async () => (await scheduleStore.list()).filter(({ enabled }) => enabled),
     },
     snapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters),
-    largeLosses: () => lossReports.largeFacts(),
+    largeLosses: () => lossReports.listLargeLossFacts(),
     withObjectives: createObjectives({ clock, db, log, store: scheduleStore }),
     isWatched: events.isFollowed,
     onNews: () => events.tell(["datacenters", "preflights"]),
@@ -67,7 +67,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   });
   audit.setWriterLookup(async (id) => findOtherWriter(health, await snapshots.get(id).catch(nullIfExpected)));
   const contents = createContentsService({ fingerprintKey, clock, log, snapshots });
-  const findEarlierSnapshots = createEarlierSnapshots({ clock, log, store: lossStore, contents });
+  const findEarlierSnapshots = createEarlierSnapshotFinder({ clock, log, store: lossStore, contents });
   const lossDeps = { clusters, clock, store: lossStore, findEarlierSnapshots };
   const lossReports = createLossReports({ ...lossDeps, datacenters: health.lastKnown });
   const usualCounts = createUsualCounts({
@@ -77,8 +77,8 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     lossStore,
     ownWrites: ownWrites.between,
   });
-  const { read: readLossHolds, whyNeeded } = createLossHolds(lossDeps);
-  snapshots.addChangeGuard(whyNeeded);
+  const { read: readLossHolds, findDeletionObstacle } = createLossHolds(lossDeps);
+  snapshots.addChangeGuard(findDeletionObstacle);
   const restoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
   return {
     ...deps,
@@ -91,7 +91,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     contents,
     usualCounts,
     findEarlierSnapshots,
-    whyLossNeeds: whyNeeded,
+    whyLossNeeds: findDeletionObstacle,
     lossHolds: addOutageHolds(readLossHolds, { clock, store: outageStore }),
     restoringDatacenters,
   };

@@ -1,6 +1,11 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
-import { isNotice } from "#core/inspect/changes/losses/loss.ts";
-import { type Lesson, learnedMs, listCandidateGroups, youngMs } from "#core/inspect/changes/rule/ages.ts";
+import { isNoticeOrSmaller } from "#core/inspect/changes/losses/loss.ts";
+import {
+  type Lesson,
+  lessonKeptMs,
+  listCandidateGroups,
+  youngRecordMs,
+} from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -12,7 +17,7 @@ import { type Cluster, day, existsAt, lastHour, type MadeRecord, raftIndexAt } f
 export type Replay = Awaited<ReturnType<typeof replay>>;
 
 const fullName = ({ kind, name }: MadeRecord): string => `${kind} ${name}`;
-const weekBefore = (hour: number): number => Math.max(0, hour - youngMs / hourMs);
+const weekBefore = (hour: number): number => Math.max(0, hour - youngRecordMs / hourMs);
 const ageAt = (hour: number, createdAt: number): number => raftIndexAt(hour - 1) - raftIndexAt(createdAt) + 1;
 
 export async function replay({ records }: Cluster) {
@@ -57,12 +62,12 @@ export async function replay({ records }: Cluster) {
     const isLeft = (record: MadeRecord) => existsAt(record, hour) && !victims.has(record);
     const deletion = madeDeletion([...ordinary, ...victims.values()], {
       atMs,
-      lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - learnedMs),
+      lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - lessonKeptMs),
       added: [created.get(hour)?.filter((record) => !hasName(record, hour - 1)) ?? []],
       survives: memoize((folder) => survives(folder, isLeft)),
     });
     const { loss, lesson } = await judgeDeletion(deletion, noFalls);
-    return { isSent: loss !== null && !isNotice(loss.currentLevel), lesson: { ...lesson, atMs } };
+    return { isSent: loss !== null && !isNoticeOrSmaller(loss.currentLevel), lesson: { ...lesson, atMs } };
   }
 
   const alertHours: number[] = [];

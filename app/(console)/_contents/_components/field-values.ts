@@ -1,6 +1,6 @@
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
-import type { RecordRow, RedactedValue } from "#core/inspect/contents/contract.ts";
+import type { RecordRow, RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { maskText } from "#core/inspect/contents/names.ts";
 
 export type Fields = RecordRow["fields"];
@@ -40,7 +40,7 @@ export function isObject(value: Field | undefined): value is { [name: string]: F
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-export function isRedacted(value: Field): value is RedactedValue {
+export function isRedacted(value: Field): value is RedactedValueView {
   return isObject(value) && value.redacted === true && typeof value.fingerprint === "string";
 }
 

@@ -8,7 +8,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { reasonCharsMax } from "#core/inspect/contents/names.ts";
+import { revealReasonCharsMax } from "#core/inspect/contents/names.ts";
 import { describeVaultOverlap } from "../_lib/vault-note.ts";
 import { exportFolder } from "../actions.ts";
 import { contentsSummaryQuery } from "../queries.ts";
@@ -50,7 +50,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
         label="Reason"
         description="The audit log records the download as a revealed secret."
         placeholder="e.g. incident number"
-        maxLength={reasonCharsMax}
+        maxLength={revealReasonCharsMax}
         autoComplete="off"
         value={reason}
         error={pickFieldErrors(download.error, ["reason"]).reason}

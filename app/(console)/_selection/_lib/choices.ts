@@ -1,6 +1,6 @@
 import { kindWords } from "#app/_ui/restores/restorable-kinds.ts";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
-import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
+import { isNamespacedKeyId } from "#core/inspect/contents/names.ts";
 import type { RestorableKind } from "#core/restore/partial/contract.ts";
 import type { Chosen } from "./chosen-store.ts";
 
@@ -10,7 +10,7 @@ const prefixCharsMax = 2_000;
 export type Choice = { chosen: Chosen } | { reason: string };
 
 export function toKeyChoice({ keyId, text }: Pick<KeyEntry, "keyId" | "text">): Choice {
-  if (isOneOfSeveral(keyId))
+  if (isNamespacedKeyId(keyId))
     return { reason: "Partial restores don't support keys that exist in several namespaces or partitions" };
   return { chosen: { id: `key:${keyId}`, selection: { keyId }, words: text } };
 }

@@ -1,9 +1,9 @@
 import { createStore } from "#app/_client/store.ts";
-import type { Selection } from "#core/restore/partial/contract.ts";
+import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";
 
 /** An item selected in a snapshot, with its description. */
-export type Chosen = { id: string; selection: Selection; words: string };
+export type Chosen = { id: string; selection: PartialRestoreSelection; words: string };
 type State = { snapshotId: string; chosen: readonly Chosen[] };
 
 const nothing: readonly Chosen[] = [];

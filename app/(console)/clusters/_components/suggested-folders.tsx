@@ -4,7 +4,7 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
-import type { SuggestedFolders as SuggestedFoldersResponse } from "#core/inspect/changes/contract.ts";
+import type { FolderSuggestions as SuggestedFoldersResponse } from "#core/inspect/changes/contract.ts";
 import { toWatchedPrefixes } from "#core/inspect/changes/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 

@@ -21,7 +21,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { countChosen } from "../_lib/difference-choice.ts";
 import { describeSelection, describeTitle } from "../_lib/difference-words.ts";
 import { type ChangeParams, type CompareParams, live } from "../_lib/params.ts";
@@ -115,7 +115,7 @@ function Actions({
     {
       label: "Restore everything…",
       icon: IconRestore,
-      href: newRestoreHref(target === null ? snapshotId : { ...target, snapshotId }),
+      href: buildNewRestoreHref(target === null ? snapshotId : { ...target, snapshotId }),
       disabledReason: differences?.list?.accident
         ? "A full restore would delete the records that are back"
         : whyNoRestore,

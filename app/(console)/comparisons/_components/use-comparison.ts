@@ -9,7 +9,7 @@ import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { pickPanelError } from "#app/_client/staleness.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
+import type { Comparison, StartComparisonInput } from "#core/inspect/comparisons/contract.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { chooseLiveDatacenter, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
@@ -99,7 +99,7 @@ function toStartComparisonInput(
   a: SnapshotDetail | undefined,
   b: SnapshotDetail | undefined,
   liveDc: Datacenter | null,
-): StartInput | null {
+): StartComparisonInput | null {
   if (params.a === null || params.b === null || params.a === live) return null;
   if (params.b !== live) {
     // Only starts if both snapshots exist. The side's card shows a missing one.
@@ -135,13 +135,13 @@ function createPendingLiveSide(
   };
 }
 
-type ComparisonRequest = { pair: string; input: StartInput };
+type ComparisonRequest = { pair: string; input: StartComparisonInput };
 
 /**
  * Starts a comparison once per pair, as soon as there is an input. Every start is logged, and a live side needs a
  * snapshot.
  */
-function useStartComparison(pair: string, input: StartInput | null) {
+function useStartComparison(pair: string, input: StartComparisonInput | null) {
   const { follow, followedId } = useFollowed();
   const { mutate, reset, variables, data, error } = useMutation({
     mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),

@@ -5,7 +5,7 @@ import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type {
   DifferenceFocus,
   DifferenceList,
-  Outline,
+  DifferenceOutline,
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
 import { isForRestore, toOutlineInput } from "../_lib/listed.ts";
@@ -20,7 +20,7 @@ export type Differences = {
   focus: DifferenceFocus;
   isForRestore: boolean;
   /** For a restore, it is undefined until `list` has arrived, too. */
-  outline: Outline | undefined;
+  outline: DifferenceOutline | undefined;
   /** The outline is still that of the previous filter. */
   isOutdated: boolean;
   list: DifferenceList | undefined;

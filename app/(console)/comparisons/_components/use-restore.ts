@@ -7,7 +7,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
-import type { Selection } from "#core/restore/partial/contract.ts";
+import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import {
   createPreselectedChoice,
   type DifferenceChoice,
@@ -33,7 +33,7 @@ export type Restore = {
   scopes: readonly Scope[];
   isAllowed: boolean;
   planSelected: () => void;
-  planOne: (selection: Selection) => void;
+  planOne: (selection: PartialRestoreSelection) => void;
   isPending: boolean;
   error: Error | null;
 };

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
-import { selectFrom } from "#core/restore/differences/select.ts";
+import { resolveDifferenceSelection } from "#core/restore/differences/select.ts";
 import {
   countChosen,
   countShownChosen,
@@ -53,7 +53,11 @@ const toggleGroups = (choice: DifferenceChoice, toggled: readonly DifferenceGrou
 
 /** What the server plans for a choice. */
 function listPlannedIds(choice: DifferenceChoice): number[] {
-  const { isSelected } = selectFrom({ groups, leftOut: [] }, toSelection(choice, groups), true);
+  const { isSelected } = resolveDifferenceSelection(
+    { groups, leftOut: [] },
+    toSelection(choice, groups),
+    true,
+  );
   return groups.flatMap((plannedGroup) =>
     listItemIds(plannedGroup).filter((id) => isSelected(plannedGroup.id, id)),
   );

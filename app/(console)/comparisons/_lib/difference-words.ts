@@ -7,7 +7,7 @@ import type {
   DifferenceGroup,
   DifferenceList,
   LeftOutReason,
-  Outline,
+  DifferenceOutline,
   OutlineFolder,
   OutlineRow,
 } from "#core/restore/differences/contract.ts";
@@ -66,7 +66,7 @@ export function describeFolder(folder: OutlineFolder): string {
 /** @param lostWrites the list, if the page shows lost writes. */
 export function describeTitle(
   comparison: Comparison,
-  outline: Outline,
+  outline: DifferenceOutline,
   lostWrites: DifferenceList | undefined,
   times: Times,
 ): string {

@@ -15,16 +15,16 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
-import type { OnePartialRestore } from "#core/restore/partial/contract.ts";
+import { restoreReasonCharsMax, restoreReasonCharsMin } from "#core/restore/full/names.ts";
+import type { PartialRestoreWithApproval } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
 import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-words.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */
-export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
+export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval }) {
   const suggested = useSearchParams().get("reason") ?? "";
-  const [reason, setReason] = useState(suggested.slice(0, reasonCharsMax));
+  const [reason, setReason] = useState(suggested.slice(0, restoreReasonCharsMax));
   const [token, setToken] = useState("");
   const [accepted, setAccepted] = useState<string[]>([]);
   const toggle = (name: string) =>
@@ -59,7 +59,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
           description="Saved in the audit log."
           rows={2}
           resize="vertical"
-          maxLength={reasonCharsMax}
+          maxLength={restoreReasonCharsMax}
           disabled={!row.canApply}
           value={reason}
           onChange={(event) => setReason(event.currentTarget.value)}
@@ -110,12 +110,12 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
 }
 
 function explainApplyBlocker(
-  row: OnePartialRestore,
+  row: PartialRestoreWithApproval,
   reason: string,
   accepted: readonly string[],
 ): string | null {
   if (countWrites(row.counts) === 0) return "Nothing to restore";
   if (!row.canApply) return "This plan has expired. Create a new plan";
   if (accepted.length < row.warnings.length) return "Accept the warnings";
-  return reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
+  return reason.trim().length < restoreReasonCharsMin ? "Enter a reason" : null;
 }

@@ -3,7 +3,7 @@ import { isRestorable } from "#app/_ui/restores/restorable-kinds.ts";
 import {
   type PartialRestoreCounts,
   partialRestoreStates,
-  type Selection,
+  type PartialRestoreSelection,
 } from "#core/restore/partial/contract.ts";
 import {
   decodeKeyName,
@@ -30,9 +30,9 @@ const zeroCounts: PartialRestoreCounts = {
   matched: 0,
   delete: 0,
 };
-const prefix: Selection = { prefix: "checkout/" };
-const policy: Selection = { kind: "acl-policy", identity: "operators" };
-const plan = (counts: Partial<PartialRestoreCounts>, selections: Selection[] = [prefix]) => ({
+const prefix: PartialRestoreSelection = { prefix: "checkout/" };
+const policy: PartialRestoreSelection = { kind: "acl-policy", identity: "operators" };
+const plan = (counts: Partial<PartialRestoreCounts>, selections: PartialRestoreSelection[] = [prefix]) => ({
   counts: { ...zeroCounts, ...counts },
   selections,
   clusterName: "prod",

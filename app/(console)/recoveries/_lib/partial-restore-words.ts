@@ -5,7 +5,7 @@ import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type {
-  Missing,
+  UnrestoredItems,
   PartialRestore,
   PartialRestoreCounts,
   PartialRestoreState,
@@ -131,7 +131,7 @@ export function undoSentence(row: Plan): string {
 type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing" | "requestState">>;
 
 /** The part of the selection that the plan or its result lacks. null: none, or it is irrelevant in this state. */
-export function findMissingSelection({ state, missing }: Row): Missing | null {
+export function findMissingSelection({ state, missing }: Row): UnrestoredItems | null {
   const isAboutIt = state === "planned" || state === "partial" || state === "failed";
   return isAboutIt && missing !== undefined && missing.count > 0 ? missing : null;
 }

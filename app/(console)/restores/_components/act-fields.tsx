@@ -9,7 +9,7 @@ import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { WithoutSafety } from "#core/restore/full/contract.ts";
-import { reasonCharsMax } from "#core/restore/full/names.ts";
+import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
 import type { ActDraft } from "../_lib/confirm-draft.ts";
 import classes from "./restores.module.css";
 import type { Tokens } from "./token-fields.tsx";
@@ -86,7 +86,7 @@ export function Why({ ref, label, value, onChange }: WhyProps) {
       rows={2}
       label={label}
       description="Saved in the audit log."
-      maxLength={reasonCharsMax}
+      maxLength={restoreReasonCharsMax}
       value={value}
       onChange={(event) => onChange(event.currentTarget.value)}
     />

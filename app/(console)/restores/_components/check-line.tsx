@@ -10,7 +10,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { buildManualCheckHref } from "#core/kernel/manual.ts";
-import type { PreflightLine } from "#core/restore/full/contract.ts";
+import type { PreflightCheckView } from "#core/restore/full/contract.ts";
 import { isStanding, startsOpen, suggestCheckAction } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
 
@@ -21,7 +21,7 @@ export type CheckActions = {
 };
 /** The warnings that the requester of a restore has accepted. */
 export type Acceptance = { byName: string; names: readonly string[] };
-type LineProps = CheckActions & { line: PreflightLine; snapshotId: string };
+type LineProps = CheckActions & { line: PreflightCheckView; snapshotId: string };
 
 /** A blocker or a passed check, which is always open. */
 export function CheckLine({ line, ...actions }: LineProps) {
@@ -63,7 +63,7 @@ export function CheckWarning({
   );
 }
 
-function Explanation({ line }: { line: PreflightLine }) {
+function Explanation({ line }: { line: PreflightCheckView }) {
   const explanation = [line.detail, line.isExpected ? "" : line.todo].filter((part) => part !== "").join(" ");
   return (
     <>

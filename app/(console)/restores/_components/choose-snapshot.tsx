@@ -12,7 +12,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 
 type Props = { dc: Datacenter; hasNewServers: boolean };
 
@@ -27,14 +27,15 @@ export function ChooseSnapshot({ dc, hasNewServers }: Props) {
     );
   const choice = data.toRestore;
   if (choice === null) redirect("/");
-  if (choice.pick !== "none") redirect(newRestoreHref((choice.complete ?? choice.latest).id, hasNewServers));
+  if (choice.pick !== "none")
+    redirect(buildNewRestoreHref((choice.complete ?? choice.latest).id, hasNewServers));
   return (
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "New restore" }]} />
       <PageHead title={`Choose a snapshot of ${formatDatacenterLabel(data)}`} />
       <div className={layout.grid}>
         <Panel aria-label="Snapshots">
-          <BothSnapshots choice={choice} buildSnapshotHref={(id) => newRestoreHref(id, hasNewServers)} />
+          <BothSnapshots choice={choice} buildSnapshotHref={(id) => buildNewRestoreHref(id, hasNewServers)} />
         </Panel>
       </div>
     </>

@@ -12,7 +12,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, useNow } from "#app/_ui/text/time.tsx";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
   describeMissingConfirmation,
@@ -147,7 +147,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
 }
 
 /** Expected duration from the last restore of this datacenter; empty if there was none. */
-function describeEstimatedTime(preflight: Preflight | undefined, withSafety: boolean): string {
+function describeEstimatedTime(preflight: PreflightView | undefined, withSafety: boolean): string {
   const { expectedMs = null, lastSnapshotMs = null } = preflight?.target ?? {};
   if (expectedMs === null) return "";
   const ms = expectedMs + (withSafety ? (lastSnapshotMs ?? 0) : 0);
@@ -182,7 +182,7 @@ function useStartRestore(needsApproval: boolean) {
 }
 
 type DecisionsProps = {
-  preflight: Preflight;
+  preflight: PreflightView;
   confirmedId: string | null;
   onConfirm: (id: string | null) => void;
 };

@@ -14,7 +14,7 @@ import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { describeSnapshot, describeTarget } from "../_lib/side-facts.ts";
 import classes from "./restores.module.css";
 import type { ReviewState } from "./use-review.ts";
@@ -104,7 +104,7 @@ function To({ review, onTarget }: Props) {
   );
 }
 
-function Health({ target }: { target: Preflight["target"] }) {
+function Health({ target }: { target: PreflightView["target"] }) {
   switch (target.state) {
     case "no_leader":
       return <StateText state="failed" word="No leader" />;

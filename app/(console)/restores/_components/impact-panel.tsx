@@ -12,14 +12,14 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { describeImpact } from "../_lib/impact-text.ts";
 import { describePreflightPhase, isTargetEmpty } from "../_lib/preflight-words.ts";
 import classes from "./impact.module.css";
 import { ImpactRows } from "./impact-rows.tsx";
 
 type Props = {
-  preflight: Preflight | undefined;
+  preflight: PreflightView | undefined;
   /** The target. */
   name: string;
   /** The time of the snapshot. */
@@ -84,7 +84,7 @@ export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
   );
 }
 
-function describeHeading(preflight: Preflight | undefined, times: Times): string {
+function describeHeading(preflight: PreflightView | undefined, times: Times): string {
   if (!preflight?.impact) return "The impact is unknown";
   return (
     describeImpact(preflight.impact, preflight.isCopy) ||
@@ -92,7 +92,7 @@ function describeHeading(preflight: Preflight | undefined, times: Times): string
   );
 }
 
-function explainUnknown(preflight: Preflight | undefined): string {
+function explainUnknown(preflight: PreflightView | undefined): string {
   if (preflight === undefined) return "The preflight hasn't run yet.";
   const { lines, failureText } = preflight;
   const cause =

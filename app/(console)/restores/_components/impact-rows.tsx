@@ -9,7 +9,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/words.ts";
-import type { Impact, Preflight } from "#core/restore/full/contract.ts";
+import type { RestoreImpact, PreflightView } from "#core/restore/full/contract.ts";
 import {
   changesOnlyKeys,
   describeHiddenLosses,
@@ -31,7 +31,7 @@ const ImpactValues = lazy(() =>
 /** Few enough rows that the warnings stay in view. */
 const firstRowCount = 4;
 
-type Props = { preflight: Preflight; impact: Impact };
+type Props = { preflight: PreflightView; impact: RestoreImpact };
 
 /** What a full restore changes: the record types if there are several, and the keys. `children` end the footer. */
 export function ImpactRows({ preflight, impact, children }: Props & { children: ReactNode }) {

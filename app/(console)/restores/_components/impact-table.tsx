@@ -2,12 +2,12 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
-import type { Impact } from "#core/restore/full/contract.ts";
+import type { RestoreImpact } from "#core/restore/full/contract.ts";
 import { countChanges } from "../_lib/impact-text.ts";
 import { groupNames } from "../_lib/preflight-words.ts";
 import classes from "./impact.module.css";
 
-type Props = { impact: Impact; isCopy: boolean; isByType: boolean };
+type Props = { impact: RestoreImpact; isCopy: boolean; isByType: boolean };
 
 /** The counts of an impact, for each group or type of records. */
 export function ImpactTable({ impact, isCopy, isByType }: Props) {
@@ -26,7 +26,7 @@ export function ImpactTable({ impact, isCopy, isByType }: Props) {
 
 type Row = { key: string; label: string; comesBack: number; reverts: number; disappears: number };
 
-function toImpactRows(impact: Impact, byType: boolean): Row[] {
+function toImpactRows(impact: RestoreImpact, byType: boolean): Row[] {
   const rows = byType
     ? impact.kinds.map((kind) => ({
         ...kind,

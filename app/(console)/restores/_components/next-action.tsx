@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { cancelRestore, finishWatch } from "../actions.ts";
 import { RollbackAgain } from "./rollback.tsx";
 
@@ -41,7 +41,7 @@ function TryAgain({ row }: Props) {
       permission="restore.run"
       scopes={[row]}
       leftSection={<IconRestore aria-hidden />}
-      href={newRestoreHref(row)}
+      href={buildNewRestoreHref(row)}
     >
       Restore again…
     </GuardedButton>

@@ -6,13 +6,13 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { isOutdated } from "../_lib/preflight-words.ts";
 import { type CheckActions, CheckLine } from "./check-line.tsx";
 import classes from "./restores.module.css";
 
 /** What prevents the restore: a failed or outdated preflight, and its blockers. */
-export function Obstacles({ preflight, again, onToken }: CheckActions & { preflight: Preflight }) {
+export function Obstacles({ preflight, again, onToken }: CheckActions & { preflight: PreflightView }) {
   const now = useNow(10_000);
   const blockers = preflight.lines.filter(({ result }) => result === "block");
   return (

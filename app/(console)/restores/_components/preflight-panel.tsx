@@ -5,7 +5,7 @@ import { IconRefresh } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import {
   countChecks,
   describePreflightPhase,
@@ -17,7 +17,7 @@ import { type Acceptance, type CheckActions, CheckLine, CheckWarning } from "./c
 import classes from "./restores.module.css";
 
 type Props = CheckActions & {
-  preflight: Preflight | undefined;
+  preflight: PreflightView | undefined;
   starting?: boolean;
   acceptance?: Acceptance | undefined;
   /** Follows the warnings. */
@@ -88,7 +88,7 @@ export function PreflightPanel({ preflight, again, onToken, starting = false, ac
   );
 }
 
-function PassedChecks({ preflight: { lines, snapshot, target } }: { preflight: Preflight }) {
+function PassedChecks({ preflight: { lines, snapshot, target } }: { preflight: PreflightView }) {
   const expectedLines = lines.filter((line) => line.isExpected === true && !line.isFolded);
   const toList = (label: string, listedLines: typeof lines) => (
     <ul className={`lines ${classes.checks}`} aria-label={label}>

@@ -12,7 +12,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
-import { reasonCharsMin } from "#core/restore/full/names.ts";
+import { restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../actions.ts";
 import { Why } from "./act-fields.tsx";
 import { RejectedTokenNote } from "./rejected-token-note.tsx";
@@ -71,7 +71,7 @@ function explainRepairBlocker(
   draft: { reason: string; endSessions: boolean },
 ): string | null {
   if (nodes.length === 0 && !draft.endSessions) return "Nothing to repair";
-  return draft.reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
+  return draft.reason.trim().length < restoreReasonCharsMin ? "Enter a reason" : null;
 }
 
 function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {

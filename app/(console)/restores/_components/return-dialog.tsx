@@ -13,8 +13,8 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
-import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import type { PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import {
   type ActDraft,
   describeMissingRestoreInput,
@@ -111,7 +111,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
       )}
       {blockers.length === 0 && <Impact {...check} name={name} />}
       {rollBack.isError && check.preflight?.target.needsApproval && (
-        <Link className="link" href={newRestoreHref({ ...row, snapshotId })}>
+        <Link className="link" href={buildNewRestoreHref({ ...row, snapshotId })}>
           Request a restore of the safety snapshot…
         </Link>
       )}
@@ -186,7 +186,7 @@ function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) 
 }
 
 type RollbackCheck = {
-  preflight: Preflight | undefined;
+  preflight: PreflightView | undefined;
   /** Why the impact is unknown. null: it is known, or still being checked. */
   problem: string | null;
   isRunning: boolean;

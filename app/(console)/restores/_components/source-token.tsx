@@ -1,11 +1,11 @@
 "use client";
 
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { includesRepairs } from "../_lib/confirm-draft.ts";
 
 type Props = {
-  preflight: Preflight;
+  preflight: PreflightView;
   /** Why this user's copy can't save a token, or null. */
   whyNot: string | null;
   isOn: boolean;

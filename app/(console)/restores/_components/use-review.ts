@@ -12,7 +12,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 import { chooseDefaultTarget } from "../_lib/default-target.ts";
 import { startPreflight } from "../actions.ts";
 import { preflightQuery } from "../queries.ts";
@@ -32,7 +32,7 @@ export type ReviewParams = {
 
 export type ReviewState = {
   snapshot: SnapshotDetail | undefined;
-  preflight: Preflight | undefined;
+  preflight: PreflightView | undefined;
   target: DatacenterChoice | null;
   /** The state of the target as Snapkeep sees it with the saved token. */
   health: DatacenterHealth | undefined;

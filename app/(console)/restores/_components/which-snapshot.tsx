@@ -9,8 +9,8 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { NewerStaleSnapshot } from "#core/monitoring/datacenters/contract.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { isTargetEmpty } from "../_lib/preflight-words.ts";
 
 type Props = {
@@ -18,7 +18,7 @@ type Props = {
   snapshot: { id: string; takenAt: string };
   target: Datacenter | null;
   hasNewServers: boolean;
-  preflight: Preflight | undefined;
+  preflight: PreflightView | undefined;
 };
 
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
@@ -26,7 +26,7 @@ export function WhichSnapshot({ dc, snapshot, target, hasNewServers, preflight }
   const times = useTimes();
   const { toRestore: choice, newerStale: stale } = useQuery(datacenterPageQuery(dc)).data ?? {};
   const buildSnapshotHref = (snapshotId: string) =>
-    newRestoreHref({ clusterId: null, datacenter: dc.datacenter, ...target, snapshotId }, hasNewServers);
+    buildNewRestoreHref({ clusterId: null, datacenter: dc.datacenter, ...target, snapshotId }, hasNewServers);
   if (stale && (stale.isComplete || stale.id === snapshot.id))
     return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} href={buildSnapshotHref(stale.id)} />;
   if (!choice) return null;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
+import type { PreflightView, PreflightCheckView } from "#core/restore/full/contract.ts";
 import { startRestoreInput } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
@@ -18,7 +18,10 @@ import {
 } from "./preflight-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
-const line = (name: PreflightLine["name"], result: PreflightLine["result"]): PreflightLine => ({
+const line = (
+  name: PreflightCheckView["name"],
+  result: PreflightCheckView["result"],
+): PreflightCheckView => ({
   name,
   result,
   title: "",
@@ -33,7 +36,7 @@ const preflight = {
   snapshot: { id: "s-1" },
   target: { clusterId: "c-1", datacenter: "dc1" },
   lines: [line("token", "warning"), line("age", "warning"), line("archive", "pass")],
-} as unknown as Preflight;
+} as unknown as PreflightView;
 const typed: ActDraft = { ...emptyDraft, reason: " CHG-4821 ", typed: "dc1 " };
 
 describe("confirming a restore", () => {

@@ -1,5 +1,5 @@
-import type { Preflight, ReturnInput, StartRestoreInput } from "#core/restore/full/contract.ts";
-import { reasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
+import type { PreflightView, RollbackInput, StartRestoreInput } from "#core/restore/full/contract.ts";
+import { restoreReasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
 import { hasBlocker, isOutdated, isStanding, isTargetEmpty } from "./preflight-words.ts";
 
 /** The user's input before a restore or a rollback. */
@@ -31,37 +31,40 @@ export function describeMissingRestoreInput(draft: ActDraft, datacenter: string)
   if (!draft.safety && draft.withoutSafetyReason.trim().length < withoutSafetyReasonCharsMin) {
     return "Enter a reason for skipping the safety snapshot (at least 10 characters)";
   }
-  if (draft.reason.trim().length < reasonCharsMin) return "Enter a reason";
+  if (draft.reason.trim().length < restoreReasonCharsMin) return "Enter a reason";
   return draft.typed.trim() === datacenter ? null : `Type ${datacenter} to confirm`;
 }
 
 /** The reason why the preflight blocks the restore, regardless of the input. */
-export function explainPreflightBlocker(preflight: Preflight | undefined, now: number): string | null {
+export function explainPreflightBlocker(preflight: PreflightView | undefined, now: number): string | null {
   if (preflight === undefined || preflight.state === "running") return "The preflight is still running";
   if (preflight.state === "failed") return "The preflight failed. Run it again";
   if (hasBlocker(preflight)) return "Resolve blockers first";
   return isOutdated(preflight, now) ? "The preflight is out of date. Run it again" : null;
 }
 
-const listWarnings = ({ lines }: Preflight) => lines.filter((line) => line.result === "warning");
+const listWarnings = ({ lines }: PreflightView) => lines.filter((line) => line.result === "warning");
 
 /** What the user confirms. A running preflight can still find more. */
-export const listWarningsToConfirm = (preflight: Preflight) =>
+export const listWarningsToConfirm = (preflight: PreflightView) =>
   preflight.state === "ready" ? listWarnings(preflight).filter(isStanding) : [];
 
 /** @param confirmedId a confirmation counts for one preflight, because the next one can have other warnings. */
-export function describeMissingConfirmation(preflight: Preflight, confirmedId: string | null): string | null {
+export function describeMissingConfirmation(
+  preflight: PreflightView,
+  confirmedId: string | null,
+): string | null {
   return listWarningsToConfirm(preflight).length === 0 || confirmedId === preflight.id
     ? null
     : "Confirm the warnings above";
 }
 
 /** A restore onto new servers includes the repairs that it needs. */
-export const includesRepairs = (preflight: Preflight): boolean =>
+export const includesRepairs = (preflight: PreflightView): boolean =>
   isTargetEmpty(preflight) || preflight.lines.some(({ name }) => name === "node_ids");
 
 /** Whether a copy removes the target's token, and only the source's token would replace it. */
-export const needsSourceToken = (preflight: Preflight, draft: ActDraft): boolean =>
+export const needsSourceToken = (preflight: PreflightView, draft: ActDraft): boolean =>
   preflight.isCopy &&
   preflight.lines.some(({ hasPreviousToken }) => hasPreviousToken) &&
   !isTokenToBeSaved(draft);
@@ -73,7 +76,7 @@ const isTokenToBeSaved = (draft: ActDraft): boolean => draft.savesToken && draft
  * @param hasTokenChoice the form shows the checkbox for the source's token, which then decides about the repairs
  */
 export function toStartInput(
-  preflight: Preflight,
+  preflight: PreflightView,
   draft: ActDraft,
   hasTokenChoice = false,
 ): StartRestoreInput {
@@ -91,7 +94,7 @@ export function toStartInput(
   };
 }
 
-export function toReturnInput(id: string, draft: ActDraft): ReturnInput {
+export function toReturnInput(id: string, draft: ActDraft): RollbackInput {
   return { id, repair: true, ...toConfirmationFields(draft) };
 }
 

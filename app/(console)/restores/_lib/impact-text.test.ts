@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Impact } from "#core/restore/full/contract.ts";
+import type { RestoreImpact } from "#core/restore/full/contract.ts";
 import {
   describeHiddenLosses,
   describeImpact,
@@ -8,7 +8,12 @@ import {
   sortKeys,
 } from "./impact-text.ts";
 
-function createImpact(comesBack: number, reverts: number, disappears: number, otherRemoved = 0): Impact {
+function createImpact(
+  comesBack: number,
+  reverts: number,
+  disappears: number,
+  otherRemoved = 0,
+): RestoreImpact {
   const keyCounts = { comesBack, reverts, disappears };
   return {
     readAt: "",

@@ -1,9 +1,9 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import type { Impact } from "#core/restore/full/contract.ts";
+import type { RestoreImpact } from "#core/restore/full/contract.ts";
 
-export type ImpactKey = Impact["keys"][number];
-type Counts = Impact["total"];
+export type ImpactKey = RestoreImpact["keys"][number];
+type Counts = RestoreImpact["total"];
 
 /** In the order of the list: what a restore destroys comes first. */
 export const keyChanges = {
@@ -18,10 +18,11 @@ export const sortKeys = (keys: readonly ImpactKey[]): ImpactKey[] =>
 export const countChanges = ({ comesBack, reverts, disappears }: Counts): number =>
   comesBack + reverts + disappears;
 
-export const changesOnlyKeys = ({ total, keysTotal }: Impact): boolean => countChanges(total) === keysTotal;
+export const changesOnlyKeys = ({ total, keysTotal }: RestoreImpact): boolean =>
+  countChanges(total) === keysTotal;
 
 /** `12 keys come back, 1 is reverted, 1 is removed`. Empty if nothing differs. */
-export function describeImpact(impact: Impact, isCopy: boolean): string {
+export function describeImpact(impact: RestoreImpact, isCopy: boolean): string {
   const { comesBack, reverts, disappears } = impact.total;
   const noun = changesOnlyKeys(impact) ? "key" : "record";
   const toPassive = (count: number, verb: string) => ({
@@ -45,7 +46,7 @@ export function describeImpact(impact: Impact, isCopy: boolean): string {
 
 /** ` (9 removed, 10 reverted)`: the losses among the keys that aren't shown. Empty if there are none. */
 export function describeHiddenLosses(
-  { groups }: Impact,
+  { groups }: RestoreImpact,
   shownKeys: readonly ImpactKey[],
   isCopy: boolean,
 ): string {

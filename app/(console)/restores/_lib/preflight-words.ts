@@ -2,37 +2,39 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type {
-  Impact,
+  RestoreImpact,
   ImpactGroup,
-  Preflight,
-  PreflightLine,
+  PreflightView,
+  PreflightCheckView,
   preflightNames,
 } from "#core/restore/full/contract.ts";
 
 export type PreflightName = (typeof preflightNames)[number];
 
 /** Whether a check needs the user: a blocker, or a warning that leaves something to decide. */
-export const isStanding = ({ result, isExpected, isFolded }: PreflightLine): boolean =>
+export const isStanding = ({ result, isExpected, isFolded }: PreflightCheckView): boolean =>
   result !== "pass" && isExpected !== true && isFolded !== true;
 
-export const hasBlocker = (preflight: Preflight | undefined): boolean =>
+export const hasBlocker = (preflight: PreflightView | undefined): boolean =>
   preflight?.lines.some(({ result }) => result === "block") ?? false;
 
-export const hasTokenBlocker = (preflight: Preflight | undefined): boolean =>
+export const hasTokenBlocker = (preflight: PreflightView | undefined): boolean =>
   preflight?.lines.some(({ name, result }) => name === "token" && result === "block") ?? false;
 
-export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
+export const isTargetEmpty = (preflight: PreflightView | undefined): boolean =>
   preflight?.impact?.isTargetEmpty === true;
 
 /** The estimated size of the safety snapshot. After a copy, the target's earlier snapshots say nothing about it. */
-export const estimateSafetySnapshotBytes = (preflight: Preflight | undefined): number | null =>
+export const estimateSafetySnapshotBytes = (preflight: PreflightView | undefined): number | null =>
   preflight?.impact?.archiveBytes ?? preflight?.target.lastSnapshotBytes ?? null;
 
-export const countChecks = (lines: readonly PreflightLine[], result: PreflightLine["result"]): number =>
-  lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
+export const countChecks = (
+  lines: readonly PreflightCheckView[],
+  result: PreflightCheckView["result"],
+): number => lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
 
 /** `2 warnings, no blockers` */
-export function formatPreflightCounts(lines: readonly PreflightLine[]): string {
+export function formatPreflightCounts(lines: readonly PreflightCheckView[]): string {
   const blocks = countChecks(lines, "block");
   return `${pluralize(countChecks(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : pluralize(blocks, "blocker")}`;
 }
@@ -51,10 +53,10 @@ const openWarnings: readonly PreflightName[] = [
   "auth_methods",
 ];
 
-export const startsOpen = ({ name }: PreflightLine): boolean => openWarnings.includes(name);
+export const startsOpen = ({ name }: PreflightCheckView): boolean => openWarnings.includes(name);
 
 /** Names the current step of a preflight. */
-export function describePreflightPhase({ phase, target }: Pick<Preflight, "phase" | "target">): string {
+export function describePreflightPhase({ phase, target }: Pick<PreflightView, "phase" | "target">): string {
   switch (phase) {
     case "target":
       return `Connecting to ${formatDatacenterLabel(target)}`;
@@ -70,12 +72,14 @@ export function describePreflightPhase({ phase, target }: Pick<Preflight, "phase
 }
 
 /** False while the preflight runs, because it expires only after its end. */
-export function isOutdated(preflight: Pick<Preflight, "validUntil">, now: number): boolean {
+export function isOutdated(preflight: Pick<PreflightView, "validUntil">, now: number): boolean {
   return preflight.validUntil !== null && Date.parse(preflight.validUntil) <= now;
 }
 
 /** The action that helps with a warning or a blocker. */
-export function suggestCheckAction(line: PreflightLine): "check-token" | "run-drill" | "run-again" | null {
+export function suggestCheckAction(
+  line: PreflightCheckView,
+): "check-token" | "run-drill" | "run-again" | null {
   if (!isStanding(line)) return null;
   if (line.name === "token" || line.name === "administrators") return "check-token";
   if (line.name === "drill") return "run-drill";
@@ -93,7 +97,7 @@ export const groupNames: Record<ImpactGroup, string> = {
 };
 
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */
-export function buildPreflightComparisonHref(preflight: Preflight, impact: Impact): string {
+export function buildPreflightComparisonHref(preflight: PreflightView, impact: RestoreImpact): string {
   const { clusterId: cluster, datacenter } = preflight.target;
   return withQuery("/comparisons", {
     a: preflight.snapshot.id,

@@ -1,12 +1,12 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import type { Preflight } from "#core/restore/full/contract.ts";
+import type { PreflightView } from "#core/restore/full/contract.ts";
 
 const formatIndex = (raftIndex: number | null): string =>
   raftIndex === null ? "" : `index ${formatNumber(raftIndex)}`;
 const joinFacts = (facts: readonly string[]): string => facts.filter((fact) => fact !== "").join(", ");
 
 export const describeSnapshot = (
-  snapshot: Pick<Preflight["snapshot"], "raftIndex" | "archiveBytes">,
+  snapshot: Pick<PreflightView["snapshot"], "raftIndex" | "archiveBytes">,
 ): string => joinFacts([formatIndex(snapshot.raftIndex), formatBytes(snapshot.archiveBytes)]);
 
 export function describeTarget({
@@ -15,7 +15,7 @@ export function describeTarget({
   problem,
   raftIndex,
   consulVersion,
-}: Preflight["target"]): string {
+}: PreflightView["target"]): string {
   if (leader === null) return problem ?? "no leader";
   // Two clusters can have the same node names, so the address says where the restore goes.
   return joinFacts([

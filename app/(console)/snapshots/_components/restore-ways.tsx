@@ -14,7 +14,7 @@ import { Way, Ways } from "#app/_ui/restores/ways.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { newCopyHref, newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewCopyHref, buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { formatSnapshotTitle } from "../_lib/title-of.ts";
 import { useWhyNoCopy } from "../_lib/use-why-no-copy.ts";
 
@@ -79,7 +79,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
               title="Everything"
               text="Replaces all data in the datacenter. Anything written after the snapshot is lost."
             >
-              <GuardedButton {...button} href={newRestoreHref(row.id)}>
+              <GuardedButton {...button} href={buildNewRestoreHref(row.id)}>
                 Restore everything…
               </GuardedButton>
             </Way>
@@ -87,7 +87,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
               title="Everything, into another cluster"
               text="Replaces all data in the datacenter that you choose, such as staging. It also gets the secrets."
             >
-              <GuardedButton {...button} reason={whyNoCopy} href={newCopyHref(row.id)}>
+              <GuardedButton {...button} reason={whyNoCopy} href={buildNewCopyHref(row.id)}>
                 Copy into…
               </GuardedButton>
             </Way>

@@ -52,7 +52,7 @@ async function openFixture({ isRehearsal = false } = {}) {
     ownership,
     listingTimes,
     hasSeveralHosts: false,
-    contents: { openWhole: async () => null },
+    contents: { openForSinglePass: async () => null },
     remove: fixture.snapshots.remove,
     foundStore: createFoundStore(db),
     deletion: {

@@ -38,7 +38,7 @@ export type CopierDeps = ListingDeps &
     deletion: Deletion;
     audit: Pick<AuditService, "findSnapshotDeletion">;
     snapshots: SnapshotService;
-    contents: Pick<ContentsService, "openWhole">;
+    contents: Pick<ContentsService, "openForSinglePass">;
     retention: Pick<RetentionService, "judge" | "findEffectiveRules">;
     hasSeveralHosts: boolean;
     clock: SeenClock;

@@ -23,7 +23,7 @@ async function openFixture() {
   const removal = createLocalArchiveRemoval({
     ...fixture,
     store: fixture.copies,
-    contents: { openWhole: async () => null },
+    contents: { openForSinglePass: async () => null },
     check: createChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } }).vouch,
   });
   return {

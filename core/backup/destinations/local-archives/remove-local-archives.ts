@@ -20,7 +20,7 @@ const tryEveryMs = 60 * 60_000;
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
   snapshots: Pick<SnapshotService, "removeLocalArchive" | "fetch">;
-  contents: Pick<ContentsService, "openWhole">;
+  contents: Pick<ContentsService, "openForSinglePass">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */
@@ -56,7 +56,7 @@ export function createLocalArchiveRemoval(deps: {
         if (!(await deps.check(destination, driver, copy))) continue;
         // A postponed index can only be created while the archive is here.
         await deps.contents
-          .openWhole(copy.snapshotId, null)
+          .openForSinglePass(copy.snapshotId, null)
           .catch((error: unknown) =>
             log.warn({ err: error, snapshotId: copy.snapshotId }, "contents index could not be read"),
           );

@@ -11,9 +11,14 @@ import {
 import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { FoundKey } from "../contract.ts";
-import { type Good, type IndexAccess, openSnapshotIndex, toHeldBy } from "../earlier-snapshots.ts";
+import {
+  type GoodSnapshotRow,
+  type IndexAccess,
+  openSnapshotIndex,
+  toGoodSnapshotMoment,
+} from "../earlier-snapshots.ts";
 import type { ChangeStore } from "../store.ts";
-import { batchSnapshots, listOlderSnapshots, type Older } from "./older-snapshots.ts";
+import { olderSnapshotBatchSize, listOlderSnapshots, type OlderSnapshot } from "./older-snapshots.ts";
 
 /**
  * A tenth of a second. Like the two limits of a key's history, it only limits the count of a folder's missing keys, and
@@ -22,14 +27,14 @@ import { batchSnapshots, listOlderSnapshots, type Older } from "./older-snapshot
 const comparedKeysMax = 150_000;
 
 export type DatacenterSearch = ReturnType<typeof createDatacenterSearch>;
-type Query = { q: string; limit: number; dc: Datacenter; latest: Good };
+type Query = { q: string; limit: number; dc: Datacenter; latest: GoodSnapshotRow };
 
 /** Searches the snapshots of one datacenter during one request. Each step returns null if it can't read its index. */
 export function createDatacenterSearch(
   deps: IndexAccess & { store: ChangeStore },
   { q, limit, dc, latest }: Query,
 ) {
-  const open = (snapshot: Good) => openSnapshotIndex(deps, snapshot);
+  const open = (snapshot: GoodSnapshotRow) => openSnapshotIndex(deps, snapshot);
   const seenIds = new Set<string>();
   let hasSearchedLatest = false;
   /** Summaries only name what the next snapshot lacks. That isn't enough if the next one wasn't searched. */
@@ -39,7 +44,7 @@ export function createDatacenterSearch(
   const isFull = (): boolean => seenIds.size > limit;
 
   async function searchNewMatches(
-    snapshot: Good,
+    snapshot: GoodSnapshotRow,
     prefixes: readonly Uint8Array[],
   ): Promise<KeyPath[] | null> {
     const matches = new Map<string, KeyPath>();
@@ -65,7 +70,7 @@ export function createDatacenterSearch(
   }
 
   /** @param holder the newest snapshot that has the match */
-  async function buildFoundKey(match: KeyPath, holder: Good, openIndex = open): Promise<FoundKey> {
+  async function buildFoundKey(match: KeyPath, holder: GoodSnapshotRow, openIndex = open): Promise<FoundKey> {
     const row = { ...dc, ...match, missing: null };
     const older = match.isFolder ? await listOlderSnapshots(deps.store, dc, holder) : [];
     const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => isOverlapping(match, keyPath)));
@@ -73,7 +78,7 @@ export function createDatacenterSearch(
       .filter(({ next }) => holder.takenAt.getTime() - next.takenAt.getTime() <= missingWithinMs)
       .slice(0, comparedSnapshotsMax);
     const sources = [...(holder === latest ? [] : [holder]), ...recent.map(({ source }) => source)];
-    const isWhole = recent.length === shrunk.length && older.length < batchSnapshots;
+    const isWhole = recent.length === shrunk.length && older.length < olderSnapshotBatchSize;
     if (sources.length === 0) return { ...row, isMissingWhole: isWhole };
     const earlier = sources.map((source) => ({ source, keyPaths: [match], open: () => openIndex(source) }));
     const index = await openIndex(latest);
@@ -85,18 +90,18 @@ export function createDatacenterSearch(
     return {
       ...row,
       isMissingWhole,
-      missing: { keys, of, last: { ...toHeldBy(source), raftIndex: lastIndex } },
+      missing: { keys, of, last: { ...toGoodSnapshotMoment(source), raftIndex: lastIndex } },
     };
   }
 
   return {
     latest,
     isFull,
-    async inLatest(): Promise<FoundKey[] | null> {
+    async searchLatest(): Promise<FoundKey[] | null> {
       const matches = await searchLatestMatches();
       // The matches are mostly compared with the same snapshots.
       const indexes = new Map<string, Promise<ContentsIndex | null>>();
-      function openOnce(snapshot: Good): Promise<ContentsIndex | null> {
+      function openOnce(snapshot: GoodSnapshotRow): Promise<ContentsIndex | null> {
         const index = indexes.get(snapshot.id) ?? open(snapshot);
         indexes.set(snapshot.id, index);
         return index;
@@ -104,7 +109,7 @@ export function createDatacenterSearch(
       return matches && Promise.all(matches.map((match) => buildFoundKey(match, latest, openOnce)));
     },
     /** The matches that this snapshot was the last to have. */
-    async inOlder({ source, next, keyPaths }: Older): Promise<FoundKey[] | null> {
+    async searchOlder({ source, next, keyPaths }: OlderSnapshot): Promise<FoundKey[] | null> {
       const isUnreadNext = hasSearchedLatest && !hasSearchedNext;
       if (!hasSearchedLatest) {
         // An earlier request has returned these.

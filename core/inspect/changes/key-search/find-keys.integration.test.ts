@@ -6,11 +6,11 @@ import {
   makeIndex,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { openStored } from "#core/inspect/contents/archive-contents.ts";
+import { openStoredContentsIndex } from "#core/inspect/contents/archive-contents.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ago, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { type FoundKeys, findKeysInput } from "../contract.ts";
-import { createStillMissing } from "../still-missing.ts";
+import { createStillMissingKeyFinder } from "../still-missing.ts";
 import { createChangeStore } from "../store.ts";
 import { createKeyFinder } from "./find-keys.ts";
 
@@ -41,7 +41,7 @@ async function withSnapshots(states: string[][], { everyMs = minuteMs, stepMs = 
   const deps: Parameters<typeof createKeyFinder>[0] = {
     store: createChangeStore(fixture.db),
     archives: fixture.local,
-    contents: { openExisting: (archive) => openStored(archive).catch(() => null) },
+    contents: { openExisting: (archive) => openStoredContentsIndex(archive).catch(() => null) },
     clock: { ...fixture.clock, monotonicMs },
   };
   const findKeys = createKeyFinder(deps);
@@ -125,7 +125,7 @@ it("after 205 deletions, the search finds the first, and the list of missing key
   await prisma.snapshotChange.createMany({ data });
   expect((await find("-0.lock")).rows).toMatchObject([{ missing: { last: { snapshotId: "s-0" } } }]);
   const missingSince = (minutes: number) =>
-    createStillMissing(deps)({ ...dc1, reach: null, since: ago(minutes * minuteMs) });
+    createStillMissingKeyFinder(deps)({ ...dc1, reach: null, since: ago(minutes * minuteMs) });
   expect(await missingSince(100)).toMatchObject({ keys: 100, isWhole: true });
   expect(await missingSince(101)).toMatchObject({ keys: 101, places: { length: 100 }, isWhole: false });
   expect(await missingSince(300)).toMatchObject({ keys: 200, isWhole: false });
@@ -140,7 +140,9 @@ it("a folder that is too large to compare says that its missing keys weren't all
 it("the list of missing keys says that it has stopped if a deletion is 2,000 snapshots ago", async () => {
   const { deps, prisma } = await withSnapshots([["kept", "lost"], ...times(2_000, () => ["kept"])]);
   await prisma.snapshotChange.create({ data: removalAfter(0, 2_001, "lost") });
-  expect(await createStillMissing(deps)({ ...dc1, reach: null, since: ago(2 * dayMs) })).toMatchObject({
+  expect(
+    await createStillMissingKeyFinder(deps)({ ...dc1, reach: null, since: ago(2 * dayMs) }),
+  ).toMatchObject({
     keys: 0,
     isWhole: false,
   });

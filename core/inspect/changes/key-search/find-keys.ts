@@ -3,11 +3,11 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
-import type { Good, IndexAccess } from "../earlier-snapshots.ts";
+import type { GoodSnapshotRow, IndexAccess } from "../earlier-snapshots.ts";
 import { createKeyHitComparator } from "../names.ts";
 import type { ChangeStore } from "../store.ts";
 import { createDatacenterSearch, type DatacenterSearch } from "./datacenter-search.ts";
-import { batchSnapshots, listOlderSnapshots, type Older } from "./older-snapshots.ts";
+import { olderSnapshotBatchSize, listOlderSnapshots, type OlderSnapshot } from "./older-snapshots.ts";
 
 /** A request starts no further snapshot after this time, because the user is typing. Its cursor says where to go on. */
 const budgetMs = 1_000;
@@ -18,7 +18,7 @@ const stepsMin = 4;
 
 type Input = z.output<typeof findKeysInput>;
 /** The search of one snapshot, and the cursor that starts with it. `older` is null for the latest snapshot. */
-type Step = { cursor: string; search: DatacenterSearch; older: Older | null };
+type Step = { cursor: string; search: DatacenterSearch; older: OlderSnapshot | null };
 
 /**
  * Finds keys by a part of their name: first in the latest snapshot of each datacenter, then in all older ones. The
@@ -34,14 +34,14 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
   ): AsyncGenerator<Step> {
     // If the cursor's snapshot was deleted or is of another datacenter, all snapshots are searched.
     const searched = searchedId === undefined ? null : await store.findGood(dc, searchedId);
-    let start: Good | undefined = searched ?? search.latest;
+    let start: GoodSnapshotRow | undefined = searched ?? search.latest;
     while (start !== undefined) {
-      const batch: Older[] = await listOlderSnapshots(store, dc, start);
+      const batch: OlderSnapshot[] = await listOlderSnapshots(store, dc, start);
       for (const older of batch) {
         if (search.isFull()) return;
         yield { cursor: `${older.next.id} ${toScopeKey(dc)}`, search, older };
       }
-      start = batch[batchSnapshots - 1]?.source;
+      start = batch[olderSnapshotBatchSize - 1]?.source;
     }
   }
 
@@ -71,7 +71,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
   return async (input: Input, reach: Reach): Promise<FoundKeys> => {
     const { q, limit, clusterId, datacenter } = input;
     const startedMs = clock.monotonicMs();
-    const datacenters = (await store.datacenters(reach, undefined, clusterId))
+    const datacenters = (await store.listDatacenters(reach, undefined, clusterId))
       .filter((dc) => (datacenter ?? dc.datacenter) === dc.datacenter)
       .sort((a, b) => (toScopeKey(a) < toScopeKey(b) ? -1 : 1));
     const rows: FoundKey[] = [];
@@ -85,7 +85,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
         nextCursor = cursor;
         break;
       }
-      const matches = await (older === null ? search.inLatest() : search.inOlder(older));
+      const matches = await (older === null ? search.searchLatest() : search.searchOlder(older));
       if (matches === null) unread += 1;
       else rows.push(...matches);
       steps += 1;

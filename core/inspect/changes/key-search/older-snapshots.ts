@@ -1,21 +1,28 @@
 import { type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { Good } from "../earlier-snapshots.ts";
-import { toPaths } from "../rows.ts";
+import type { GoodSnapshotRow } from "../earlier-snapshots.ts";
+import { parsePathChanges } from "../rows.ts";
 import type { ChangeStore } from "../store.ts";
 
 /** More than the default retention rules keep. */
-export const batchSnapshots = 200;
+export const olderSnapshotBatchSize = 200;
 
 /** A snapshot, the next good one, and the folders and keys in which that one can lack something. */
-export type Older = { source: Good; next: Good; keyPaths: readonly KeyPath[] };
+export type OlderSnapshot = { source: GoodSnapshotRow; next: GoodSnapshotRow; keyPaths: readonly KeyPath[] };
 
 /**
  * One batch of the snapshots before `start`, newest first. A summary only narrows the search if it compares exactly these
  * two neighbors. Before it is written, and after retention has deleted a snapshot between them, any key can be gone.
  */
-export async function listOlderSnapshots(store: ChangeStore, dc: Datacenter, start: Good): Promise<Older[]> {
-  const sources = await store.listGoodSnapshots(dc, batchSnapshots, { at: start.takenAt, id: start.id });
+export async function listOlderSnapshots(
+  store: ChangeStore,
+  dc: Datacenter,
+  start: GoodSnapshotRow,
+): Promise<OlderSnapshot[]> {
+  const sources = await store.listGoodSnapshots(dc, olderSnapshotBatchSize, {
+    at: start.takenAt,
+    id: start.id,
+  });
   const summaries = await store.listKeyDeletions([start, ...sources].map(({ id }) => id));
   return sources.map((source, at) => {
     const next = sources[at - 1] ?? start;
@@ -23,7 +30,7 @@ export async function listOlderSnapshots(store: ChangeStore, dc: Datacenter, sta
     return {
       source,
       next,
-      keyPaths: summary === undefined ? [rootFolder] : toPaths(summary.removedFromJson),
+      keyPaths: summary === undefined ? [rootFolder] : parsePathChanges(summary.removedFromJson),
     };
   });
 }

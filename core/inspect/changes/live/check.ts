@@ -7,34 +7,34 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
-import type { LiveCheck } from "../contract.ts";
-import { createUnreadableIndexError, type IndexDeps, openIndex } from "../losses/inventory.ts";
+import type { DeletionCheck } from "../contract.ts";
+import { createUnreadableIndexError, type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
-import type { LossStore, Taken } from "../losses/store.ts";
+import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import { formatRecordTypes } from "../names.ts";
-import type { Search } from "../search/search.ts";
-import { findWanted, type ListedKind, type Wanted } from "./lists.ts";
-import { type Listings, readNames } from "./read-names.ts";
+import type { LossSearch } from "../search/search.ts";
+import { findListsToRead, type ListedKind, type ListsToRead } from "./lists.ts";
+import { type NameListings, fetchNameListings } from "./read-names.ts";
 
-export type CheckDeps = IndexDeps & {
+export type DeletionCheckDeps = IndexDeps & {
   store: LossStore;
-  search: Search;
+  search: LossSearch;
   clusters: Pick<ClusterService, "client" | "get">;
   clock: SeenClock;
 };
 export type CheckedDatacenter = Datacenter & Pick<DatacenterHealth, "state">;
 
 /** What the process remembers of a datacenter from one check to the next. */
-export type Memory = {
+export type DeletionCheckMemory = {
   /** The lists to read while this snapshot is the latest. */
-  basis: { latestId: string; wanted: Wanted; records: number } | null;
-  listings: Listings;
+  basis: { latestId: string; wanted: ListsToRead; records: number } | null;
+  listings: NameListings;
   /** The latest snapshot at the time when Consul last confirmed the listings. null: the last check failed. */
   listedAfter: string | null;
   /** The digests of the lists that were last searched for losses. null: they have to be searched again. */
   judged: string | null;
 };
-export const createCheckMemory = (): Memory => ({
+export const createCheckMemory = (): DeletionCheckMemory => ({
   basis: null,
   listings: new Map(),
   listedAfter: null,
@@ -42,8 +42,8 @@ export const createCheckMemory = (): Memory => ({
 });
 
 /** `restored`: Snapkeep has just written to the datacenter. */
-export type Occasion = "due" | "watched" | "restored";
-export type Outcome = Omit<LiveCheck, "checkedAt">;
+export type DeletionCheckOccasion = "due" | "watched" | "restored";
+export type DeletionCheckResult = Omit<DeletionCheck, "checkedAt">;
 
 const describeDeniedKinds = (kinds: ListedKind[]): string =>
   `The ACL token isn't allowed to read all ${formatRecordTypes(kinds)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
@@ -55,7 +55,7 @@ const tooOldText =
 const emptyResult = { keys: null, problem: null, notChecked: [] };
 
 /** The names that are newer than the latest snapshot. */
-export function selectLiveNames({ basis, listings, listedAfter }: Memory): LiveNames {
+export function selectLiveNames({ basis, listings, listedAfter }: DeletionCheckMemory): LiveNames {
   if (listedAfter !== basis?.latestId) return new Map();
   return new Map(
     [...listings].flatMap(([kind, { names }]) => (names === null ? [] : [[kind, names] as const])),
@@ -63,19 +63,22 @@ export function selectLiveNames({ basis, listings, listedAfter }: Memory): LiveN
 }
 
 /** Checks one datacenter once. */
-export function createCheck(deps: CheckDeps, signal: AbortSignal) {
+export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: AbortSignal) {
   const { store, search, clusters, clock } = deps;
 
   /** The snapshots of open losses can have types that the latest one lacks. */
-  async function* openRelevantIndexes(dc: Datacenter, latest: Taken): AsyncGenerator<ContentsIndex> {
-    const { base } = await search.baseAfter(dc, latest, new Date(clock.nowMs()));
-    const losses = (await store.open(dc)).filter(({ parts }) => parts.some(({ kind }) => kind !== "kv"));
+  async function* openRelevantIndexes(
+    dc: Datacenter,
+    latest: SearchableSnapshot,
+  ): AsyncGenerator<ContentsIndex> {
+    const { base } = await search.findBaseSnapshot(dc, latest, new Date(clock.nowMs()));
+    const losses = (await store.listOpen(dc)).filter(({ parts }) => parts.some(({ kind }) => kind !== "kv"));
     for (const id of new Set([
       (base ?? latest).id,
       latest.id,
       ...losses.map((loss) => loss.snapshotId).filter((snapshotId) => snapshotId !== null),
     ])) {
-      const index = await openIndex(deps, id);
+      const index = await openIndexWithRetry(deps, id);
       if (index !== null) yield index;
       else if (id === latest.id) throw createUnreadableIndexError();
     }
@@ -87,12 +90,12 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
    */
   return async (
     dc: CheckedDatacenter,
-    memory: Memory,
-    occasion: Occasion,
+    memory: DeletionCheckMemory,
+    occasion: DeletionCheckOccasion,
     isRestored: () => boolean,
     turn: Turn,
-  ): Promise<Outcome> => {
-    const latest = await store.takenUntil(dc, clock.seenMs());
+  ): Promise<DeletionCheckResult> => {
+    const latest = await store.findLatestTakenUntil(dc, clock.seenMs());
     if (latest === null) return { ...emptyResult, state: "waiting" };
     if (memory.basis?.latestId !== latest.id) memory.basis = null;
     await search.catchUp(dc);
@@ -102,11 +105,11 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     }
     if (memory.basis === null) {
       memory.judged = null;
-      memory.basis = { latestId: latest.id, ...(await findWanted(openRelevantIndexes(dc, latest))) };
+      memory.basis = { latestId: latest.id, ...(await findListsToRead(openRelevantIndexes(dc, latest))) };
     }
     const { basis } = memory;
     if (findRestoreObstacle(dc) !== null) throw createUnavailableError(dc);
-    const { listings, isTooOld, refusal } = await readNames({
+    const { listings, isTooOld, refusal } = await fetchNameListings({
       datacenter: dc.datacenter,
       wanted: basis.wanted,
       before: memory.listings,
@@ -120,7 +123,9 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     memory.listedAfter = latest.id;
     const listDigests = [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join();
     if (memory.judged !== listDigests && !isRestored())
-      memory.judged = (await search.live(dc, latest, memory.listings)).isSettled ? listDigests : null;
+      memory.judged = (await search.searchLiveLists(dc, latest, memory.listings)).isSettled
+        ? listDigests
+        : null;
     // If a snapshot has arrived while the lists were read, it is searched instead of them.
     if (memory.judged === null) await search.catchUp(dc);
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));

@@ -3,14 +3,14 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { isRecordFields } from "#core/engine/archive/index.ts";
 import { type ListedResource, readJsonStrings, splitJsonItems } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type RecordKind, readNamedRecords, toPresentNames } from "../losses/record-names.ts";
+import { type NonKeyLossKind, readNamedRecords, toPresentNames } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
 
 /**
  * Consul's lists of names: the path, the tables whose index the list has, and what the token must be able to read. ACL
  * tokens and auth methods are left out, because their lists can contain secrets.
  */
-export const lists = {
+export const consulNameLists = {
   kv: { path: "/v1/kv/?keys=&", tables: ["kvs", "tombstones"], needs: ["key"] },
   "acl-policy": { path: "/v1/acl/policies?", tables: ["acl-policies"], needs: ["acl"] },
   "acl-role": { path: "/v1/acl/roles?", tables: ["acl-roles"], needs: ["acl"] },
@@ -22,11 +22,11 @@ export const lists = {
 } as const satisfies {
   [kind in LossKind]?: { path: string; tables: readonly string[]; needs: readonly ListedResource[] };
 };
-export type ListedKind = keyof typeof lists;
-export const listedKinds = Object.keys(lists) as ListedKind[];
+export type ListedKind = keyof typeof consulNameLists;
+export const listedKinds = Object.keys(consulNameLists) as ListedKind[];
 
 /** The lists to read, with the index that each has in the snapshot. */
-export type Wanted = ReadonlyMap<ListedKind, { paths: readonly string[]; leastIndex: number }>;
+export type ListsToRead = ReadonlyMap<ListedKind, { paths: readonly string[]; leastIndex: number }>;
 
 /** Their hashes fill 64 MB. */
 const keysMax = 6_000_000;
@@ -38,10 +38,10 @@ const itemBytesMax = 16 * 1024 * 1024;
  * @param indexes the snapshot that the datacenter should be at least as new as, then the earlier ones
  * @returns `records`: of the largest snapshot
  */
-export async function findWanted(
+export async function findListsToRead(
   indexes: AsyncIterable<ContentsIndex>,
-): Promise<{ wanted: Wanted; records: number }> {
-  const paths = new Map<ListedKind, Set<string>>([["kv", new Set([lists.kv.path])]]);
+): Promise<{ wanted: ListsToRead; records: number }> {
+  const paths = new Map<ListedKind, Set<string>>([["kv", new Set([consulNameLists.kv.path])]]);
   const addPath = (kind: ListedKind, path: string) =>
     paths.set(kind, (paths.get(kind) ?? new Set<string>()).add(path));
   let tables: Map<string, number> | undefined;
@@ -52,11 +52,11 @@ export async function findWanted(
       index.kinds().reduce((sum, { count }) => sum + count, 0),
     );
     for (const kind of listedKinds)
-      if (kind !== "config-entry" && index.count(kind) > 0) addPath(kind, lists[kind].path);
+      if (kind !== "config-entry" && index.count(kind) > 0) addPath(kind, consulNameLists[kind].path);
     for await (const { identity } of readNamedRecords(index, "config-entry"))
       addPath(
         "config-entry",
-        `${lists["config-entry"].path}${encodeURIComponent(identity.split("/")[0] ?? "")}?`,
+        `${consulNameLists["config-entry"].path}${encodeURIComponent(identity.split("/")[0] ?? "")}?`,
       );
     if (tables !== undefined) continue;
     tables = new Map();
@@ -64,7 +64,7 @@ export async function findWanted(
       if (!identity.includes(".")) tables.set(identity, Number(fields.Value));
   }
   const getMinimumIndex = (kind: ListedKind) =>
-    Math.max(...lists[kind].tables.map((table) => tables?.get(table) ?? 0));
+    Math.max(...consulNameLists[kind].tables.map((table) => tables?.get(table) ?? 0));
   const listsToRead = new Map(
     [...paths].map(([kind, kindPaths]) => [
       kind,
@@ -90,7 +90,7 @@ export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<
 
 /** @returns how many records the list has */
 export async function readRecordNames(
-  kind: RecordKind,
+  kind: NonKeyLossKind,
   body: AsyncIterable<Buffer>,
   names: NameSet,
 ): Promise<number> {

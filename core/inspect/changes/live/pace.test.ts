@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { firstPace, isDue, updatePaceAfterCheck } from "./pace.ts";
+import { initialCheckPace, isDeletionCheckDue, updatePaceAfterCheck } from "./pace.ts";
 
 /** How many checks of this duration start within ten hours. */
 function checks(tookMs: number, isWatched: boolean, records = 1_000_000): number {
-  let pace = { ...firstPace, watchedUntilMs: isWatched ? Number.POSITIVE_INFINITY : 0 };
+  let pace = { ...initialCheckPace, watchedUntilMs: isWatched ? Number.POSITIVE_INFINITY : 0 };
   let count = 0;
   for (let nowMs = 0; nowMs < 10 * hourMs; nowMs += 1_000) {
-    if (!isDue(pace, nowMs)) continue;
+    if (!isDeletionCheckDue(pace, nowMs)) continue;
     pace = updatePaceAfterCheck(pace, nowMs, { tookMs, records, outcome: "done" });
     count += 1;
   }

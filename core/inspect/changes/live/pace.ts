@@ -1,7 +1,7 @@
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 
 /** When a datacenter is checked, in monotonic time. */
-export type Pace = {
+export type DeletionCheckPace = {
   /** When the last check ended, and when the pause after it ends. */
   checkedMs: number;
   pausedUntilMs: number;
@@ -23,7 +23,7 @@ const pauseMsMax = { done: 30 * minuteMs, failed: 5 * minuteMs };
 const creditMs = hourMs;
 
 const never = Number.NEGATIVE_INFINITY;
-export const firstPace: Pace = {
+export const initialCheckPace: DeletionCheckPace = {
   checkedMs: never,
   pausedUntilMs: never,
   owedUntilMs: never,
@@ -34,10 +34,10 @@ export const firstPace: Pace = {
 type FinishedCheck = { tookMs: number; records: number; outcome: "done" | "failed" };
 
 export function updatePaceAfterCheck(
-  pace: Pace,
+  pace: DeletionCheckPace,
   nowMs: number,
   { tookMs, records, outcome }: FinishedCheck,
-): Pace {
+): DeletionCheckPace {
   const pauseMs = Math.min(
     pausesPerCheck * Math.min(tookMs, calculateMaxWorkMs(records)),
     pauseMsMax[outcome],
@@ -47,10 +47,10 @@ export function updatePaceAfterCheck(
 }
 
 /** When the next check is due without an open page. */
-export const calculateNextCheckMs = ({ checkedMs, pausedUntilMs }: Pace): number =>
+export const calculateNextCheckMs = ({ checkedMs, pausedUntilMs }: DeletionCheckPace): number =>
   Math.max(checkedMs + everyMs, pausedUntilMs);
 
-export function isDue(pace: Pace, nowMs: number): boolean {
+export function isDeletionCheckDue(pace: DeletionCheckPace, nowMs: number): boolean {
   if (nowMs >= pace.watchedUntilMs) return nowMs >= calculateNextCheckMs(pace);
   const isRested = nowMs >= pace.pausedUntilMs || pace.owedUntilMs - nowMs <= creditMs;
   return isRested && nowMs >= pace.checkedMs + watchedEveryMs;

@@ -9,18 +9,24 @@ import {
 } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
-import { type ListedKind, lists, readKeyNames, readRecordNames, type Wanted } from "./lists.ts";
+import {
+  type ListedKind,
+  consulNameLists,
+  readKeyNames,
+  readRecordNames,
+  type ListsToRead,
+} from "./lists.ts";
 
 /** `names` is null after its memory was needed for another datacenter. */
-export type Listed = { index: number; count: number; digest: string; names: NameSet | null };
-export type Listings = ReadonlyMap<ListedKind, Listed>;
+export type NameListing = { index: number; count: number; digest: string; names: NameSet | null };
+export type NameListings = ReadonlyMap<ListedKind, NameListing>;
 
-export type Reading = {
+export type NameListsRequest = {
   client: ConsulClient;
   datacenter: string;
-  wanted: Wanted;
+  wanted: ListsToRead;
   /** The lists of the last check. */
-  before: Listings;
+  before: NameListings;
   /** Whether the names are needed even if they haven't changed. */
   needsNames: boolean;
   /** After a restore, any other server may still have the old data. */
@@ -40,18 +46,18 @@ const isDenied = (error: unknown): boolean => isAppError(error) && error.code ==
  * token may see, and there are no lists.
  * @throws AppError if Consul doesn't respond, or responds with any other error.
  */
-export async function readNames(
-  reading: Reading,
-): Promise<{ listings: Listings; isTooOld: boolean; refusal: AppError | null }> {
+export async function fetchNameListings(
+  reading: NameListsRequest,
+): Promise<{ listings: NameListings; isTooOld: boolean; refusal: AppError | null }> {
   const { client, datacenter, wanted, before } = reading;
   const fetchPermissionCheck = async () => {
     const resources = await reading.turn.waitFor(readFullyReadableResources(client, datacenter));
     if (isAppError(resources)) return resources;
-    return (kind: ListedKind) => lists[kind].needs.every((resource) => resources.has(resource));
+    return (kind: ListedKind) => consulNameLists[kind].needs.every((resource) => resources.has(resource));
   };
   const couldRead = await fetchPermissionCheck();
   if (isAppError(couldRead)) return { listings: new Map(), isTooOld: false, refusal: couldRead };
-  const newListings = new Map<ListedKind, Listed>();
+  const newListings = new Map<ListedKind, NameListing>();
   let isTooOld = false;
   for (const [kind, { paths, leastIndex }] of wanted) {
     if (!couldRead(kind)) continue;
@@ -76,12 +82,12 @@ export async function readNames(
   return { listings: new Map([...newListings].filter(([kind]) => canRead(kind))), isTooOld, refusal: null };
 }
 
-async function openList({ client, turn }: Reading, path: string, request: ListRequest) {
+async function openList({ client, turn }: NameListsRequest, path: string, request: ListRequest) {
   const list = await turn.waitFor(openStaleList(client, path, request));
   return { ...list, body: list.body && turn.receive(list.body) };
 }
 
-async function fetchKeyListing(reading: Reading, request: ListRequest): Promise<Listed | null> {
+async function fetchKeyListing(reading: NameListsRequest, request: ListRequest): Promise<NameListing | null> {
   const { before, needsNames } = reading;
   const probe = await openList(reading, noSuchKey, request);
   if (probe.body !== null) throw createNotConsulError();
@@ -89,17 +95,20 @@ async function fetchKeyListing(reading: Reading, request: ListRequest): Promise<
   if (previousListing?.index === probe.index && (previousListing.names !== null || !needsNames))
     return previousListing;
   const leastIndex = probe.isFromLeader ? leaderOnlyIndex : probe.index;
-  const { index, isFiltered, body } = await openList(reading, lists.kv.path, { ...request, leastIndex });
+  const { index, isFiltered, body } = await openList(reading, consulNameLists.kv.path, {
+    ...request,
+    leastIndex,
+  });
   const names = await readKeyNames(body);
   return isFiltered ? null : toNameListing(index, names);
 }
 
 async function fetchRecordListing(
-  reading: Reading,
+  reading: NameListsRequest,
   kind: Exclude<ListedKind, "kv">,
   paths: readonly string[],
   request: ListRequest,
-): Promise<Listed | null> {
+): Promise<NameListing | null> {
   const names = createNameSet();
   let index = 0;
   let count = 0;
@@ -116,7 +125,7 @@ async function fetchRecordListing(
 const createNotConsulError = () =>
   new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
 
-const toNameListing = (index: number, names: NameSet): Listed => ({
+const toNameListing = (index: number, names: NameSet): NameListing => ({
   index,
   count: names.size(),
   digest: names.digest(),

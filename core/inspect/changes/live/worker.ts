@@ -5,27 +5,27 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
-import type { StoredCheck } from "../losses/store.ts";
+import type { StoredDeletionCheck } from "../losses/store.ts";
 import {
-  type CheckDeps,
+  type DeletionCheckDeps,
   type CheckedDatacenter,
-  createCheck,
+  createDeletionCheckRunner,
   createCheckMemory,
-  type Memory,
-  type Occasion,
-  type Outcome,
+  type DeletionCheckMemory,
+  type DeletionCheckOccasion,
+  type DeletionCheckResult,
 } from "./check.ts";
 import { listedKinds } from "./lists.ts";
 import {
   calculateNextCheckMs,
-  firstPace,
-  isDue,
-  type Pace,
+  initialCheckPace,
+  isDeletionCheckDue,
+  type DeletionCheckPace,
   updatePaceAfterCheck,
   watchedForMs,
 } from "./pace.ts";
 
-export type LiveDeps = CheckDeps & {
+export type DeletionChecksDeps = DeletionCheckDeps & {
   /** All known datacenters with their health, without asking Consul. */
   datacenters: () => readonly CheckedDatacenter[];
   /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
@@ -38,8 +38,8 @@ export type LiveDeps = CheckDeps & {
 };
 
 type CheckState = {
-  memory: Memory;
-  pace: Pace;
+  memory: DeletionCheckMemory;
+  pace: DeletionCheckPace;
   /** Why the next check shouldn't wait for its time. */
   news: "snapshots" | "restored" | null;
   running: Promise<void> | null;
@@ -52,10 +52,10 @@ const namesBytesMax = 68 * 1024 * 1024;
 const graceMs = 5 * minuteMs;
 
 /** Runs the deletion checks in the background, and stores what they find. All viewers share the results. */
-export function createLiveChecks(deps: LiveDeps) {
+export function createDeletionChecks(deps: DeletionChecksDeps) {
   const { store, clock, log } = deps;
   const stopping = new AbortController();
-  const check = createCheck(deps, stopping.signal);
+  const check = createDeletionCheckRunner(deps, stopping.signal);
   const turns = createJobQueue(parallelChecksMax);
   const states = new Map<string, CheckState>();
   let restoring: ReadonlySet<string> = new Set();
@@ -63,7 +63,7 @@ export function createLiveChecks(deps: LiveDeps) {
   function getOrCreateState(key: string): CheckState {
     const checkState = states.get(key) ?? {
       memory: createCheckMemory(),
-      pace: firstPace,
+      pace: initialCheckPace,
       news: null,
       running: null,
     };
@@ -74,8 +74,8 @@ export function createLiveChecks(deps: LiveDeps) {
   async function checkOrFail(
     dc: CheckedDatacenter,
     checkState: CheckState,
-    occasion: Occasion,
-  ): Promise<Outcome> {
+    occasion: DeletionCheckOccasion,
+  ): Promise<DeletionCheckResult> {
     const { memory } = checkState;
     const isRestored = () => restoring.has(toScopeKey(dc)) || checkState.news === "restored";
     const job = { system: toScopeKey(dc), signal: stopping.signal };
@@ -93,7 +93,11 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  async function runCheck(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
+  async function runCheck(
+    dc: CheckedDatacenter,
+    checkState: CheckState,
+    occasion: DeletionCheckOccasion,
+  ): Promise<void> {
     const startedMs = clock.monotonicMs();
     const outcome = await checkOrFail(dc, checkState, occasion);
     const nowMs = clock.monotonicMs();
@@ -110,17 +114,21 @@ export function createLiveChecks(deps: LiveDeps) {
       );
   }
 
-  async function saveCheckResult(dc: Datacenter, result: Outcome, nextInMs: number): Promise<void> {
+  async function saveCheckResult(
+    dc: Datacenter,
+    result: DeletionCheckResult,
+    nextInMs: number,
+  ): Promise<void> {
     const nowMs = clock.nowMs();
     const isNews = await store.transaction(async (tx) => {
-      const before = await store.check(dc, tx);
+      const before = await store.findDeletionCheck(dc, tx);
       const isRead = result.state === "checked" || result.state === "partial";
       const checkedAt = isRead ? new Date(nowMs).toISOString() : (before?.checkedAt ?? null);
       const validUntil = new Date(nowMs + nextInMs + graceMs).toISOString();
       const stored = { ...result, checkedAt, validUntil };
       const hasChanged =
         JSON.stringify(pickShownFields(before, nowMs)) !== JSON.stringify(pickShownFields(stored, nowMs));
-      if (hasChanged || isRead) await store.putCheck(dc, stored, tx);
+      if (hasChanged || isRead) await store.saveDeletionCheck(dc, stored, tx);
       return hasChanged;
     });
     if (isNews) deps.onNews();
@@ -146,7 +154,11 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  function beginCheck(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
+  function beginCheck(
+    dc: CheckedDatacenter,
+    checkState: CheckState,
+    occasion: DeletionCheckOccasion,
+  ): Promise<void> {
     if (checkState.news !== null) checkState.memory.basis = null;
     checkState.news = null;
     checkState.running = runCheck(dc, checkState, occasion)
@@ -161,10 +173,10 @@ export function createLiveChecks(deps: LiveDeps) {
     return checkState.running;
   }
 
-  function findCheckOccasion({ pace, news }: CheckState, nowMs: number): Occasion | null {
+  function findCheckOccasion({ pace, news }: CheckState, nowMs: number): DeletionCheckOccasion | null {
     if (news === "restored") return news;
     const isRested = news === "snapshots" && nowMs >= pace.pausedUntilMs;
-    if (isRested || isDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
+    if (isRested || isDeletionCheckDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
     return null;
   }
 
@@ -211,7 +223,8 @@ export function createLiveChecks(deps: LiveDeps) {
   });
 
   return {
-    getMemory: (dc: Datacenter): Memory => states.get(toScopeKey(dc))?.memory ?? createCheckMemory(),
+    getMemory: (dc: Datacenter): DeletionCheckMemory =>
+      states.get(toScopeKey(dc))?.memory ?? createCheckMemory(),
     /** The datacenter's page is open. */
     watch(dc: Datacenter): void {
       const checkState = getOrCreateState(toScopeKey(dc));
@@ -246,7 +259,7 @@ export function createLiveChecks(deps: LiveDeps) {
 }
 
 /** What a page shows of a check, besides its time. */
-const pickShownFields = (check: StoredCheck | null, nowMs: number) =>
+const pickShownFields = (check: StoredDeletionCheck | null, nowMs: number) =>
   check && [
     check.state,
     check.problem,

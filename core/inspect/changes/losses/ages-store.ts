@@ -3,10 +3,10 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Lesson, lessonParts, restoredMark } from "../rule/ages.ts";
-import { nameHashes } from "./missing.ts";
+import { storedNameHashes } from "./missing.ts";
 
 /** `lastIndex`: of the first snapshot that had them again. A record with a later CreateIndex only shares the name. */
-const restoredNames = z.object({ names: nameHashes, lastIndex: z.number() });
+const restoredNames = z.object({ names: storedNameHashes, lastIndex: z.number() });
 type RestoredNames = z.infer<typeof restoredNames>;
 
 const byGroup = z.record(z.string(), z.number());
@@ -42,7 +42,7 @@ function toJson(lesson: Lesson, isForgotten = (_group: string) => false): string
 
 /** Stores what the rule of ages learns from each snapshot. */
 export function createAgesStore({ prisma }: Database) {
-  async function since(dc: Datacenter, time: Date) {
+  async function listLessonsSince(dc: Datacenter, time: Date) {
     const rows = await prisma.snapshotAges.findMany({
       where: { ...buildTakenAfterFilter(dc, time), agesJson: { not: "{}" } },
       orderBy: { takenAt: "desc" },
@@ -57,7 +57,7 @@ export function createAgesStore({ prisma }: Database) {
   }
 
   return {
-    since,
+    listLessonsSince,
     /** The time of the first snapshot with ages. Earlier versions stored none. */
     async findFirstSnapshotTime(dc: Datacenter): Promise<Date | null> {
       const first = await prisma.snapshotAges.findFirst({
@@ -67,7 +67,7 @@ export function createAgesStore({ prisma }: Database) {
       });
       return first?.takenAt ?? null;
     },
-    async restoredSince(dc: Datacenter, time: Date): Promise<RestoredNames[]> {
+    async listRestoredNamesSince(dc: Datacenter, time: Date): Promise<RestoredNames[]> {
       const rows = await prisma.snapshotAges.findMany({
         where: { ...buildTakenAfterFilter(dc, time), restoredJson: { not: null } },
       });
@@ -75,7 +75,7 @@ export function createAgesStore({ prisma }: Database) {
         .map(({ restoredJson }) => storedRestored.readOr(restoredJson, null))
         .filter((restored) => restored !== null);
     },
-    async put(
+    async saveLesson(
       { clusterId, datacenter }: Datacenter,
       { id, takenAt }: { id: string; takenAt: Date },
       lesson: Lesson,
@@ -83,13 +83,13 @@ export function createAgesStore({ prisma }: Database) {
       const row = { id, clusterId, datacenter, takenAt, agesJson: toJson(lesson) };
       await prisma.snapshotAges.upsert({ where: { id }, create: row, update: row, select: { id: true } });
     },
-    async noteRestored(id: string, { names, lastIndex }: RestoredNames): Promise<void> {
+    async saveRestoredNames(id: string, { names, lastIndex }: RestoredNames): Promise<void> {
       const restoredJson = JSON.stringify({ names: names.toString("base64"), lastIndex });
       await prisma.snapshotAges.updateMany({ where: { id }, data: { restoredJson } });
     },
     /** Forgets what the snapshots after a time have taught about some groups. */
-    async forget(dc: Datacenter, time: Date, isForgotten: (group: string) => boolean): Promise<void> {
-      for (const pastLesson of await since(dc, time)) {
+    async forgetGroups(dc: Datacenter, time: Date, isForgotten: (group: string) => boolean): Promise<void> {
+      for (const pastLesson of await listLessonsSince(dc, time)) {
         const agesJson = toJson(pastLesson, isForgotten);
         if (agesJson !== toJson(pastLesson))
           await prisma.snapshotAges.updateMany({ where: { id: pastLesson.id }, data: { agesJson } });

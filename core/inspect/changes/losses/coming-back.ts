@@ -8,19 +8,19 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner } from "#core/engine/archive/index.ts";
-import type { ComingBack, Loss, MissingPart } from "../contract.ts";
+import type { RestorableMissingRecords, Loss, MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
-import { countOfParts } from "./lost-counts.ts";
+import { sumPartCounts } from "./lost-counts.ts";
 import {
-  byKindAndSize,
-  joinPaths,
+  compareMissingParts,
+  mergeKeyPaths,
   type LiveNames,
-  namesShown,
-  toKeyParts,
+  missingNamesShownMax,
+  buildMissingKeyParts,
   toRecordSelections,
 } from "./missing-parts.ts";
-import { type RecordKind, readNamedRecords, readRecordNameSet } from "./record-names.ts";
-import { withDescriptions } from "./token-descriptions.ts";
+import { type NonKeyLossKind, readNamedRecords, readRecordNameSet } from "./record-names.ts";
+import { addTokenDescriptions } from "./token-descriptions.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
 type MissingName = { identity: string; name: string };
@@ -30,19 +30,19 @@ const tokensMax = 100;
 
 const hasAllLostRecords = (snapshotId: string, { snapshot, earlierSnapshot, count }: Loss): boolean =>
   snapshot.snapshotId === snapshotId ||
-  (earlierSnapshot?.snapshotId === snapshotId && countOfParts(earlierSnapshot.parts) === count);
+  (earlierSnapshot?.snapshotId === snapshotId && sumPartCounts(earlierSnapshot.parts) === count);
 
 /**
  * The records of a snapshot that the datacenter lacks, recurring or not. Those of losses are counted first.
  * @param losses the most urgent first
  * @param readLostKeyHashes the hashes of the keys that a loss has, if they are known
  */
-export async function findComingBack(
+export async function findRestorableMissingRecords(
   snapshotId: string,
   sides: Sides,
   losses: readonly Loss[],
   readLostKeyHashes: (lossId: string) => Promise<Buffer | undefined>,
-): Promise<ComingBack> {
+): Promise<RestorableMissingRecords> {
   const { picked, latest, live } = sides;
   const presentNames = live.get("kv") ?? (await readIndexKeyNames(latest));
   // Each key and each record type counts once, in the first part that has it.
@@ -53,19 +53,19 @@ export async function findComingBack(
   );
   const uncountedKinds = new Set(lossKinds.filter((kind) => kind !== "kv"));
   const assignToLoss = (lossId: string | null, parts: readonly MissingPart[]) =>
-    parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
+    parts.map((part) => ({ ...part, lossId })).sort(compareMissingParts);
   const collectKeyPaths = (lostParts: readonly MissingPart[]) =>
     lostParts.map(({ place }) => place).filter((keyPath) => keyPath !== null);
   // The snapshot's own losses have the counts that all screens show, also while there are no live names.
   const ownLosses = losses.filter((loss) => hasAllLostRecords(snapshotId, loss));
-  const parts: ComingBack["parts"] = ownLosses.flatMap(({ id, parts: lostParts }) =>
+  const parts: RestorableMissingRecords["parts"] = ownLosses.flatMap(({ id, parts: lostParts }) =>
     lostParts.map((part) => ({ ...part, lossId: id })),
   );
   const ownPaths = collectKeyPaths(parts);
   for (const { kind } of parts) if (kind !== "kv") uncountedKinds.delete(kind);
   for (const { id } of ownLosses) countedKeys.addHashes((await readLostKeyHashes(id)) ?? Buffer.alloc(0));
   for (const { id, parts: lostParts } of losses.filter((loss) => !ownLosses.includes(loss))) {
-    const missingParts = await toKeyParts(missing, collectKeyPaths(lostParts), countedKeys);
+    const missingParts = await buildMissingKeyParts(missing, collectKeyPaths(lostParts), countedKeys);
     for (const { kind } of lostParts)
       if (kind !== "kv" && uncountedKinds.delete(kind))
         missingParts.push(...(await findMissingRecordParts(kind, sides)));
@@ -73,10 +73,14 @@ export async function findComingBack(
   }
   // Other deletions in those folders are recurring or intended, so they get no part.
   for (const keyPath of ownPaths) await missing.count(keyPath, countedKeys);
-  const otherParts = await toKeyParts(missing, joinPaths(await missing.readMissingPaths()), countedKeys);
+  const otherParts = await buildMissingKeyParts(
+    missing,
+    mergeKeyPaths(await missing.readMissingPaths()),
+    countedKeys,
+  );
   for (const kind of uncountedKinds) otherParts.push(...(await findMissingRecordParts(kind, sides)));
   parts.push(...assignToLoss(null, otherParts));
-  for (const [at, part] of parts.entries()) parts[at] = await withDescriptions(part, picked);
+  for (const [at, part] of parts.entries()) parts[at] = await addTokenDescriptions(part, picked);
   const count = parts.reduce((sum, part) => sum + part.count, 0);
   const keys = live.get("kv");
   if (keys === undefined) return { comparedWith: "snapshot", count, parts, newerKeys: null };
@@ -88,7 +92,7 @@ export async function findComingBack(
  * part without selections.
  */
 async function findMissingRecordParts(
-  kind: RecordKind,
+  kind: NonKeyLossKind,
   { picked, latest, live }: Sides,
 ): Promise<MissingPart[]> {
   const presentNames = live.get(kind) ?? (await readRecordNameSet(latest, kind));
@@ -107,7 +111,7 @@ async function findMissingRecordParts(
     records: readonly MissingName[],
     selections: MissingPart["selections"],
   ): MissingPart[] => {
-    const names = [...new Set(records.map(({ name }) => name))].slice(0, namesShown);
+    const names = [...new Set(records.map(({ name }) => name))].slice(0, missingNamesShownMax);
     return records.length === 0 ? [] : [{ kind, place: null, count: records.length, of, names, selections }];
   };
   const identities = selectable.map(({ identity }) => identity);

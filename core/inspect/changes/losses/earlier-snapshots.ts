@@ -3,9 +3,9 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { EarlierSnapshot } from "../contract.ts";
-import { createSnapshotInventory, type IndexDeps, openIndex } from "./inventory.ts";
+import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "./inventory.ts";
 import type { StoredLoss } from "./loss.ts";
-import type { Missing } from "./missing.ts";
+import type { MissingRecordSet } from "./missing.ts";
 import { countLostRecordsPresent } from "./records-in.ts";
 import type { LossStore } from "./store.ts";
 
@@ -13,15 +13,17 @@ import type { LossStore } from "./store.ts";
 type EarlierSnapshotFinding = { snapshot: EarlierSnapshot | null; unreadIds: string[] };
 /** `parts` null: the index couldn't be read. */
 type SnapshotCounts = { parts: EarlierSnapshot["parts"] | null; atMs: number };
-type Candidates = Awaited<ReturnType<LossStore["allTaken"]>>;
-export type FindEarlierSnapshots = ReturnType<typeof createEarlierSnapshots>;
+type Candidates = Awaited<ReturnType<LossStore["listAllTaken"]>>;
+export type FindEarlierSnapshots = ReturnType<typeof createEarlierSnapshotFinder>;
 
 /** Pages and alerts wait for the answer. So a long history is read over several calls. */
 const readingMsPerCall = 1_000;
 const retryAfterMs = 10 * minuteMs;
 
 /** For open losses whose own snapshot is gone, finds the latest earlier good one that has some of their records. */
-export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clock: Clock; log: Logger }) {
+export function createEarlierSnapshotFinder(
+  deps: IndexDeps & { store: LossStore; clock: Clock; log: Logger },
+) {
   const { store, clock, log } = deps;
   const memories = new Map<
     string,
@@ -42,9 +44,9 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
 
   async function countRecordsInSnapshot(
     snapshotId: string,
-    missing: Missing | null,
+    missing: MissingRecordSet | null,
   ): Promise<SnapshotCounts["parts"]> {
-    const index = missing && (await openIndex(deps, snapshotId));
+    const index = missing && (await openIndexWithRetry(deps, snapshotId));
     return (
       missing && index && countLostRecordsPresent(createSnapshotInventory(index), missing).catch(() => null)
     );
@@ -57,7 +59,7 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
   ): Promise<EarlierSnapshotFinding> {
     const readings = getOrResetReadings(loss);
     const unreadIds: string[] = [];
-    let missing: Missing | null = null;
+    let missing: MissingRecordSet | null = null;
     for (const { id, takenAt } of candidates) {
       if (takenAt > (loss.snapshotAt ?? loss.startedAt)) continue;
       if (budget.ms > 0 && isDue(readings.get(id))) {
@@ -81,7 +83,7 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
     const findings = new Map<string, EarlierSnapshotFinding>();
     const histories = new Map<string, Candidates>();
     for (const loss of losses.filter(({ parts }) => parts.length > 0)) {
-      const candidates = histories.get(toScopeKey(loss)) ?? (await store.allTaken(loss));
+      const candidates = histories.get(toScopeKey(loss)) ?? (await store.listAllTaken(loss));
       histories.set(toScopeKey(loss), candidates);
       const finding = await searchCandidates(loss, candidates, budget);
       findings.set(loss.id, finding);

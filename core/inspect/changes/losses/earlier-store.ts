@@ -9,7 +9,7 @@ const storedOffers = defineStoredJson(
 );
 
 /** Remembers which earlier snapshots each loss has offered. An ended loss has no records to find them again. */
-export function createEarlierStore({ prisma }: Database) {
+export function createEarlierOfferStore({ prisma }: Database) {
   /** The IDs of the snapshots, by the ID of the loss. */
   const read = async (): Promise<Record<string, string[]>> =>
     storedOffers.readOr(await readSetting(prisma, settingKey), {});

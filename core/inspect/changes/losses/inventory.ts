@@ -16,35 +16,35 @@ import { AppError } from "#core/kernel/errors.ts";
 import { memoize } from "#core/kernel/once-per-key.ts";
 import type { LossKind } from "../names.ts";
 import { toCountName } from "./lost-counts.ts";
-import { countForeign, isForeign } from "./owners.ts";
+import { countForeignRecords, isOwnedByPeerOrPrimary } from "./owners.ts";
 import { readLinkedAclIds, readNamedRecords, readRecordNameSet } from "./record-names.ts";
 
-export type IndexDeps = { contents: Pick<ContentsService, "openWhole"> };
+export type IndexDeps = { contents: Pick<ContentsService, "openForSinglePass"> };
 
 /** Nodes, service instances and issued tokens are replaced all the time, so only their number counts. */
 export const turnoverKinds = ["node", "service", "acl-token"] as const;
 export type TurnoverKind = (typeof turnoverKinds)[number];
 
 /** What a datacenter has at one moment. Each function returns null for what can't be seen this way. */
-export type Inventory = {
-  names: (kind: LossKind) => Promise<NameSet | null>;
-  turnover: (kind: TurnoverKind) => Promise<number | null>;
+export type DatacenterInventory = {
+  readNames: (kind: LossKind) => Promise<NameSet | null>;
+  countWithTurnover: (kind: TurnoverKind) => Promise<number | null>;
   /** How many of those belong to a peer or to the primary. */
-  foreign: (kind: TurnoverKind) => Promise<number>;
-  permissions: () => Promise<TokenPermissions | null>;
-  linkedIds: () => Promise<ReadonlySet<string> | null>;
+  countForeign: (kind: TurnoverKind) => Promise<number>;
+  readTokenPermissions: () => Promise<TokenPermissions | null>;
+  readLinkedIds: () => Promise<ReadonlySet<string> | null>;
 };
-export type Lists = ReadonlyMap<LossKind, { count: number; names: NameSet | null }>;
+export type LiveNameLists = ReadonlyMap<LossKind, { count: number; names: NameSet | null }>;
 
 /** Returns null if it can't be read. It tries twice, because only large losses show without an index. */
-export function openIndex(
+export function openIndexWithRetry(
   { contents }: IndexDeps,
   id: string,
   creationSignal: AbortSignal | null = null,
 ): Promise<ContentsIndex | null> {
   return contents
-    .openWhole(id, creationSignal)
-    .catch(() => contents.openWhole(id, null))
+    .openForSinglePass(id, creationSignal)
+    .catch(() => contents.openForSinglePass(id, null))
     .catch(() => null);
 }
 
@@ -54,7 +54,7 @@ export const createUnreadableIndexError = (): AppError =>
 export function createSnapshotInventory(
   index: ContentsIndex,
   primary: ReplicatingDatacenter | null = null,
-): Inventory {
+): DatacenterInventory {
   const linkedIds = memoize(readLinkedAclIds);
   const permissions = memoize(readTokenPermissions);
   async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
@@ -64,23 +64,25 @@ export function createSnapshotInventory(
     return issued;
   }
   return {
-    names: memoize((kind) => (kind === "kv" ? readIndexKeyNames(index) : readRecordNameSet(index, kind))),
-    turnover: memoize(async (kind) => (kind === "acl-token" ? countIssued(() => true) : index.count(kind))),
-    foreign: memoize((kind) =>
-      kind === "acl-token"
-        ? countIssued((token) => isForeign(token, primary))
-        : countForeign(index, toCountName(kind), primary),
+    readNames: memoize((kind) => (kind === "kv" ? readIndexKeyNames(index) : readRecordNameSet(index, kind))),
+    countWithTurnover: memoize(async (kind) =>
+      kind === "acl-token" ? countIssued(() => true) : index.count(kind),
     ),
-    permissions: () => permissions(index),
-    linkedIds: () => linkedIds(index),
+    countForeign: memoize((kind) =>
+      kind === "acl-token"
+        ? countIssued((token) => isOwnedByPeerOrPrimary(token, primary))
+        : countForeignRecords(index, toCountName(kind), primary),
+    ),
+    readTokenPermissions: () => permissions(index),
+    readLinkedIds: () => linkedIds(index),
   };
 }
 
 /** @param base the snapshot that the datacenter is compared with */
-export function createLiveInventory(lists: Lists, base: ContentsIndex): Inventory {
+export function createLiveInventory(lists: LiveNameLists, base: ContentsIndex): DatacenterInventory {
   return {
-    names: async (kind) => lists.get(kind)?.names ?? null,
-    turnover: memoize(async (kind) => {
+    readNames: async (kind) => lists.get(kind)?.names ?? null,
+    countWithTurnover: memoize(async (kind) => {
       const list = lists.get(kind);
       if (list?.names == null) return null;
       const survivingNames = new Set<string>();
@@ -94,15 +96,15 @@ export function createLiveInventory(lists: Lists, base: ContentsIndex): Inventor
       // Consul lists services without their instances, and a new one can have any number.
       return kind === "service" && added > 0 ? null : base.count(kind) - deletedCount + added;
     }),
-    foreign: createSnapshotInventory(base).foreign,
-    permissions: async () => null,
-    linkedIds: async () => null,
+    countForeign: createSnapshotInventory(base).countForeign,
+    readTokenPermissions: async () => null,
+    readLinkedIds: async () => null,
   };
 }
 
 /** The counts that a snapshot would have now, as far as the lists show them. */
 export async function estimateLiveCounts(
-  lists: Lists,
+  lists: LiveNameLists,
   base: ContentsIndex,
   before: LastingRecordCounts,
 ): Promise<LastingRecordCounts> {

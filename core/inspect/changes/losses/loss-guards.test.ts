@@ -1,18 +1,18 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
-import { isContinuedBy, newLoss, type StoredLoss, secondLookMs } from "./loss.ts";
+import { isContinuedBy, createStoredLoss, type StoredLoss, secondLookMs } from "./loss.ts";
 import { mergeMissing, storedMissing, toMissingJson, toNameSet } from "./missing.ts";
-import { toFolder } from "./missing-parts.ts";
+import { toFolderKeyPath } from "./missing-parts.ts";
 import { extractEntryItems, toPresentNames } from "./record-names.ts";
 
 type Change = Partial<StoredLoss>;
 const at = new Date(0);
 const inFolder = (folder: string, count = 10): Change => ({
-  parts: [{ kind: "kv", place: toFolder(folder), count, of: count, names: [], selections: [] }],
+  parts: [{ kind: "kv", place: toFolderKeyPath(folder), count, of: count, names: [], selections: [] }],
 });
 const lossOf = (change: Change): StoredLoss => ({
-  ...newLoss({ clusterId: "c", clusterName: "c", datacenter: "dc1" }, { at, seenAt: at }),
+  ...createStoredLoss({ clusterId: "c", clusterName: "c", datacenter: "dc1" }, { at, seenAt: at }),
   ...inFolder("a/"),
   currentLevel: "notice",
   ...change,

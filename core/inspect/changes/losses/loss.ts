@@ -5,10 +5,10 @@ import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
-import { type Explanation, fewerLeast, type Lost } from "../rule/counts.ts";
+import { type LowerCountExplanation, lostRecordsMin, type LostCount } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
-import { countOfParts } from "./lost-counts.ts";
-import type { Missing } from "./missing.ts";
+import { sumPartCounts } from "./lost-counts.ts";
+import type { MissingRecordSet } from "./missing.ts";
 
 /** A row of `Loss`, which describes its fields, without the exact records. */
 export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
@@ -16,20 +16,20 @@ export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
   parts: MissingPart[];
   originalParts: MissingPart[] | null;
   /** The counts that make it large. */
-  lostCounts: Lost[];
+  lostCounts: LostCount[];
   counts: LastingRecordCounts;
 };
 
 /** A loss with its exact records. They are unknown until the index of its snapshot was read. */
-export type Followed = StoredLoss & { missing: Missing | null };
+export type TrackedLoss = StoredLoss & { missing: MissingRecordSet | null };
 
 /** A deploy has this long to write again what it has deleted. */
 export const secondLookMs = 2 * minuteMs;
 /** How long a loss that isn't critical stays in the status. A loss from Friday evening is still there on Monday morning. */
-export const newsMs = 3 * dayMs;
-export const keptMs = 30 * dayMs;
+export const lossInStatusMs = 3 * dayMs;
+export const lossKeptMs = 30 * dayMs;
 
-export const newLoss = (
+export const createStoredLoss = (
   { clusterId, clusterName, datacenter }: Datacenter & { clusterName: string },
   { at, seenAt }: { at: Date; seenAt: Date },
 ): StoredLoss => ({
@@ -63,10 +63,11 @@ export const newLoss = (
 });
 
 export const rankLossLevel = (level: LossLevel): number => lossLevels.indexOf(level);
-export const isNotice = (level: LossLevel): boolean => rankLossLevel(level) <= rankLossLevel("notice");
+export const isNoticeOrSmaller = (level: LossLevel): boolean =>
+  rankLossLevel(level) <= rankLossLevel("notice");
 
-export const wasLarge = ({ lostCounts }: StoredLoss): boolean => lostCounts.length > 0;
-export const isLarge = (loss: StoredLoss): boolean => wasLarge(loss) && loss.largeUntil === null;
+export const wasLargeLoss = ({ lostCounts }: StoredLoss): boolean => lostCounts.length > 0;
+export const isLargeLoss = (loss: StoredLoss): boolean => wasLargeLoss(loss) && loss.largeUntil === null;
 
 /** Whether a snapshot of this time shows a large loss. */
 export const wasLargeAtTime = (
@@ -77,18 +78,18 @@ export const wasLargeAtTime = (
   atMs < ((largeUntil ?? endedAt)?.getTime() ?? Infinity);
 
 /** The status shows a critical loss until it ends, and any other for three days. */
-export const isNews = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs: number): boolean =>
-  currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < newsMs;
+export const isShownInStatus = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs: number): boolean =>
+  currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < lossInStatusMs;
 
 /** The parts of a loss at its largest. */
 export const getLargestLossParts = ({
   parts,
   originalParts,
 }: Pick<StoredLoss, "parts" | "originalParts">): MissingPart[] =>
-  originalParts !== null && countOfParts(originalParts) > countOfParts(parts) ? originalParts : parts;
+  originalParts !== null && sumPartCounts(originalParts) > sumPartCounts(parts) ? originalParts : parts;
 
 /** The distance counts in both directions, because the clock may have been set back. */
-export const isLater = (now: Date, then: Date): boolean =>
+export const isSecondLookDue = (now: Date, then: Date): boolean =>
   Math.abs(now.getTime() - then.getTime()) >= secondLookMs;
 
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
@@ -103,18 +104,18 @@ const toAreaKey = (part: MissingPart): string =>
  */
 export function isContinuedBy(loss: StoredLoss, next: StoredLoss): boolean {
   if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;
-  const isRunning = !isLater(next.startedAt, loss.grewAt);
+  const isRunning = !isSecondLookDue(next.startedAt, loss.grewAt);
   const isCompleted =
-    !isNotice(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
+    !isNoticeOrSmaller(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
   if (!loss.isSeenTwice && (isRunning || isCompleted)) return true;
   if (!next.parts.every((part) => loss.parts.some((lossPart) => toAreaKey(lossPart) === toAreaKey(part))))
     return false;
-  const isFew = isNotice(next.currentLevel) && countOfParts(next.parts) < fewerLeast;
-  if (isFew && isNotice(loss.currentLevel)) return true;
+  const isFew = isNoticeOrSmaller(next.currentLevel) && sumPartCounts(next.parts) < lostRecordsMin;
+  if (isFew && isNoticeOrSmaller(loss.currentLevel)) return true;
   return (
     isRunning &&
     rankLossLevel(next.currentLevel) <= rankLossLevel(loss.currentLevel) &&
-    (isLarge(loss) || !isLarge(next))
+    (isLargeLoss(loss) || !isLargeLoss(next))
   );
 }
 
@@ -125,7 +126,12 @@ export const toLossEndFields = (loss: StoredLoss, { at, seenAt }: { at: Date; se
 });
 
 /** A large or intended loss explains the counts that it left, so that only a further fall is another large one. */
-export const toLossExplanation = ({ grewAt, markedBy, counts, lostCounts }: StoredLoss): Explanation => ({
+export const toLossExplanation = ({
+  grewAt,
+  markedBy,
+  counts,
+  lostCounts,
+}: StoredLoss): LowerCountExplanation => ({
   untilMs: grewAt.getTime(),
   left: {
     ...(markedBy === null ? {} : counts),

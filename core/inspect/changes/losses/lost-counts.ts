@@ -1,10 +1,10 @@
 // Connects the counts that make a loss large with the records that it lacks.
 import type { KeyPath, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { LossKind } from "../names.ts";
-import { isLargeOwnFall, type Lost } from "../rule/counts.ts";
-import { isPathOverlap, toFolder } from "./missing-parts.ts";
+import { isLargeOwnFall, type LostCount } from "../rule/counts.ts";
+import { isPathOverlap, toFolderKeyPath } from "./missing-parts.ts";
 
-export const countOfParts = (parts: readonly { count: number }[]): number =>
+export const sumPartCounts = (parts: readonly { count: number }[]): number =>
   parts.reduce((sum, { count }) => sum + count, 0);
 
 /** Under which name `countRecords` counts a record type. */
@@ -24,31 +24,33 @@ export type LostPart = { kind: LossKind; place?: KeyPath | null; count: number }
 export function selectPartsByCountName(name: string, parts: readonly LostPart[]): LostPart[] {
   const folder = parseCountedFolder(name);
   return parts.filter((part) =>
-    folder === null ? toCountName(part.kind) === name : isPathOverlap(toFolder(folder), part.place ?? null),
+    folder === null
+      ? toCountName(part.kind) === name
+      : isPathOverlap(toFolderKeyPath(folder), part.place ?? null),
   );
 }
 
-export const toLostFolders = (lostCounts: readonly Lost[]): KeyPath[] =>
+export const toLostFolders = (lostCounts: readonly LostCount[]): KeyPath[] =>
   lostCounts
     .map(({ name }) => parseCountedFolder(name))
     .filter((folder) => folder !== null)
-    .map(toFolder);
+    .map(toFolderKeyPath);
 
-export const isCountedIn = (lostCounts: readonly Lost[], { kind }: { kind: LossKind }): boolean =>
+export const isKindInLostCounts = (lostCounts: readonly LostCount[], { kind }: { kind: LossKind }): boolean =>
   lostCounts.some(({ name }) => name === toCountName(kind));
 
 /** The counts that have fallen far, and those of the snapshot before. */
-export type Falls = { lostCounts: readonly Lost[]; percent: number; before: LastingRecordCounts };
+export type CountFalls = { lostCounts: readonly LostCount[]; percent: number; before: LastingRecordCounts };
 
 /** The falls that these records explain alone. */
 export const selectExplainedFalls = (
   parts: readonly LostPart[],
-  { lostCounts, percent, before }: Falls,
-): Lost[] =>
+  { lostCounts, percent, before }: CountFalls,
+): LostCount[] =>
   lostCounts
     .filter((lost) =>
       isLargeOwnFall(
-        { ...lost, usual: lost.left + countOfParts(selectPartsByCountName(lost.name, parts)) },
+        { ...lost, usual: lost.left + sumPartCounts(selectPartsByCountName(lost.name, parts)) },
         percent,
       ),
     )

@@ -100,9 +100,9 @@ it.each<[string, number, LossChange]>([
     await addLoss({ id: "m-2", snapshotAt: at(0), seenAt: at(9), ...change });
     const loss = (await store.find("m-1")) ?? expect.unreachable();
     await store.transaction((tx) =>
-      store.mark(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
+      store.markIntended(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
     );
-    await store.forget(at(1));
+    await store.removeExpired(at(1));
     expect((await store.findLostRecords("m-2"))?.intendedAcls).toHaveLength(count);
     expect(await fixture.prisma.loss.count({ where: { id: "m-1" } })).toBe(Math.min(count, 1));
   },
@@ -122,7 +122,7 @@ it.each<[string, boolean, LossChange]>([
     store: createLossStore(fixture.db),
     findEarlierSnapshots: async () => new Map(),
   });
-  expect((await holds.whyNeeded("s-1")) !== null).toBe(isNeeded);
+  expect((await holds.findDeletionObstacle("s-1")) !== null).toBe(isNeeded);
 });
 
 it.each<[string, LossChange, Date | null]>([
@@ -135,7 +135,7 @@ it.each<[string, LossChange, Date | null]>([
   async (_, change, alertedAt) => {
     await addLoss({ alertedAt: at(0), ...change });
     const store = createLossStore(fixture.db);
-    const before = await store.followed(dc1);
+    const before = await store.listTracked(dc1);
     await store.postpone("c-1/dc1/loss/m-1", at(5));
     await store.save(
       before,

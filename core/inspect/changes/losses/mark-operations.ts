@@ -6,7 +6,7 @@ import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { formatLossCounts, markIntendedInput } from "../contract.ts";
 import type { StoredLoss } from "./loss.ts";
-import { countOfParts } from "./lost-counts.ts";
+import { sumPartCounts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
 import { describeIntendedMark } from "./words.ts";
 
@@ -18,7 +18,7 @@ export const createMarkOperations = (deps: Deps) => ({
     api: ["POST /losses/{id}/intended", "Mark a loss as intended"],
     input: markIntendedInput,
     auditAction: "loss.intended",
-    ...markAsIntended(deps, "losses.markIntended", "loss"),
+    ...buildMarkIntendedOperation(deps, "losses.markIntended", "loss"),
   }),
 });
 
@@ -27,7 +27,7 @@ export const createMarkOperations = (deps: Deps) => ({
  * @param name of the operation, which an approval runs again
  * @param kind what errors call the loss
  */
-export function markAsIntended({ store, approvals, clock }: Deps, name: string, kind: string) {
+export function buildMarkIntendedOperation({ store, approvals, clock }: Deps, name: string, kind: string) {
   async function requireLoss(id: string, tx?: Tx): Promise<StoredLoss> {
     const loss = await store.find(id, tx);
     if (loss === null) throw createNotFoundError(kind);
@@ -40,7 +40,7 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     if (markedBy !== null) throw createConflictError(`${markedBy} has already confirmed this.`);
     if (loss.endedAt !== null)
       throw createConflictError("The records are back. There is nothing to confirm.");
-    if (input.count !== undefined && countOfParts(parts) > input.count)
+    if (input.count !== undefined && sumPartCounts(parts) > input.count)
       throw createConflictError(`The loss has grown to ${formatLossCounts(parts)}. Review it again.`);
     const approvalRequestId = await approvals.hold(context, {
       operation: name,
@@ -50,7 +50,12 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
       ...describeIntendedMark(loss),
     });
     if (approvalRequestId !== null) return { id: approvalRequestId, waiting: true };
-    await store.mark(loss, { markedBy: context.caller.name, reason: input.reason }, clock, context.tx);
+    await store.markIntended(
+      loss,
+      { markedBy: context.caller.name, reason: input.reason },
+      clock,
+      context.tx,
+    );
     return { id: input.id };
   }
 

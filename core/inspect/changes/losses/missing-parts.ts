@@ -4,7 +4,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
 import { toTwoLevelFolder } from "../rule/amounts.ts";
-import type { RecordKind } from "./record-names.ts";
+import type { NonKeyLossKind } from "./record-names.ts";
 
 /** The names that Consul listed, by record type. */
 export type LiveNames = ReadonlyMap<LossKind, NameSet>;
@@ -12,11 +12,11 @@ export type LiveNames = ReadonlyMap<LossKind, NameSet>;
 /** A plan takes 200 selections, and prefixes of 2,000 characters. */
 const identitiesMax = 20;
 const prefixCharsMax = 2_000;
-export const namesShown = 20;
+export const missingNamesShownMax = 20;
 const onlyMissing = true as const;
 
 /** One part for each folder or key that lacks something. @param counted the keys that other parts have */
-export async function toKeyParts(
+export async function buildMissingKeyParts(
   keys: MissingKeyFinder,
   keyPaths: readonly KeyPath[],
   counted: NameSet,
@@ -38,11 +38,11 @@ export async function toKeyParts(
   return parts;
 }
 
-export const byKindAndSize = (a: MissingPart, b: MissingPart): number =>
+export const compareMissingParts = (a: MissingPart, b: MissingPart): number =>
   lossKinds.indexOf(a.kind) - lossKinds.indexOf(b.kind) || b.count - a.count;
 
 export function toRecordSelections(
-  kind: RecordKind,
+  kind: NonKeyLossKind,
   identities: readonly string[],
 ): MissingPart["selections"] {
   if (kind === "node" || kind === "service") return [];
@@ -59,7 +59,10 @@ function includesKeyPath(outer: KeyPath | null, inner: KeyPath | null): boolean 
 export const isPathOverlap = (a: KeyPath | null, b: KeyPath | null): boolean =>
   includesKeyPath(a, b) || includesKeyPath(b, a);
 
-export const toFolder = (text: string): KeyPath => ({ ...toKeyName(Buffer.from(text)), isFolder: true });
+export const toFolderKeyPath = (text: string): KeyPath => ({
+  ...toKeyName(Buffer.from(text)),
+  isFolder: true,
+});
 
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
 export function findCommonFolder(keyPaths: readonly KeyPath[]): KeyPath {
@@ -67,11 +70,11 @@ export function findCommonFolder(keyPaths: readonly KeyPath[]): KeyPath {
   const shared = others.reduce(findSharedFolder, first);
   // A plan can't name a folder behind a byte that isn't UTF-8.
   const text = shared.toString("utf8").slice(0, prefixCharsMax);
-  return toFolder(findSharedFolder(shared, Buffer.from(text)).toString("utf8"));
+  return toFolderKeyPath(findSharedFolder(shared, Buffer.from(text)).toString("utf8"));
 }
 
 /** One path for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
-export function joinPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
+export function mergeKeyPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
   const groups = groupBy(keyPaths, ({ text, keyId }) =>
     /\/.*\//s.test(text) ? toTwoLevelFolder(text) : `${keyId}.`,
   );

@@ -4,10 +4,10 @@ import { z } from "zod";
 import { createNameSet, hashBytes, type NameSet } from "#core/engine/archive/changes/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { lossKinds } from "../names.ts";
-import { isFull } from "../rule/counts.ts";
-import { type Inventory, turnoverKinds } from "./inventory.ts";
-import { countOfParts } from "./lost-counts.ts";
-import type { RecordKind } from "./record-names.ts";
+import { hasUsualCount } from "../rule/counts.ts";
+import { type DatacenterInventory, turnoverKinds } from "./inventory.ts";
+import { sumPartCounts } from "./lost-counts.ts";
+import type { NonKeyLossKind } from "./record-names.ts";
 
 const missingRecord = z.object({
   kind: z.enum(lossKinds).exclude(["kv"]),
@@ -35,16 +35,16 @@ const shortfall = z.object({
   isOfAgents: z.boolean().exactOptional(),
 });
 export type Shortfall = z.infer<typeof shortfall>;
-export const nameHashes = z
+export const storedNameHashes = z
   .string()
   .transform((text): Buffer => Buffer.from(text, "base64"))
   .refine(({ length }) => length % hashBytes === 0);
 const recordSet = z.object({
   /** The hashes of the keys' names. The next three lists are parts of it. */
-  keys: nameHashes,
-  watchedKeys: nameHashes,
-  excusedKeys: nameHashes.prefault(""),
-  bigKeys: nameHashes.prefault(""),
+  keys: storedNameHashes,
+  watchedKeys: storedNameHashes,
+  excusedKeys: storedNameHashes.prefault(""),
+  bigKeys: storedNameHashes.prefault(""),
   records: z.array(missingRecord),
   shortfalls: z.array(shortfall),
 });
@@ -54,7 +54,7 @@ const missingSet = recordSet.extend({
   /** What was missing before the restore in `restoredBy`. */
   beforeRestore: recordSet.exactOptional(),
 });
-export type Missing = z.infer<typeof missingSet>;
+export type MissingRecordSet = z.infer<typeof missingSet>;
 
 const toStoredRecordSet = ({
   keys,
@@ -65,7 +65,7 @@ const toStoredRecordSet = ({
   shortfalls,
   back,
   beforeRestore,
-}: Missing): object => ({
+}: MissingRecordSet): object => ({
   keys: keys.toString("base64"),
   watchedKeys: watchedKeys.toString("base64"),
   excusedKeys: excusedKeys.toString("base64"),
@@ -76,12 +76,13 @@ const toStoredRecordSet = ({
   beforeRestore: beforeRestore && toStoredRecordSet(beforeRestore),
 });
 
-export const toMissingJson = (missing: Missing): string => JSON.stringify(toStoredRecordSet(missing));
+export const toMissingJson = (missing: MissingRecordSet): string =>
+  JSON.stringify(toStoredRecordSet(missing));
 
 export const storedMissing = defineStoredJson("the records of a loss", missingSet);
 
-export const countMissingItems = ({ keys, records, shortfalls }: Missing): number =>
-  keys.length / hashBytes + records.length + countOfParts(shortfalls);
+export const countMissingItems = ({ keys, records, shortfalls }: MissingRecordSet): number =>
+  keys.length / hashBytes + records.length + sumPartCounts(shortfalls);
 
 /** The items of a missing config entry aren't shown or counted beside it. */
 export function selectShownRecords(records: readonly MissingRecord[]): MissingRecord[] {
@@ -89,7 +90,7 @@ export function selectShownRecords(records: readonly MissingRecord[]): MissingRe
   return records.filter(({ isItem, identity }) => !isItem || !entries.has(identity));
 }
 
-export const mergeMissing = (missingSets: readonly Missing[]): Missing => ({
+export const mergeMissing = (missingSets: readonly MissingRecordSet[]): MissingRecordSet => ({
   keys: Buffer.concat(missingSets.map(({ keys }) => keys)),
   watchedKeys: Buffer.concat(missingSets.map(({ watchedKeys }) => watchedKeys)),
   excusedKeys: Buffer.concat(missingSets.map(({ excusedKeys }) => excusedKeys)),
@@ -99,7 +100,7 @@ export const mergeMissing = (missingSets: readonly Missing[]): Missing => ({
 });
 
 /** An earlier version has decided not to send these records. */
-export const markAllExcused = (missing: Missing): Missing => ({
+export const markAllExcused = (missing: MissingRecordSet): MissingRecordSet => ({
   ...missing,
   excusedKeys: missing.keys,
   records: missing.records.map((record) => ({ ...record, isExcused: true })),
@@ -114,7 +115,7 @@ export function toNameSet(hashes: Buffer): NameSet {
 }
 
 /** The keys and records of `missing` that aren't in `part`. */
-export function without(missing: Missing, part: Missing): Missing {
+export function subtractMissing(missing: MissingRecordSet, part: MissingRecordSet): MissingRecordSet {
   const keys = toNameSet(part.keys);
   const records = new Set(part.records.map(toMissingRecordKey));
   return {
@@ -127,51 +128,52 @@ export function without(missing: Missing, part: Missing): Missing {
   };
 }
 
-export const isLinkable = (kind: RecordKind): boolean => kind === "acl-policy" || kind === "acl-role";
+export const isLinkable = (kind: NonKeyLossKind): boolean => kind === "acl-policy" || kind === "acl-role";
 
 /** unseen: its type wasn't read. unsure: only a snapshot can tell. */
 export async function checkRecordPresence(
   { kind, names, isNeeded, isItem }: MissingRecord,
-  inventory: Inventory,
+  inventory: DatacenterInventory,
 ) {
-  const presentNames = await inventory.names(isItem ? "config-entry" : kind);
+  const presentNames = await inventory.readNames(isItem ? "config-entry" : kind);
   if (presentNames === null) return "unseen";
   const nameIndex = names.findIndex((name) => presentNames.has(Buffer.from(name)));
   if (nameIndex < 0) return "missing";
   if (nameIndex === 0 || !isLinkable(kind) || !isNeeded) return "present";
   // It was created again with a new ID. That doesn't help the tokens that link to the old one.
-  const linked = await inventory.linkedIds();
+  const linked = await inventory.readLinkedIds();
   if (linked === null) return "unsure";
   return linked.has(names[0] ?? "") ? "missing" : "present";
 }
 
 /** @returns `left`: what isn't back. `seen`: the part of it that this inventory shows to be missing. */
 export async function findStillMissing(
-  missing: Missing,
-  inventory: Inventory,
-): Promise<{ left: Missing; seen: Missing }> {
+  missing: MissingRecordSet,
+  inventory: DatacenterInventory,
+): Promise<{ left: MissingRecordSet; seen: MissingRecordSet }> {
   const left = mergeMissing([]);
   const seen = mergeMissing([]);
-  const presentNames = missing.keys.length === 0 ? null : await inventory.names("kv");
+  const presentNames = missing.keys.length === 0 ? null : await inventory.readNames("kv");
   for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
     left[list] = presentNames?.findMissingHashes(missing[list]) ?? missing[list];
     if (presentNames !== null) seen[list] = left[list];
   }
   for (const stored of missing.records) {
     const isReplaced =
-      stored.permissions !== undefined && (await inventory.permissions())?.all.has(stored.permissions);
+      stored.permissions !== undefined &&
+      (await inventory.readTokenPermissions())?.all.has(stored.permissions);
     const record = isReplaced ? { ...stored, isNeeded: false } : stored;
     const presence = await checkRecordPresence(record, inventory);
     if (presence !== "present") left.records.push(record);
     if (presence === "missing") seen.records.push(record);
   }
   for (const storedShortfall of missing.shortfalls) {
-    const totalCount = await inventory.turnover(storedShortfall.kind);
+    const totalCount = await inventory.countWithTurnover(storedShortfall.kind);
     const currentCount =
       totalCount !== null && storedShortfall.isOwn
-        ? totalCount - (await inventory.foreign(storedShortfall.kind))
+        ? totalCount - (await inventory.countForeign(storedShortfall.kind))
         : totalCount;
-    if (currentCount !== null && isFull(currentCount, storedShortfall.of)) continue;
+    if (currentCount !== null && hasUsualCount(currentCount, storedShortfall.of)) continue;
     const shortfall = {
       ...storedShortfall,
       count: Math.min(storedShortfall.count, storedShortfall.of - (currentCount ?? 0)),

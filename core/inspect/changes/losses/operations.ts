@@ -3,7 +3,7 @@ import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import { lossesAnswer, lossesInput } from "../contract.ts";
 import type { LossReports } from "./reports.ts";
 
-export function createLossOperations({ losses }: { losses: Pick<LossReports, "all"> }) {
+export function createLossOperations({ losses }: { losses: Pick<LossReports, "listStates"> }) {
   return {
     "losses.list": defineOperation({
       api: ["GET /losses", "List what is missing in each datacenter now"],
@@ -14,7 +14,7 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
       auditAction: "loss.list",
       target: () => ({ kind: "loss", id: null, label: "losses" }),
       async run({ reach }, { clusterId, datacenter }) {
-        const datacenters = (await losses.all()).filter(
+        const datacenters = (await losses.listStates()).filter(
           (loss) =>
             loss.clusterId === (clusterId ?? loss.clusterId) &&
             loss.datacenter === (datacenter ?? loss.datacenter) &&

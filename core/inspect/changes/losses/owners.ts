@@ -8,12 +8,15 @@ import { toCountName } from "./lost-counts.ts";
 const peerIdentityPattern = /^\[(?:[^\]]* )?peer=/;
 
 /** @param primary null if Snapkeep doesn't check it. Then only this datacenter can show the loss. */
-export const isForeign = (record: IndexedRecord, primary: ReplicatingDatacenter | null): boolean =>
+export const isOwnedByPeerOrPrimary = (
+  record: IndexedRecord,
+  primary: ReplicatingDatacenter | null,
+): boolean =>
   peerIdentityPattern.test(record.identity) ||
   (primary !== null && explainReplicated(record, record, primary) !== null);
 
 /** How many of the records that `countRecords` counts under a name belong to others. */
-export async function countForeign(
+export async function countForeignRecords(
   index: ContentsIndex,
   name: string,
   primary: ReplicatingDatacenter | null,
@@ -22,7 +25,7 @@ export async function countForeign(
   for (const kind of lossKinds.filter((candidate) => candidate !== "kv" && toCountName(candidate) === name)) {
     if ((kind === "node" || kind === "service") && !(await hasPeerMention(index, kind))) continue;
     for await (const record of readIndexRecords(index, kind))
-      if (isForeign(record, primary) && isLastingRecord(record)) count += 1;
+      if (isOwnedByPeerOrPrimary(record, primary) && isLastingRecord(record)) count += 1;
   }
   return count;
 }

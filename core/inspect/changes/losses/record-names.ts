@@ -20,7 +20,7 @@ import {
 } from "#core/engine/archive/index.ts";
 import type { LossKind } from "../names.ts";
 
-export type RecordKind = Exclude<LossKind, "kv">;
+export type NonKeyLossKind = Exclude<LossKind, "kv">;
 /** `names`: the record exists if any of them does. The last one is for users. */
 type NamedRecord = IndexedRecord & { names: string[] };
 
@@ -58,7 +58,7 @@ export function extractEntryItems(
 }
 
 /** All names that exist because a record does. */
-export function toPresentNames(kind: RecordKind, fields: RecordFields): string[] {
+export function toPresentNames(kind: NonKeyLossKind, fields: RecordFields): string[] {
   const names = toRecordIdAndName(kind, fields);
   // The losses of 1.1.0 name a rule without its variable.
   if (kind === "acl-binding-rule") return [...names, toRecordName(kind, { ...fields, BindVars: null })];
@@ -88,13 +88,16 @@ export async function readLinkedAclIds(index: ContentsIndex): Promise<ReadonlySe
 }
 
 /** The records whose loss matters, without those of peers and of Enterprise's other namespaces and partitions. */
-export async function* readNamedRecords(index: ContentsIndex, kind: RecordKind): AsyncGenerator<NamedRecord> {
+export async function* readNamedRecords(
+  index: ContentsIndex,
+  kind: NonKeyLossKind,
+): AsyncGenerator<NamedRecord> {
   for await (const record of readIndexRecords(index, kind))
     if (findRecordOwner(record) !== "elsewhere" && isLastingRecord(record))
       yield { ...record, names: toRecordIdAndName(kind, record.fields) };
 }
 
-export async function readRecordNameSet(index: ContentsIndex, kind: RecordKind): Promise<NameSet> {
+export async function readRecordNameSet(index: ContentsIndex, kind: NonKeyLossKind): Promise<NameSet> {
   const nameSet = createNameSet();
   for await (const { fields } of readNamedRecords(index, kind))
     for (const name of toPresentNames(kind, fields)) nameSet.add(Buffer.from(name));

@@ -4,15 +4,15 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { TimeCursor } from "#core/kernel/time-pages.ts";
 import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { LiveCheck, LiveState, Loss } from "../contract.ts";
+import type { DeletionCheck, DatacenterLosses, Loss } from "../contract.ts";
 import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
-import { isLarge, type StoredLoss } from "./loss.ts";
-import type { LossFilter, LossPeriod, LossStore, StoredCheck } from "./store.ts";
+import { isLargeLoss, type StoredLoss } from "./loss.ts";
+import type { LossFilter, LossPeriod, LossStore, StoredDeletionCheck } from "./store.ts";
 import { type ShownLoss, toLosses, toRestorableSnapshot } from "./views.ts";
 import { describeLostCounts, describeMissingRecords } from "./words.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
-export type ReportDeps = {
+export type LossReportDeps = {
   store: LossStore;
   clusters: Pick<ClusterService, "get" | "list">;
   /** All known datacenters. */
@@ -24,13 +24,19 @@ export type ReportDeps = {
 /** The latest open large loss. It has no entry in `losses` if only counts show it. `words`: "180 of 180 keys". */
 export type LargeLoss = { id: string; words: string; snapshot: Loss["snapshot"] | null };
 /** What is missing in a datacenter now. */
-export type LossState = LiveState & { large: LargeLoss | null };
+export type LossState = DatacenterLosses & { large: LargeLoss | null };
 
 const unchecked = { checkedAt: null, keys: null, problem: null, notChecked: [] };
 
 /** Reads what is missing from the database, so that the server and the command line give the same answer. */
-export function createLossReports({ store, clusters, datacenters, findEarlierSnapshots, clock }: ReportDeps) {
-  function toDeletionCheck(check: StoredCheck | null, { liveCheck }: ClusterView): LiveCheck {
+export function createLossReports({
+  store,
+  clusters,
+  datacenters,
+  findEarlierSnapshots,
+  clock,
+}: LossReportDeps) {
+  function toDeletionCheck(check: StoredDeletionCheck | null, { liveCheck }: ClusterView): DeletionCheck {
     if (!liveCheck) return { ...unchecked, state: "off" };
     if (check === null || check.state === "off") return { ...unchecked, state: "waiting" };
     const { validUntil, ...result } = check;
@@ -39,22 +45,22 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
   }
 
   async function loadShownLosses(losses: readonly StoredLoss[]): Promise<ShownLoss[]> {
-    const isRestorable = await store.restorable(losses);
+    const isRestorable = await store.loadRestorableTest(losses);
     return losses.map((loss) => ({ ...loss, isRestorable: isRestorable(loss) }));
   }
 
-  async function listOpenLosses(...query: Parameters<LossStore["open"]>): Promise<ShownLoss[]> {
-    const losses = await loadShownLosses(await store.open(...query));
+  async function listOpenLosses(...query: Parameters<LossStore["listOpen"]>): Promise<ShownLoss[]> {
+    const losses = await loadShownLosses(await store.listOpen(...query));
     const findings = await findEarlierSnapshots(losses.filter(({ isRestorable }) => !isRestorable));
     return losses.map((loss) => ({ ...loss, earlierSnapshot: findings.get(loss.id)?.snapshot ?? undefined }));
   }
 
   function toState(
     { clusterId, datacenter }: Datacenter,
-    check: LiveCheck,
+    check: DeletionCheck,
     shownLosses: readonly ShownLoss[],
   ): LossState {
-    const [large = null] = shownLosses.filter(isLarge).map((loss) => ({
+    const [large = null] = shownLosses.filter(isLargeLoss).map((loss) => ({
       id: loss.id,
       words: describeLostCounts(loss.lostCounts),
       snapshot: toRestorableSnapshot(loss),
@@ -63,15 +69,15 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
   }
 
   return {
-    async of(dc: Datacenter): Promise<LossState> {
-      const check = toDeletionCheck(await store.check(dc), await clusters.get(dc.clusterId));
+    async readState(dc: Datacenter): Promise<LossState> {
+      const check = toDeletionCheck(await store.findDeletionCheck(dc), await clusters.get(dc.clusterId));
       return toState(dc, check, await listOpenLosses(dc));
     },
 
     /** @param minimumLevel leaves out small losses with `notice`. A fleet can have thousands of them. */
-    async all(minimumLevel: "small" | "notice" = "small"): Promise<LossState[]> {
+    async listStates(minimumLevel: "small" | "notice" = "small"): Promise<LossState[]> {
       const clustersById = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
-      const checks = await store.checks();
+      const checks = await store.listDeletionChecks();
       const lossesByDatacenter = groupBy(await listOpenLosses({}, minimumLevel), toScopeKey);
       return (await datacenters()).flatMap((dc) => {
         const cluster = clustersById.get(dc.clusterId);
@@ -85,26 +91,26 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
     },
 
     /** Ended losses that no comparison of two snapshots shows. */
-    backBeforeSnapshot: async (dc: Datacenter, period: LossPeriod, take: number) =>
-      toLosses(await loadShownLosses(await store.backBeforeSnapshot(dc, period, take)), clock.nowMs()),
+    listEndedBeforeSnapshot: async (dc: Datacenter, period: LossPeriod, take: number) =>
+      toLosses(await loadShownLosses(await store.listEndedBeforeSnapshot(dc, period, take)), clock.nowMs()),
 
     /** The losses that Snapkeep takes snapshots for, also after their end, unless they were marked as intended. */
-    listUrgent: (dc: Datacenter) => store.urgent(new Date(0), dc),
+    listUrgent: (dc: Datacenter) => store.listUrgent(new Date(0), dc),
 
     /** The open losses that can have an alert. */
-    alerting: (): Promise<ShownLoss[]> => listOpenLosses({}, "notice"),
-    async ofAlert(key: string): Promise<ShownLoss | null> {
-      const loss = await store.ofAlert(key);
+    listAlerting: (): Promise<ShownLoss[]> => listOpenLosses({}, "notice"),
+    async findByAlertKey(key: string): Promise<ShownLoss | null> {
+      const loss = await store.findByAlertKey(key);
       return loss && ((await loadShownLosses([loss]))[0] ?? null);
     },
 
     /** Newest first. */
-    openLarge: async (filter: LossFilter) => loadShownLosses(await store.openLarge(filter)),
-    largePage: async (filter: LossFilter, after: TimeCursor | null, limit: number) =>
-      loadShownLosses(await store.largePage(filter, after, limit)),
+    listOpenLarge: async (filter: LossFilter) => loadShownLosses(await store.listOpenLarge(filter)),
+    listLargePage: async (filter: LossFilter, after: TimeCursor | null, limit: number) =>
+      loadShownLosses(await store.listLargePage(filter, after, limit)),
     /** The large losses that were seen twice, newest first, for the health of their datacenters. */
-    largeFacts: async () =>
-      (await loadShownLosses((await store.openLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(
+    listLargeLossFacts: async () =>
+      (await loadShownLosses((await store.listOpenLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(
         toLargeFacts,
       ),
   };

@@ -10,20 +10,20 @@ import { storedCounts } from "../count-store.ts";
 import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
 import { createAgesStore } from "./ages-store.ts";
-import { createEarlierStore } from "./earlier-store.ts";
+import { createEarlierOfferStore } from "./earlier-store.ts";
 import { collectLinkableAclIds, withAclIds } from "./intended-acls.ts";
 import {
-  type Followed,
+  type TrackedLoss,
   getLargestLossParts,
   rankLossLevel,
   type StoredLoss,
   toLossEndFields,
 } from "./loss.ts";
-import { countOfParts } from "./lost-counts.ts";
+import { sumPartCounts } from "./lost-counts.ts";
 import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
 
-export type { StoredCheck, Taken } from "./search-store.ts";
+export type { StoredDeletionCheck, SearchableSnapshot } from "./search-store.ts";
 export type LossStore = ReturnType<typeof createLossStore>;
 export type LossPeriod = { from: Date; until: Date | null };
 export type LossFilter = { [name in keyof Datacenter]?: string | undefined } & { reach?: Reach };
@@ -82,12 +82,12 @@ const toLoss = ({
   counts: storedCounts.readOr(countsJson, {}),
 });
 
-const toTrackedLoss = ({ missingJson, ...row }: LossRecord): Followed => ({
+const toTrackedLoss = ({ missingJson, ...row }: LossRecord): TrackedLoss => ({
   ...toLoss(row),
   missing: storedMissing.readOr(missingJson, null),
 });
 
-const toRow = ({ parts, originalParts, lostCounts, counts, missing: _, ...loss }: Followed) => ({
+const toRow = ({ parts, originalParts, lostCounts, counts, missing: _, ...loss }: TrackedLoss) => ({
   ...loss,
   originalPartsJson: originalParts && JSON.stringify(originalParts),
   partsJson: JSON.stringify(parts),
@@ -127,10 +127,10 @@ export function createLossStore(db: Database) {
   return {
     ...createSearchStore(db),
     ages: createAgesStore(db),
-    earlierOffers: createEarlierStore(db),
+    earlierOffers: createEarlierOfferStore(db),
     transaction,
     /** Newest first, like all lists. */
-    async open(filter: LossFilter = {}, minimumLevel: LossLevel = "small") {
+    async listOpen(filter: LossFilter = {}, minimumLevel: LossLevel = "small") {
       const where = {
         ...toScopeFilter(filter),
         endedAt: null,
@@ -139,7 +139,7 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where, ...listOptions })).map(toLoss);
     },
     /** The losses that channels get or have got, if they are open or their records have come back since a time. */
-    async urgent(backSince: Date, filter: LossFilter = {}) {
+    async listUrgent(backSince: Date, filter: LossFilter = {}) {
       const AND = [
         toScopeFilter(filter),
         {
@@ -153,7 +153,7 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where: { AND }, ...listOptions })).map(toLoss);
     },
     /** The losses of a period whose records were back before any snapshot lacked them. */
-    async backBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
+    async listEndedBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
       const startedAt = { gte: from, ...(until !== null && { lt: until }) };
       const where = {
         ...toScopeFilter(dc),
@@ -164,14 +164,14 @@ export function createLossStore(db: Database) {
       };
       return (await prisma.loss.findMany({ where, take, ...listOptions })).map(toLoss);
     },
-    openLarge: async (filter: LossFilter = {}) =>
+    listOpenLarge: async (filter: LossFilter = {}) =>
       (
         await prisma.loss.findMany({
           where: { ...toScopeFilter(filter), ...stillLargeFilter },
           ...listOptions,
         })
       ).map(toLoss),
-    async largePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
+    async listLargePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
       const where = { AND: [toScopeFilter(filter), largeFilter, toCursorFilter("startedAt", after)] };
       return (await prisma.loss.findMany({ where, take: limit + 1, ...listOptions })).map(toLoss);
     },
@@ -192,11 +192,11 @@ export function createLossStore(db: Database) {
         intendedAcls: await listIntendedAcls(clusterId),
         hasEnded: endedAt !== null,
         markedBy,
-        backCount: countOfParts(getLargestLossParts(loss)) - countOfParts(loss.parts),
+        backCount: sumPartCounts(getLargestLossParts(loss)) - sumPartCounts(loss.parts),
         missing,
       };
     },
-    async ofAlert(alertKey: string): Promise<StoredLoss | null> {
+    async findByAlertKey(alertKey: string): Promise<StoredLoss | null> {
       const row = await prisma.loss.findFirst({ where: toAlertKeyFilter(alertKey), ...listOptions });
       return row && toLoss(row);
     },
@@ -206,7 +206,7 @@ export function createLossStore(db: Database) {
       await prisma.loss.updateMany({ where, data: { alertedAt } });
     },
     /** The losses that were large since a time, unless a user has marked that as intended. */
-    async largeSince(dc: Datacenter, since: Date) {
+    async listLargeSince(dc: Datacenter, since: Date) {
       const OR = [
         stillLargeFilter,
         { largeUntil: { gte: since } },
@@ -217,7 +217,7 @@ export function createLossStore(db: Database) {
       ).map(toLoss);
     },
     /** The losses that explain lower counts. */
-    async lowering(dc: Datacenter, since: Date) {
+    async listLoweringCounts(dc: Datacenter, since: Date) {
       const where = {
         ...toScopeFilter(dc),
         OR: [stillLargeFilter, { ...markedFilter, largeUntil: null, endedAt: { gte: since } }],
@@ -225,7 +225,7 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where, ...listOptions })).map(toLoss);
     },
     /** The losses that keep their snapshot. */
-    holding: (filter: LossFilter, seenAfter: Date) =>
+    listHoldingSnapshots: (filter: LossFilter, seenAfter: Date) =>
       prisma.loss.findMany({
         where: { ...toScopeFilter(filter), OR: [openAndCritical, { seenAt: { gt: seenAfter } }] },
         omit: {
@@ -242,7 +242,11 @@ export function createLossStore(db: Database) {
      * @param rolledBackRestoreId the ID of the restore that it has rolled back
      * @param takenAt the time of its snapshot
      */
-    async followed(dc: Datacenter, rolledBackRestoreId?: string | null, takenAt?: Date): Promise<Followed[]> {
+    async listTracked(
+      dc: Datacenter,
+      rolledBackRestoreId?: string | null,
+      takenAt?: Date,
+    ): Promise<TrackedLoss[]> {
       const reopened = [
         ...(rolledBackRestoreId ? [{ restoredBy: rolledBackRestoreId, markedBy: null }] : []),
         ...(takenAt ? [{ ...toSeriousOpenFilter(takenAt), markedBy: null }] : []),
@@ -254,7 +258,7 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toTrackedLoss);
     },
     /** Rewrites each open loss that a version without ages has stored. */
-    async upgradeOpen(change: (loss: Followed) => Followed): Promise<void> {
+    async upgradeOpen(change: (loss: TrackedLoss) => TrackedLoss): Promise<void> {
       for (;;) {
         const row = await prisma.loss.findFirst({ where: { endedAt: null, currentLevel: null } });
         if (row === null) return;
@@ -264,7 +268,11 @@ export function createLossStore(db: Database) {
       }
     },
     /** Writes what has changed. A loss that a user has marked in the meantime stays as it is. */
-    async save(before: readonly Followed[], after: readonly Followed[], tx: Tx = prisma): Promise<void> {
+    async save(
+      before: readonly TrackedLoss[],
+      after: readonly TrackedLoss[],
+      tx: Tx = prisma,
+    ): Promise<void> {
       const previousById = new Map(before.map((loss) => [loss.id, loss]));
       for (const loss of after) {
         const previous = previousById.get(loss.id);
@@ -289,7 +297,7 @@ export function createLossStore(db: Database) {
         data: { isSeenTwice: true, alertedAt },
       });
     },
-    async mark(
+    async markIntended(
       loss: StoredLoss,
       by: { markedBy: string; reason: string },
       clock: SeenClock,
@@ -308,7 +316,7 @@ export function createLossStore(db: Database) {
       });
     },
     /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history, without their records. */
-    async forget(seenUntil: Date): Promise<void> {
+    async removeExpired(seenUntil: Date): Promise<void> {
       const id = { notIn: await listNeededMarkIds(seenUntil) };
       const where = { id, seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
       // Each write is announced to the open pages.

@@ -7,24 +7,24 @@ import {
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
-import { countOfParts } from "./lost-counts.ts";
+import { sumPartCounts } from "./lost-counts.ts";
 import {
-  type Missing,
+  type MissingRecordSet,
   type MissingRecord,
   type Shortfall,
   selectShownRecords,
   toNameSet,
 } from "./missing.ts";
 import {
-  byKindAndSize,
+  compareMissingParts,
   findCommonFolder,
-  joinPaths,
-  namesShown,
-  toKeyParts,
+  mergeKeyPaths,
+  missingNamesShownMax,
+  buildMissingKeyParts,
   toRecordSelections,
 } from "./missing-parts.ts";
-import type { RecordKind } from "./record-names.ts";
-import { withDescriptions } from "./token-descriptions.ts";
+import type { NonKeyLossKind } from "./record-names.ts";
+import { addTokenDescriptions } from "./token-descriptions.ts";
 
 /** A plan takes 200 selections, and the other types need some of them. */
 const entriesMax = 20;
@@ -33,8 +33,8 @@ const entriesMax = 20;
  * Describes missing records by folder and type.
  * @param index of the snapshot that has them. If it can't be read, the parts from before say where the keys were.
  */
-export async function toParts(
-  missing: Missing,
+export async function buildMissingParts(
+  missing: MissingRecordSet,
   index: ContentsIndex | null,
   before: readonly MissingPart[] = [],
 ): Promise<MissingPart[]> {
@@ -51,9 +51,9 @@ export async function toParts(
       missing.shortfalls.filter((shortfall) => shortfall.kind === kind),
     );
     const of = index === null ? (before.find((part) => part.kind === kind)?.of ?? 0) : index.count(kind);
-    parts.push(await withDescriptions({ ...part, of: Math.max(of, part.count) }, index, before));
+    parts.push(await addTokenDescriptions({ ...part, of: Math.max(of, part.count) }, index, before));
   }
-  return parts.sort(byKindAndSize);
+  return parts.sort(compareMissingParts);
 }
 
 async function buildKeyParts(
@@ -63,7 +63,7 @@ async function buildKeyParts(
 ): Promise<MissingPart[]> {
   const count = hashes.length / hashBytes;
   if (count === 0) return [];
-  if (count === countOfParts(before)) return [...before];
+  if (count === sumPartCounts(before)) return [...before];
   if (index === null) {
     const folder = findCommonFolder(before.map((part) => part.place).filter((keyPath) => keyPath !== null));
     const of = before.reduce((sum, part) => sum + part.of, 0);
@@ -80,11 +80,11 @@ async function buildKeyParts(
   }
   const missing = toNameSet(hashes);
   const keys = findMissingKeys(index, (key) => isKeyInNameSet(missing, key));
-  return toKeyParts(keys, joinPaths(await keys.readMissingPaths()), createNameSet());
+  return buildMissingKeyParts(keys, mergeKeyPaths(await keys.readMissingPaths()), createNameSet());
 }
 
 function buildRecordPart(
-  kind: RecordKind,
+  kind: NonKeyLossKind,
   records: readonly MissingRecord[],
   shortfalls: readonly Shortfall[],
 ): Omit<MissingPart, "of"> {
@@ -107,8 +107,8 @@ function buildRecordPart(
     place: null,
     count:
       (kind === "config-entry" ? wholeRecordIds.length + entryIds.length : records.length) +
-      countOfParts(shortfalls),
-    names: names.slice(0, namesShown),
+      sumPartCounts(shortfalls),
+    names: names.slice(0, missingNamesShownMax),
     ...(shortfalls.some(({ isOfAgents }) => isOfAgents) && { isOfAgents: true }),
     selections,
   };

@@ -8,7 +8,7 @@ import type { MissingPart } from "../contract.ts";
  * Adds the description of each token in a part.
  * @param index of the snapshot that has them. If it can't be read, the parts from before have the descriptions.
  */
-export async function withDescriptions<Part extends MissingPart>(
+export async function addTokenDescriptions<Part extends MissingPart>(
   part: Part,
   index: ContentsIndex | null,
   before: readonly MissingPart[] = [],

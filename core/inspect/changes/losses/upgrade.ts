@@ -9,11 +9,11 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { missingPart, loss as shownLoss } from "../contract.ts";
 import type { LossLevel } from "../names.ts";
-import { fewerLeast } from "../rule/counts.ts";
-import { type Followed, isNotice, newLoss, rankLossLevel } from "./loss.ts";
-import { countOfParts } from "./lost-counts.ts";
+import { lostRecordsMin } from "../rule/counts.ts";
+import { type TrackedLoss, isNoticeOrSmaller, createStoredLoss, rankLossLevel } from "./loss.ts";
+import { sumPartCounts } from "./lost-counts.ts";
 import { markAllExcused } from "./missing.ts";
-import { byKindAndSize, isPathOverlap, toFolder } from "./missing-parts.ts";
+import { compareMissingParts, isPathOverlap, toFolderKeyPath } from "./missing-parts.ts";
 import type { LossStore } from "./store.ts";
 
 /** What was missing in one folder or of one record type. */
@@ -26,7 +26,7 @@ const formerPiece = missingPart.extend({
   isLarge: z.boolean().optional(),
 });
 type Piece = z.infer<typeof formerPiece>;
-export const storedReport = defineStoredJson(
+export const storedFormerLossReport = defineStoredJson(
   "the losses of an earlier version",
   z.object({ pieces: z.array(formerPiece) }),
 );
@@ -43,24 +43,25 @@ export async function upgradeLosses(deps: Deps): Promise<void> {
 }
 
 /** The upgrade sends nothing: a notice stays one at any age, and the three days of a warning begin now. */
-function suppressUpgradeAlert(loss: Followed, clock: SeenClock): Followed {
-  if (isNotice(loss.level)) return { ...loss, missing: loss.missing && markAllExcused(loss.missing) };
+function suppressUpgradeAlert(loss: TrackedLoss, clock: SeenClock): TrackedLoss {
+  if (isNoticeOrSmaller(loss.level))
+    return { ...loss, missing: loss.missing && markAllExcused(loss.missing) };
   return { ...loss, alertedAt: loss.isSeenTwice ? new Date(clock.nowMs()) : null };
 }
 
 /** 1.0 stored all losses of a datacenter in one text. Each keeps its ID, its snapshot, and the key of its open alert. */
 async function moveFormerLossesToRows(deps: Deps): Promise<void> {
   const { store, clock } = deps;
-  if ((await store.formerReports()).length === 0) return;
+  if ((await store.listFormerReports()).length === 0) return;
   const clusters = await deps.clusters.list();
   await store.transaction(async (tx) => {
-    for (const report of await store.formerReports(tx)) {
-      const pieces = storedReport.readOr(report.foundJson, null)?.pieces;
+    for (const report of await store.listFormerReports(tx)) {
+      const pieces = storedFormerLossReport.readOr(report.foundJson, null)?.pieces;
       if (pieces === undefined) continue;
       await store.clearFormerReport(report, tx);
       const cluster = clusters.find(({ id }) => id === report.clusterId);
       if (cluster === undefined) continue;
-      const removals = await store.followed(report);
+      const removals = await store.listTracked(report);
       const losses = groupPieces(pieces).flatMap((group) =>
         toLoss(group, { cluster, datacenter: report.datacenter, removals, clock }),
       );
@@ -94,20 +95,25 @@ function groupPieces(pieces: readonly Piece[]): Piece[][] {
   return [...groups.values()];
 }
 
-type Context = { cluster: ClusterView; datacenter: string; removals: readonly Followed[]; clock: SeenClock };
+type Context = {
+  cluster: ClusterView;
+  datacenter: string;
+  removals: readonly TrackedLoss[];
+  clock: SeenClock;
+};
 
-function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock }: Context): Followed[] {
+function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock }: Context): TrackedLoss[] {
   const [first] = pieces;
   if (first === undefined) return [];
   const { snapshot, missingIn, seenAtMs, removalId, isIntended } = first;
-  const parts = pieces.map((piece) => missingPart.parse(piece)).sort(byKindAndSize);
+  const parts = pieces.map((piece) => missingPart.parse(piece)).sort(compareMissingParts);
   const formerId = `${snapshot.snapshotId}-${seenAtMs.toString(36)}`;
   if (removalId !== null)
     return removals.filter(({ id }) => id === removalId).map((removal) => ({ ...removal, parts, formerId }));
   const level = judgeFormerLevel(pieces, cluster);
   const dc = { clusterId: cluster.id, clusterName: cluster.name, datacenter };
-  const loss: Followed = {
-    ...newLoss(dc, { at: new Date(seenAtMs), seenAt: new Date(clock.seenMs()) }),
+  const loss: TrackedLoss = {
+    ...createStoredLoss(dc, { at: new Date(seenAtMs), seenAt: new Date(clock.seenMs()) }),
     level,
     currentLevel: level,
     isSeenTwice: true,
@@ -124,8 +130,8 @@ function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock
 
 function judgeFormerLevel(pieces: readonly Piece[], { watchedFolders }: ClusterView): LossLevel {
   const isWatched = (piece: Piece) =>
-    watchedFolders.some((folder) => isPathOverlap(toFolder(folder), piece.place));
+    watchedFolders.some((folder) => isPathOverlap(toFolderKeyPath(folder), piece.place));
   if (pieces.some((piece) => piece.isLarge || isWatched(piece))) return "critical";
   if (pieces.some(({ kind }) => !neverEssentialKinds.includes(kind))) return "warning";
-  return countOfParts(pieces) >= fewerLeast ? "notice" : "small";
+  return sumPartCounts(pieces) >= lostRecordsMin ? "notice" : "small";
 }

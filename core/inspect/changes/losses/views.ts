@@ -1,6 +1,12 @@
 import type { Loss, MissingPart } from "../contract.ts";
-import { getLargestLossParts, isNews, rankLossLevel, type StoredLoss, wasLarge } from "./loss.ts";
-import { countOfParts } from "./lost-counts.ts";
+import {
+  getLargestLossParts,
+  isShownInStatus,
+  rankLossLevel,
+  type StoredLoss,
+  wasLargeLoss,
+} from "./loss.ts";
+import { sumPartCounts } from "./lost-counts.ts";
 import { findCommonFolder } from "./missing-parts.ts";
 
 /** `isRestorable`: whether its snapshot is good. */
@@ -46,7 +52,7 @@ function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
   const parts = withLossId(loss.parts, id);
   const snapshot = toSnapshotMoment(loss.snapshotId, loss.snapshotAt);
   if (snapshot === null || parts.length === 0) return null;
-  const count = countOfParts(parts);
+  const count = sumPartCounts(parts);
   const original = getLargestLossParts(loss);
   return {
     id,
@@ -57,7 +63,7 @@ function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
     folder: findCommonFolderName(parts),
     ...(original !== loss.parts && {
       original: {
-        count: countOfParts(original),
+        count: sumPartCounts(original),
         folder: findCommonFolderName(original),
         parts: original.map(({ selections: _, ...part }) => part),
       },
@@ -69,7 +75,7 @@ function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
     firstSeenAt: startedAt.toISOString(),
     missingIn: toSnapshotMoment(loss.missingInId, loss.missingInAt),
     severity: level === "small" ? "notice" : level,
-    leads: isNews(loss, nowMs) && level !== "small",
-    removalId: wasLarge(loss) ? loss.id : null,
+    leads: isShownInStatus(loss, nowMs) && level !== "small",
+    removalId: wasLargeLoss(loss) ? loss.id : null,
   };
 }

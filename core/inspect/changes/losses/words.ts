@@ -1,9 +1,9 @@
 import { formatAndList, formatCount } from "#core/kernel/words.ts";
 import type { Effect } from "#core/platform/approvals/index.ts";
 import { formatLossCounts } from "../names.ts";
-import type { Lost } from "../rule/counts.ts";
-import { isLarge, type StoredLoss } from "./loss.ts";
-import { countOfParts, selectPartsByCountName } from "./lost-counts.ts";
+import type { LostCount } from "../rule/counts.ts";
+import { isLargeLoss, type StoredLoss } from "./loss.ts";
+import { sumPartCounts, selectPartsByCountName } from "./lost-counts.ts";
 
 const nouns: Record<string, string> = {
   keys: "keys",
@@ -16,7 +16,7 @@ const nouns: Record<string, string> = {
 /**
  * `1,204 of 1,204 keys and 24 of 28 nodes`. Never contains names of keys, because it is sent to notification channels.
  */
-export function describeLostCounts(lost: readonly Lost[]): string {
+export function describeLostCounts(lost: readonly LostCount[]): string {
   const phrases = lost.map(({ name, usual, left, ofPeers = 0 }) => {
     const noun = nouns[name] ?? "keys in a watched folder";
     return `${formatCount(usual - left)} of ${formatCount(usual - ofPeers)} ${noun}`;
@@ -27,8 +27,8 @@ export function describeLostCounts(lost: readonly Lost[]): string {
 /** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */
 export function describeMissingRecords(loss: StoredLoss): string {
   const { parts } = loss;
-  const keys = countOfParts(selectPartsByCountName("keys", parts));
-  const lost = (isLarge(loss) ? loss.lostCounts : [])
+  const keys = sumPartCounts(selectPartsByCountName("keys", parts));
+  const lost = (isLargeLoss(loss) ? loss.lostCounts : [])
     .filter(({ name }) => parts.length === 0 || selectPartsByCountName(name, parts).length > 0)
     .map((lostCount) =>
       lostCount.name === "keys" && keys > 0
@@ -44,6 +44,6 @@ export function describeIntendedMark(loss: StoredLoss): Effect {
   const types = loss.lostCounts.map(({ name }) => name).sort();
   return {
     text: `mark the loss of ${describeMissingRecords(loss)} as intended`,
-    state: isLarge(loss) ? types.join(" ") : `${loss.formerId ?? loss.id} ${countOfParts(loss.parts)}`,
+    state: isLargeLoss(loss) ? types.join(" ") : `${loss.formerId ?? loss.id} ${sumPartCounts(loss.parts)}`,
   };
 }

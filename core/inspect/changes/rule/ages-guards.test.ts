@@ -1,9 +1,14 @@
 import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Aged, type AgeFacts, judgeAges, type Lesson } from "./ages.ts";
+import { type AgedRecord, type AgeFacts, judgeAges, type Lesson } from "./ages.ts";
 
 type Lessons = AgeFacts["lessons"];
-type Change = Partial<Aged> & { lessons?: Lessons; surviving?: string[]; added?: number; cleaned?: number };
+type Change = Partial<AgedRecord> & {
+  lessons?: Lessons;
+  surviving?: string[];
+  added?: number;
+  cleaned?: number;
+};
 
 const taught = (part: keyof Lesson, group: string, ...values: number[]): Lessons =>
   values.map((value) => ({ atMs: -dayMs, [part]: { [group]: value } }));
@@ -20,7 +25,7 @@ async function judge({
   cleaned = 0,
   ...fields
 }: Change) {
-  const record: Aged = {
+  const record: AgedRecord = {
     kind: "kv",
     name: "config/shop/db/url",
     age: 300,

@@ -3,12 +3,12 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { memoize } from "#core/kernel/once-per-key.ts";
 import type { LossKind } from "../names.ts";
 import { toTwoLevelFolder } from "./amounts.ts";
-import { fewerLeast } from "./counts.ts";
+import { lostRecordsMin } from "./counts.ts";
 
 /** A record is young unless its name existed this long ago. */
-export const youngMs = 7 * dayMs;
+export const youngRecordMs = 7 * dayMs;
 /** How long a deletion's lesson counts, and how long a restored record is protected. */
-export const learnedMs = 30 * dayMs;
+export const lessonKeptMs = 30 * dayMs;
 const cleanupMs = dayMs;
 const deletionsMin = 3;
 /** How much older, and how much larger, than the earlier ones a recurring deletion can be. */
@@ -24,8 +24,8 @@ export const restoredMark = " restored";
 /** There can be millions of keys. */
 export type Batches<Item> = AsyncIterable<readonly Item[]> | Iterable<readonly Item[]>;
 /** The name of a key has one character for each byte, so that names which aren't UTF-8 stay apart. */
-export type Named = { kind: LossKind; name: string };
-export type Aged = Named & {
+export type NamedLossRecord = { kind: LossKind; name: string };
+export type AgedRecord = NamedLossRecord & {
   /** In raft indexes, at the last snapshot that had it. null: unknown, which counts as old. */
   age: number | null;
   /** This goes by the name, because a job that rewrites a folder gives its keys new indexes. */
@@ -34,28 +34,28 @@ export type Aged = Named & {
 };
 
 /** A group is a folder of the first two levels, or a record type. */
-export type ByGroup = Record<string, number>;
+export type NumbersByGroup = Record<string, number>;
 /**
  * What one snapshot teaches. `ages` has the oldest record that each group lost, or `cleanupAges` if the group has no
  * turnover. `sizes` counts the lost records that weren't young. `gained` and `lost` count all, also in subfolders.
  */
 export const lessonParts = ["ages", "cleanupAges", "sizes", "gained", "lost"] as const;
-export type Lesson = { [part in (typeof lessonParts)[number]]?: ByGroup | undefined };
+export type Lesson = { [part in (typeof lessonParts)[number]]?: NumbersByGroup | undefined };
 
 export type AgeFacts = {
   atMs: number;
   /** Of the snapshots of the past 30 days. */
   lessons: readonly (Lesson & { atMs: number })[];
   /** The records that are new since the snapshot before. */
-  added: Batches<Named>;
+  added: Batches<NamedLossRecord>;
   /** The `cleaned` counts that the last deletion check since that snapshot returned. */
-  cleaned: ByGroup;
+  cleaned: NumbersByGroup;
   /** Whether a folder still has keys. */
   survives: (folder: string) => boolean;
 };
 
 /** The groups that a record can count in, nearest first. The empty name is the folder of all keys. */
-export const listCandidateGroups = ({ kind, name }: Named): string[] =>
+export const listCandidateGroups = ({ kind, name }: NamedLossRecord): string[] =>
   kind === "kv" ? [...new Set([toTwoLevelFolder(name), name.slice(0, name.indexOf("/") + 1), ""])] : [kind];
 
 /** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
@@ -73,7 +73,7 @@ const isFolder = (group: string): boolean => group.endsWith("/");
  * sees all steps of a cleanup since the snapshot at once, so `cleaned` counts those that it has excused already.
  */
 export async function judgeAges(
-  deleted: Batches<Aged>,
+  deleted: Batches<AgedRecord>,
   { atMs, lessons, added, cleaned, survives }: AgeFacts,
 ) {
   const isRecent = (pastLesson: { atMs: number }) => atMs - pastLesson.atMs <= cleanupMs;
@@ -84,11 +84,11 @@ export async function judgeAges(
     );
     return sortLargestFirst(pastAges)[deletionsMin - 1] ?? null;
   });
-  const findSurvivingGroup = (record: Named): string =>
+  const findSurvivingGroup = (record: NamedLossRecord): string =>
     listCandidateGroups(record).find((group) => !isFolder(group) || survives(group)) ?? "";
-  const isInOwnFolder = ({ name }: Named, group: string) =>
+  const isInOwnFolder = ({ name }: NamedLossRecord, group: string) =>
     isFolder(group) && group === toTwoLevelFolder(name);
-  const isProtected = (record: Aged, group: string): boolean =>
+  const isProtected = (record: AgedRecord, group: string): boolean =>
     record.wasRestored && !(isInOwnFolder(record, group) && getUsualAge(group + restoredMark) !== null);
 
   const oldestAges = createTally();
@@ -110,15 +110,15 @@ export async function judgeAges(
 
   const sumWithLessons = (part: "gained" | "lost", now: Tally, group: string) =>
     lessons.reduce((sum, pastLesson) => sum + (pastLesson[part]?.[group] ?? 0), now.get(group) ?? 0);
-  const ages: ByGroup = {};
-  const cleanupAges: ByGroup = {};
+  const ages: NumbersByGroup = {};
+  const cleanupAges: NumbersByGroup = {};
   const bySize = [...oldestAges].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
   for (const [group, age] of bySize.slice(0, groupsMax)) {
     const hasTurnover = 2 * sumWithLessons("gained", gained, group) >= sumWithLessons("lost", lost, group);
     (hasTurnover ? ages : cleanupAges)[group] = age;
   }
   for (const [group, count] of Object.entries(pickLargestGroups(restored)))
-    if (count >= fewerLeast) ages[group + restoredMark] = 0;
+    if (count >= lostRecordsMin) ages[group + restoredMark] = 0;
 
   const isTooLarge = memoize((group: string) => {
     const earlier = sortLargestFirst(lessons.map((pastLesson) => pastLesson.sizes?.[group]));
@@ -141,7 +141,7 @@ export async function judgeAges(
       ...cleaned,
       ...Object.fromEntries(Object.entries(pickLargestGroups(sizes)).filter(([group]) => isCleanup(group))),
     },
-    isExcused(record: Aged): boolean {
+    isExcused(record: AgedRecord): boolean {
       const group = findSurvivingGroup(record);
       if (isProtected(record, group)) return false;
       if (record.isYoung) return true;
@@ -157,7 +157,7 @@ type Tally = Map<string, number>;
 const createTally = (): Tally => new Map();
 const incrementTally = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
 
-function countInGroups(tally: Tally, records: readonly Named[]): void {
+function countInGroups(tally: Tally, records: readonly NamedLossRecord[]): void {
   for (const record of records) for (const group of listCandidateGroups(record)) incrementTally(tally, group);
   // Each of a million keys can have a folder of its own.
   if (tally.size <= 100 * groupsMax) return;
@@ -165,7 +165,7 @@ function countInGroups(tally: Tally, records: readonly Named[]): void {
   for (const group of tally.keys()) if (!(group in largestGroups)) tally.delete(group);
 }
 
-const pickLargestGroups = (tally: Tally): ByGroup =>
+const pickLargestGroups = (tally: Tally): NumbersByGroup =>
   Object.fromEntries([...tally].sort(([, a], [, b]) => b - a).slice(0, groupsMax));
 
 const sortLargestFirst = (values: readonly (number | undefined)[]): number[] =>

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { createRoutine, type Summary } from "./amounts.ts";
+import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 
-function summary(hoursAgo: number, text: string, count: number, change = "removed"): Summary {
+function summary(hoursAgo: number, text: string, count: number, change = "removed"): SummaryAmounts {
   const counts = { added: 0, changed: 0, removed: 0, [change]: count };
   const takenAt = new Date(1e12 - hoursAgo * hourMs).toISOString();
   if (text === "acl-role")
@@ -13,7 +13,7 @@ function summary(hoursAgo: number, text: string, count: number, change = "remove
 const thrice = (text: string, count: number, change?: string) =>
   [1, 2, 3].map((hours) => summary(hours, text, count, change));
 
-it.each<[string, Summary[], string, number]>([
+it.each<[string, SummaryAmounts[], string, number]>([
   ["three deletions of half as many", thrice("a/b/c/", 10), "a/b/d/", 0],
   ["three deletions of less than half as many", thrice("a/b/", 9), "a/b/", 20],
   ["only twice", thrice("a/b/", 20).slice(1), "a/b/", 20],
@@ -34,14 +34,16 @@ it.each<[string, Summary[], string, number]>([
   ["deletions in another top-level folder", thrice("a/", 20), "b/", 20],
   ["three deletions of the same record type", thrice("acl-role", 10), "acl-role", 0],
 ])("decides whether deleting 20 records is unusual, given %s", (_, history, text, count) => {
-  expect(createRoutine(history).lostIn(summary(0, text, 20)).count).toBe(count);
+  expect(createRecurringChangeFilter(history).findUnusualRemovals(summary(0, text, 20)).count).toBe(count);
 });
 
 it("ten deleted keys or one role stand out, and writes are judged separately from deletions", () => {
-  const { lostIn, readRestoredItems } = createRoutine(thrice("a/b/", 50, "added"));
-  const leads = [summary(0, "a/b/", 9), summary(0, "a/b/", 10), summary(0, "acl-role", 1)].map(lostIn);
+  const { findUnusualRemovals, findUnusualWrites } = createRecurringChangeFilter(thrice("a/b/", 50, "added"));
+  const leads = [summary(0, "a/b/", 9), summary(0, "a/b/", 10), summary(0, "acl-role", 1)].map(
+    findUnusualRemovals,
+  );
   expect(leads.map((one) => one.leads)).toEqual([false, true, true]);
-  expect([100, 101].map((count) => readRestoredItems(summary(0, "a/b/", count, "changed")).count)).toEqual([
+  expect([100, 101].map((count) => findUnusualWrites(summary(0, "a/b/", count, "changed")).count)).toEqual([
     0, 101,
   ]);
 });

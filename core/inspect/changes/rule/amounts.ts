@@ -4,14 +4,14 @@ import type { PathChange, SnapshotChange } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
 
 /** What the rule reads of a summary. */
-export type Summary = Pick<SnapshotChange, "takenAt"> & {
+export type SummaryAmounts = Pick<SnapshotChange, "takenAt"> & {
   kinds: readonly Pick<SnapshotChange["kinds"][number], "kind" | "added" | "changed" | "removed">[];
   mostlyIn: readonly PathChange[];
   removedFrom: readonly PathChange[];
 };
 
 /** The part of a summary's removals, or of its additions and changes, that isn't recurring. */
-export type Unusual = {
+export type UnusualChanges = {
   keyPaths: PathChange[];
   /** By record type, with the keys of `keyPaths` as `kv`. */
   kinds: { kind: LossKind; count: number }[];
@@ -21,7 +21,7 @@ export type Unusual = {
 };
 
 /** How far back the rule looks. */
-export const routineMs = 7 * dayMs;
+export const recurringWindowMs = 7 * dayMs;
 const occurrencesMin = 3;
 
 /** The number of records of a type at which a change stands out. */
@@ -40,11 +40,11 @@ export const toTwoLevelFolder = (name: string): string => /^(?:[^/]*\/){0,2}/.ex
  * summaries of the seven days before. Additions and changes are judged in the same way. Summaries leave out locks.
  * @param history the summaries of one datacenter in any order. It can include the judged one and later ones.
  */
-export const createRoutine = (history: readonly Summary[]) => ({
+export const createRecurringChangeFilter = (history: readonly SummaryAmounts[]) => ({
   /** The removals that are losses. */
-  lostIn: createUnusualChangeFinder(history, "removedFrom", (counts) => counts.removed),
+  findUnusualRemovals: createUnusualChangeFinder(history, "removedFrom", (counts) => counts.removed),
   /** The additions and changes that aren't recurring. */
-  readRestoredItems: createUnusualChangeFinder(
+  findUnusualWrites: createUnusualChangeFinder(
     history,
     "mostlyIn",
     (counts) => counts.added + counts.changed,
@@ -57,11 +57,11 @@ type Amount = { name: string; group: string; count: number };
 type TimedAmount = Amount & { atMs: number };
 
 function createUnusualChangeFinder(
-  history: readonly Summary[],
+  history: readonly SummaryAmounts[],
   list: "removedFrom" | "mostlyIn",
   getCount: (counts: Counts) => number,
-): (summary: Summary) => Unusual {
-  const countByFolder = (summary: Summary): Amount[] => {
+): (summary: SummaryAmounts) => UnusualChanges {
+  const countByFolder = (summary: SummaryAmounts): Amount[] => {
     const counts = new Map<string, number>();
     for (const keyPath of summary[list]) {
       const name = toTwoLevelFolder(keyPath.text);
@@ -69,7 +69,7 @@ function createUnusualChangeFinder(
     }
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
-  const countByRecordType = (summary: Summary) =>
+  const countByRecordType = (summary: SummaryAmounts) =>
     summary.kinds.flatMap((counts) => {
       const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
       return kind === undefined ? [] : [{ kind, name: kind, group: kind, count: getCount(counts) }];
@@ -122,7 +122,7 @@ function isRecurring({ name, group, count }: Amount, atMs: number, earlier: read
   const times = new Set<number>();
   const neighbours = new Set<string>();
   for (const earlierAmount of earlier) {
-    if (earlierAmount.atMs < atMs - routineMs) break;
+    if (earlierAmount.atMs < atMs - recurringWindowMs) break;
     if (earlierAmount.atMs >= atMs || earlierAmount.count * 2 < count || neighbours.has(earlierAmount.name))
       continue;
     if (earlierAmount.name !== name && earlierAmount.name !== group) neighbours.add(earlierAmount.name);

@@ -2,27 +2,32 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import {
-  type Counted,
-  type Explanation,
-  findLost,
+  type TimedCounts,
+  type LowerCountExplanation,
+  findLargeCountFalls,
   findReferenceCounts,
   getUsualPeriod,
-  hasUsual,
+  hasUsualCounts,
   isCertainlyFull,
 } from "./counts.ts";
 
 const now = Date.parse("2027-06-01T12:00:00Z");
 
 /** Hourly snapshots of the last days, newest first. */
-const hourly = (days: number, keysAt: (hoursAgo: number) => number): Counted[] =>
+const hourly = (days: number, keysAt: (hoursAgo: number) => number): TimedCounts[] =>
   Array.from({ length: days * 24 }, (_, at) => ({
     atMs: now - (at + 1) * hourMs,
     counts: { keys: keysAt(at + 1), nodes: 20 },
   }));
 
 /** The reported loss if this number of keys is left. */
-function lostWith(keys: number, history: Counted[], explanations: Explanation[] = [], percent = 50) {
-  return findLost({ keys, nodes: 20 }, findReferenceCounts(now, history, explanations), percent);
+function lostWith(
+  keys: number,
+  history: TimedCounts[],
+  explanations: LowerCountExplanation[] = [],
+  percent = 50,
+) {
+  return findLargeCountFalls({ keys, nodes: 20 }, findReferenceCounts(now, history, explanations), percent);
 }
 
 describe("a large loss", () => {
@@ -84,7 +89,7 @@ describe("a large loss", () => {
 
   it("isn't reported if a fleet scales down in its first night", () => {
     const references = { usual: {}, recent: { nodes: 200, services: 800, acl: 50 } };
-    const lost = findLost({ nodes: 12, services: 50, acl: 2 }, references, 50);
+    const lost = findLargeCountFalls({ nodes: 12, services: 50, acl: 2 }, references, 50);
     expect(lost.map(({ name }) => name)).toEqual(["acl"]);
   });
 
@@ -94,7 +99,7 @@ describe("a large loss", () => {
     expect(lostWith(50, day)).toEqual([]);
     // The first snapshot was taken before the applications moved in.
     expect(lostWith(3, hourly(1, (ago) => (ago > 1 ? 0 : 100)).slice(0, 2))).toHaveLength(1);
-    expect(findLost({ nodes: 1 }, findReferenceCounts(now, day, []), 50)).toEqual([]);
+    expect(findLargeCountFalls({ nodes: 1 }, findReferenceCounts(now, day, []), 50)).toEqual([]);
     expect(lostWith(0, [])).toEqual([]);
   });
 
@@ -128,10 +133,10 @@ describe("a large loss", () => {
 describe("a full snapshot", () => {
   const usual = { keys: 100, nodes: 3 };
   it("has nine tenths of each type, or may lack a few", () => {
-    expect(hasUsual({ keys: 90, nodes: 2 }, usual, true)).toBe(true);
-    expect(hasUsual({ keys: 89, nodes: 3 }, usual, true)).toBe(false);
-    expect(hasUsual({ keys: 100, nodes: 2 }, usual)).toBe(false);
-    expect(hasUsual({ keys: 100 }, usual)).toBe(true);
+    expect(hasUsualCounts({ keys: 90, nodes: 2 }, usual, true)).toBe(true);
+    expect(hasUsualCounts({ keys: 89, nodes: 3 }, usual, true)).toBe(false);
+    expect(hasUsualCounts({ keys: 100, nodes: 2 }, usual)).toBe(false);
+    expect(hasUsualCounts({ keys: 100 }, usual)).toBe(true);
   });
 });
 
@@ -148,7 +153,7 @@ it("the shortcut that checks one snapshot only calls counts full if the whole mo
       const history = all.toSorted((a, b) => b.atMs - a.atMs);
       const samples = history.filter(({ atMs }) => atMs >= since.getTime() && atMs <= until.getTime());
       fc.pre(samples.some((sample) => isCertainlyFull(latest, sample.counts)));
-      expect(hasUsual(latest, findReferenceCounts(now, history, []).usual)).toBe(true);
+      expect(hasUsualCounts(latest, findReferenceCounts(now, history, []).usual)).toBe(true);
     }),
     { numRuns: 2_000 },
   );

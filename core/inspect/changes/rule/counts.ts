@@ -2,15 +2,15 @@ import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts"
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 
 /** Missing records: the usual number, and how many are left. Both include the records `ofPeers`, like all counts. */
-export type Lost = { name: string; usual: number; left: number; ofPeers?: number };
+export type LostCount = { name: string; usual: number; left: number; ofPeers?: number };
 
 /** Smaller losses raise no alert, whatever their share. */
-export const fewerLeast = 10;
+export const lostRecordsMin = 10;
 /** A snapshot with this share of the usual number counts as full. */
 const fullShare = 0.9;
 
 /** The lowest count of each type. If it was that low in normal operation, it raises no alert. */
-function findLowestCounts(history: readonly Counted[]): LastingRecordCounts {
+function findLowestCounts(history: readonly TimedCounts[]): LastingRecordCounts {
   const lowest: Record<string, number> = {};
   for (const { counts } of history)
     for (const name in counts)
@@ -19,7 +19,7 @@ function findLowestCounts(history: readonly Counted[]): LastingRecordCounts {
 }
 
 /** The counts that a new snapshot is compared with. A type that one of them lacks isn't judged by it. */
-export type References = {
+export type ReferenceCounts = {
   /** The lowest counts of the month. */
   usual: LastingRecordCounts;
   /** The lowest counts of the last hours. */
@@ -31,7 +31,7 @@ export type References = {
 /** The percentage of the recent count up to which a type counts as wiped out. */
 const wipedPercent = 10;
 /** Fleets scale down by nine tenths every night, so only the month's counts say what is usual for them. */
-export const scaling: readonly string[] = ["nodes", "services"];
+export const scalingCountNames: readonly string[] = ["nodes", "services"];
 
 /**
  * Finds the types that lack at least ten records, and that have a tenth of the recent number at most, less than the
@@ -39,20 +39,22 @@ export const scaling: readonly string[] = ["nodes", "services"];
  * for a month.
  * @param percent the share that must be left; 0 disables the check
  */
-export function findLost(
+export function findLargeCountFalls(
   now: LastingRecordCounts,
-  { usual, recent, last }: References,
+  { usual, recent, last }: ReferenceCounts,
   percent: number,
-): Lost[] {
+): LostCount[] {
   if (percent === 0) return [];
   return Object.entries(now).flatMap(([name, left]) => {
     const isWiped = (formerCount: number) =>
-      !scaling.includes(name) && left * 100 <= formerCount * Math.min(percent, wipedPercent);
+      !scalingCountNames.includes(name) && left * 100 <= formerCount * Math.min(percent, wipedPercent);
     const getFormerCountIfLost = (
       formerCount: number | undefined,
       isLost: (formerCount: number) => boolean,
     ): number =>
-      formerCount !== undefined && formerCount - left >= fewerLeast && isLost(formerCount) ? formerCount : 0;
+      formerCount !== undefined && formerCount - left >= lostRecordsMin && isLost(formerCount)
+        ? formerCount
+        : 0;
     // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
     const formerCount =
       Math.max(
@@ -63,20 +65,20 @@ export function findLost(
   });
 }
 
-export const isFull = (left: number, usual: number): boolean => left >= usual * fullShare;
+export const hasUsualCount = (left: number, usual: number): boolean => left >= usual * fullShare;
 
 /**
  * Whether a snapshot has nine tenths of the usual number of each type.
  * @param mayLackFew because one of three nodes is often down
  */
-export const hasUsual = (
+export const hasUsualCounts = (
   counts: LastingRecordCounts,
   usual: LastingRecordCounts,
   mayLackFew = false,
 ): boolean =>
   Object.entries(usual).every(([name, normal]) => {
     const count = counts[name] ?? normal;
-    return isFull(count, normal) || (mayLackFew && normal - count < fewerLeast);
+    return hasUsualCount(count, normal) || (mayLackFew && normal - count < lostRecordsMin);
   });
 
 /** Today's counts aren't usual yet, so that a deletion in steps is compared with the state before all of them. */
@@ -95,16 +97,18 @@ export const getUsualPeriod = (now: Date): { since: Date; until: Date } => ({
 
 /** Whether one snapshot of that period proves that counts are full, because the usual ones are at most its own. */
 export const isCertainlyFull = (counts: LastingRecordCounts, sample: LastingRecordCounts): boolean =>
-  Object.entries(counts).every(([name, count]) => isFull(count, sample[name] ?? Number.POSITIVE_INFINITY));
+  Object.entries(counts).every(([name, count]) =>
+    hasUsualCount(count, sample[name] ?? Number.POSITIVE_INFINITY),
+  );
 
 /** A snapshot by Snapkeep, with its counts. */
-export type Counted = { atMs: number; counts: LastingRecordCounts };
+export type TimedCounts = { atMs: number; counts: LastingRecordCounts };
 
 /**
  * Why a datacenter is meant to have fewer records than its snapshots of a period: a known loss has removed them, or
  * Snapkeep has, in a restore or an undo. If an undo removes 70 of 100 keys, earlier snapshots count as having 30.
  */
-export type Explanation = {
+export type LowerCountExplanation = {
   fromMs?: number;
   untilMs: number;
   /** How many were meant to be left. */
@@ -116,7 +120,10 @@ export type Explanation = {
 };
 
 /** The counts of a snapshot without the records that were removed for a known reason since then. */
-export function withoutExplained({ atMs, counts }: Counted, explanations: readonly Explanation[]): Counted {
+export function withoutExplained(
+  { atMs, counts }: TimedCounts,
+  explanations: readonly LowerCountExplanation[],
+): TimedCounts {
   const loweredCounts = { ...counts };
   const laterExplanations = explanations.filter(
     ({ fromMs = 0, untilMs }) => fromMs <= atMs && atMs <= untilMs,
@@ -139,12 +146,12 @@ export function withoutExplained({ atMs, counts }: Counted, explanations: readon
  */
 export function findReferenceCounts(
   nowMs: number,
-  history: readonly Counted[],
-  explanations: readonly Explanation[],
-): References {
+  history: readonly TimedCounts[],
+  explanations: readonly LowerCountExplanation[],
+): ReferenceCounts {
   const [last] = history;
   if (last === undefined) return { usual: {} };
-  const explain = (counted: Counted) => withoutExplained(counted, explanations).counts;
+  const explain = (counted: TimedCounts) => withoutExplained(counted, explanations).counts;
   return {
     usual: explain(findUsualCounts(nowMs, history)),
     recent: explain(findRecentCounts(nowMs, history)),
@@ -153,12 +160,14 @@ export function findReferenceCounts(
 }
 
 /** The lowest counts of the past 30 days, without today. Older snapshots only count if there is no newer one. */
-function findUsualCounts(nowMs: number, history: readonly Counted[]): Counted {
+function findUsualCounts(nowMs: number, history: readonly TimedCounts[]): TimedCounts {
   const { since, until } = getUsualPeriod(new Date(nowMs));
   const before = history.filter(({ atMs }) => atMs <= until.getTime());
   const [newest] = before;
   if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) {
-    const lowest = Object.entries(findLowestCounts(history)).filter(([name]) => !scaling.includes(name));
+    const lowest = Object.entries(findLowestCounts(history)).filter(
+      ([name]) => !scalingCountNames.includes(name),
+    );
     return { atMs: history[0]?.atMs ?? nowMs, counts: Object.fromEntries(lowest) };
   }
   const month = before.filter(({ atMs }) => atMs >= since.getTime());
@@ -166,7 +175,7 @@ function findUsualCounts(nowMs: number, history: readonly Counted[]): Counted {
 }
 
 /** The lowest counts since the newest snapshot that is at least three hours old. Without one, the last counts. */
-function findRecentCounts(nowMs: number, history: readonly Counted[]): Counted {
+function findRecentCounts(nowMs: number, history: readonly TimedCounts[]): TimedCounts {
   const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
   const since = history.slice(0, Math.max(0, first) + 1);
   return { atMs: since.at(-1)?.atMs ?? nowMs, counts: findLowestCounts(since) };
@@ -174,8 +183,8 @@ function findRecentCounts(nowMs: number, history: readonly Counted[]): Counted {
 
 /** Whether at least ten records are gone, and less than a share of them is left. */
 export const isLargeFall = (formerCount: number, left: number, percent = 50): boolean =>
-  formerCount - left >= fewerLeast && left * 100 < formerCount * percent;
+  formerCount - left >= lostRecordsMin && left * 100 < formerCount * percent;
 
 /** The same for the records that a datacenter owns. */
-export const isLargeOwnFall = ({ usual, left, ofPeers = 0 }: Lost, percent: number): boolean =>
+export const isLargeOwnFall = ({ usual, left, ofPeers = 0 }: LostCount, percent: number): boolean =>
   isLargeFall(usual - ofPeers, left - ofPeers, percent);

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
-import type { Falls } from "../losses/lost-counts.ts";
+import type { CountFalls } from "../losses/lost-counts.ts";
 import { toNameSet } from "../losses/missing.ts";
-import { toFolder } from "../losses/missing-parts.ts";
-import type { Summary } from "./amounts.ts";
-import { type Deletion, judgeDeletion } from "./judge.ts";
+import { toFolderKeyPath } from "../losses/missing-parts.ts";
+import type { SummaryAmounts } from "./amounts.ts";
+import { type DeletionFacts, judgeDeletion } from "./judge.ts";
 
 const old = (name: string, more: Partial<MadeDeleted> = {}): MadeDeleted => ({
   kind: "kv",
@@ -29,16 +29,20 @@ const claimed = { isClaimed: true };
 const counts = { added: 0, changed: 0, removed: 10 };
 /** The datacenter loses ten keys and ten config entries every hour, so up to 20 are a usual amount. */
 const summaries = [1, 2, 3].map(
-  (hours): Summary => ({
+  (hours): SummaryAmounts => ({
     takenAt: new Date(hours * hourMs).toISOString(),
     kinds: [{ ...entry, ...counts }],
     mostlyIn: [],
-    removedFrom: [{ ...toFolder(""), ...counts }],
+    removedFrom: [{ ...toFolderKeyPath(""), ...counts }],
   }),
 );
 const surviving = ["config/", "vault/", "vault/sys/", "acme/", "acme/prod/"];
 
-async function judge(deleted: MadeDeleted[], facts: Partial<Deletion> = {}, falls: Falls = noFalls) {
+async function judge(
+  deleted: MadeDeleted[],
+  facts: Partial<DeletionFacts> = {},
+  falls: CountFalls = noFalls,
+) {
   const usual = { atMs: 4 * hourMs, summaries, survives: (folder: string) => surviving.includes(folder) };
   return (await judgeDeletion(madeDeletion(deleted, { ...usual, ...facts }), falls)).loss;
 }
@@ -80,9 +84,9 @@ it.each<[string, MadeDeleted[], MadeDeleted[]]>([
   expect(deleted.filter(isInside)).toEqual(inside);
 });
 
-const fall = (left: number): Falls => ({ ...noFalls, lostCounts: [{ name: "keys", usual: 100, left }] });
+const fall = (left: number): CountFalls => ({ ...noFalls, lostCounts: [{ name: "keys", usual: 100, left }] });
 
-it.each<[string, string | undefined, MadeDeleted[], Partial<Deletion>?, Falls?]>([
+it.each<[string, string | undefined, MadeDeleted[], Partial<DeletionFacts>?, CountFalls?]>([
   ["a usual amount of young keys", undefined, many(20, young)],
   ["more young keys", "notice", many(21, young)],
   ["nine old keys", "small", many(9, old)],

@@ -4,33 +4,33 @@ import { decodeKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { PathChange } from "../contract.ts";
 import {
-  type Falls,
-  isCountedIn,
+  type CountFalls,
+  isKindInLostCounts,
   type LostPart,
   selectExplainedFalls,
   toLostFolders,
 } from "../losses/lost-counts.ts";
 import {
   countMissingItems,
-  type Missing,
+  type MissingRecordSet,
   type MissingRecord,
   type Shortfall,
   toMissingRecordKey,
 } from "../losses/missing.ts";
-import { toFolder } from "../losses/missing-parts.ts";
-import { type Aged, type AgeFacts, type Batches, judgeAges, type Named } from "./ages.ts";
-import { createRoutine, type Summary } from "./amounts.ts";
+import { toFolderKeyPath } from "../losses/missing-parts.ts";
+import { type AgedRecord, type AgeFacts, type Batches, judgeAges, type NamedLossRecord } from "./ages.ts";
+import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 import { isLargeFall } from "./counts.ts";
-import { isBig, isWatchable } from "./keys.ts";
+import { isBigKey, isWatchableKey } from "./keys.ts";
 import { judgeLossLevels } from "./level.ts";
 
 /** `isClaimed`: another loss has it. */
-type Deleted = Aged & { isClaimed: boolean };
+type Deleted = AgedRecord & { isClaimed: boolean };
 export type DeletedKey = Deleted & { key: ListedKey };
 export type DeletedRecord = Deleted & { record: MissingRecord };
 
 /** All that is gone since a snapshot, and what is known about the datacenter. */
-export type Deletion = AgeFacts & {
+export type DeletionFacts = AgeFacts & {
   /** They are read several times. */
   keys: () => Batches<DeletedKey>;
   records: readonly DeletedRecord[];
@@ -39,7 +39,7 @@ export type Deletion = AgeFacts & {
   shortfalls: readonly Shortfall[];
   watchedFolders: readonly string[];
   /** Of the past week. */
-  summaries: readonly Summary[];
+  summaries: readonly SummaryAmounts[];
   firstLessonAt: Date | null;
 };
 
@@ -59,11 +59,11 @@ export const hasAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded |
  *
  * @returns `lesson` and `cleaned`: what to remember. `withExcuses` judges the records of an earlier loss of the same snapshot again.
  */
-export async function judgeDeletion(deletion: Deletion, falls: Falls) {
+export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) {
   const { records, keyPaths, summaries, firstLessonAt } = deletion;
   const { lesson, cleaned, isExcused } = await judgeAges(streamAgedRecords(deletion), deletion);
   const shortfalls = deletion.shortfalls.filter(
-    ({ kind, of, count }) => isCountedIn(falls.lostCounts, { kind }) || isLargeFall(of, of - count),
+    ({ kind, of, count }) => isKindInLostCounts(falls.lostCounts, { kind }) || isLargeFall(of, of - count),
   );
   const unclaimed = records.filter(({ record, isClaimed }) => !record.isItem && !isClaimed);
   const byKind = [...groupBy(unclaimed, ({ kind }) => kind)];
@@ -83,12 +83,13 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
   const lossTests: Tests = {
     isExcused: (deleted) => isExcused(deleted) || wasUsual(deleted),
     isTooMany: (record) =>
-      isUnusual(record) || (record.kind === "kv" ? isCounted(record) : isCountedIn(falls.lostCounts, record)),
+      isUnusual(record) ||
+      (record.kind === "kv" ? isCounted(record) : isKindInLostCounts(falls.lostCounts, record)),
   };
 
   const { unexcusedKeys, ...lostKeys } = await judgeKeys(deletion, lossTests);
   const { unexcusedRecords, lostRecords } = judgeRecords(records, lossTests);
-  const withExcuses = (missing: Omit<Missing, "excusedKeys">): Missing => ({
+  const withExcuses = (missing: Omit<MissingRecordSet, "excusedKeys">): MissingRecordSet => ({
     ...missing,
     excusedKeys: unexcusedKeys.findMissingHashes(missing.keys),
     records: missing.records.map((record) => ({
@@ -104,11 +105,11 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
   return { loss: countMissingItems(missing) === 0 ? null : loss, lesson, cleaned, withExcuses };
 }
 
-type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (record: Named) => boolean };
+type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (record: NamedLossRecord) => boolean };
 
-async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcused, isTooMany }: Tests) {
-  const isInWatchedFolder = createKeyPathMatcher(watchedFolders.map(toFolder));
-  const isWatched = (key: Named): boolean => isInWatchedFolder(key) && isWatchable(key.name);
+async function judgeKeys({ keys, watchedFolders, survives }: DeletionFacts, { isExcused, isTooMany }: Tests) {
+  const isInWatchedFolder = createKeyPathMatcher(watchedFolders.map(toFolderKeyPath));
+  const isWatched = (key: NamedLossRecord): boolean => isInWatchedFolder(key) && isWatchableKey(key.name);
   const lost = createNameSet();
   const watched = createNameSet();
   const big = createNameSet();
@@ -116,7 +117,7 @@ async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcus
     if (deleted.isClaimed) return;
     addKey(lost, deleted.key);
     if (isWatched(deleted)) addKey(watched, deleted.key);
-    if (isBig(deleted.key)) addKey(big, deleted.key);
+    if (isBigKey(deleted.key)) addKey(big, deleted.key);
   }
 
   const unexcusedKeys = createNameSet();
@@ -135,7 +136,7 @@ async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcus
   return { keys: lost.hashes(), watchedKeys: watched.hashes(), bigKeys: big.hashes(), unexcusedKeys };
 }
 
-function findEmptiedFolder({ name }: Named, survives: Deletion["survives"]): string | null {
+function findEmptiedFolder({ name }: NamedLossRecord, survives: DeletionFacts["survives"]): string | null {
   for (let end = name.indexOf("/") + 1; end > 0; end = name.indexOf("/", end) + 1)
     if (!survives(name.slice(0, end))) return name.slice(0, end);
   return null;
@@ -162,29 +163,29 @@ function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany 
   };
 }
 
-async function* streamAgedRecords({ records, keys }: Deletion): AsyncGenerator<readonly Aged[]> {
+async function* streamAgedRecords({ records, keys }: DeletionFacts): AsyncGenerator<readonly AgedRecord[]> {
   yield records.filter(({ record }) => hasAge(record));
   yield* keys();
 }
 
 /** Whether the folder or type of a record loses more than it did in these summaries. */
 function createUnusualLossTest(
-  history: readonly Summary[],
-  { atMs, keyPaths }: Deletion,
+  history: readonly SummaryAmounts[],
+  { atMs, keyPaths }: DeletionFacts,
   amounts: readonly LostPart[],
 ) {
-  const unusual = createRoutine(history).lostIn({
+  const unusual = createRecurringChangeFilter(history).findUnusualRemovals({
     takenAt: new Date(atMs + 1).toISOString(),
     kinds: amounts.map(({ kind, count }) => ({ kind, added: 0, changed: 0, removed: count })),
     mostlyIn: [],
     removedFrom: keyPaths,
   });
   const isInFolder = createKeyPathMatcher(unusual.keyPaths);
-  return (record: Named): boolean =>
+  return (record: NamedLossRecord): boolean =>
     record.kind === "kv" ? isInFolder(record) : unusual.kinds.some(({ kind }) => kind === record.kind);
 }
 
-function createKeyPathMatcher(keyPaths: readonly KeyPath[]): (key: Named) => boolean {
+function createKeyPathMatcher(keyPaths: readonly KeyPath[]): (key: NamedLossRecord) => boolean {
   const paths = keyPaths.map(({ keyId, isFolder }) => ({
     path: decodeKeyId(keyId).toString("latin1"),
     isFolder,

@@ -1,14 +1,14 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
-import { type Followed, isLarge, isNotice, rankLossLevel } from "../losses/loss.ts";
+import { type TrackedLoss, isLargeLoss, isNoticeOrSmaller, rankLossLevel } from "../losses/loss.ts";
 import {
   countMissingItems,
-  type Missing,
+  type MissingRecordSet,
   mergeMissing,
   selectShownRecords,
   toNameSet,
 } from "../losses/missing.ts";
 import type { LossLevel } from "../names.ts";
-import { fewerLeast } from "./counts.ts";
+import { lostRecordsMin } from "./counts.ts";
 
 /** It is normal to delete one or two big keys with each retired host, certificate or application. */
 const bigKeysMin = 3;
@@ -22,7 +22,7 @@ const pickHighestLevel = (...levels: LossLevel[]): LossLevel =>
  * notice, but its snapshot stays as long as that of an old one.
  */
 export function judgeLossLevels(
-  missing: Missing,
+  missing: MissingRecordSet,
   hasFallen: boolean,
 ): { currentLevel: LossLevel; level: LossLevel } {
   const { keys, watchedKeys, excusedKeys, bigKeys, records } = missing;
@@ -31,10 +31,12 @@ export function judgeLossLevels(
   const unexcusedBigKeys = toNameSet(excusedKeys).findMissingHashes(bigKeys).length / hashBytes;
   const currentLevel = pickHighestLevel(
     hasFallen || watchedKeys.length > 0 ? "critical" : "small",
-    unexcusedKeys >= fewerLeast || essentialRecords.some(({ isExcused }) => !isExcused) ? "warning" : "small",
+    unexcusedKeys >= lostRecordsMin || essentialRecords.some(({ isExcused }) => !isExcused)
+      ? "warning"
+      : "small",
     unexcusedBigKeys >= bigKeysMin ? "warning" : "small",
     unexcusedBigKeys > 0 ? "notice" : "small",
-    countMissingItems({ ...missing, records: selectShownRecords(records) }) >= fewerLeast
+    countMissingItems({ ...missing, records: selectShownRecords(records) }) >= lostRecordsMin
       ? "notice"
       : "small",
   );
@@ -45,8 +47,8 @@ export function judgeLossLevels(
 }
 
 /** Sets the levels of a loss again. One that gets worse needs a second look, unless channels have it already. */
-export function withLevels(loss: Followed, now: Date): Followed {
-  const { currentLevel, level } = judgeLossLevels(loss.missing ?? mergeMissing([]), isLarge(loss));
+export function updateLossLevels(loss: TrackedLoss, now: Date): TrackedLoss {
+  const { currentLevel, level } = judgeLossLevels(loss.missing ?? mergeMissing([]), isLargeLoss(loss));
   const next = {
     ...loss,
     currentLevel,
@@ -54,5 +56,5 @@ export function withLevels(loss: Followed, now: Date): Followed {
   };
   if (rankLossLevel(currentLevel) <= rankLossLevel(loss.currentLevel)) return next;
   if (loss.alertedAt === null) return { ...next, startedAt: now, isSeenTwice: false };
-  return isNotice(currentLevel) ? next : { ...next, alertedAt: now };
+  return isNoticeOrSmaller(currentLevel) ? next : { ...next, alertedAt: now };
 }

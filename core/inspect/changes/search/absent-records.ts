@@ -1,12 +1,12 @@
 import { toRecordVersion } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner } from "#core/engine/archive/index.ts";
-import { createSnapshotInventory, type Inventory } from "../losses/inventory.ts";
+import { createSnapshotInventory, type DatacenterInventory } from "../losses/inventory.ts";
 import { checkRecordPresence, isLinkable, type MissingRecord } from "../losses/missing.ts";
-import { isForeign } from "../losses/owners.ts";
+import { isOwnedByPeerOrPrimary } from "../losses/owners.ts";
 import {
   extractEntryItems,
-  type RecordKind,
+  type NonKeyLossKind,
   readNamedRecords,
   toBindingTargetId,
 } from "../losses/record-names.ts";
@@ -17,7 +17,9 @@ import type { Observation } from "./observation.ts";
 export type AbsentRecord = MissingRecord & { createIndex: number };
 
 /** Besides keys, losses track the records of these types individually. */
-export const namedKinds = lossKinds.filter((kind) => kind !== "kv" && kind !== "node" && kind !== "service");
+export const individuallyTrackedKinds = lossKinds.filter(
+  (kind) => kind !== "kv" && kind !== "node" && kind !== "service",
+);
 
 export async function findAbsentRecords(
   index: ContentsIndex,
@@ -25,12 +27,12 @@ export async function findAbsentRecords(
 ): Promise<AbsentRecord[]> {
   const before = createSnapshotInventory(index);
 
-  async function listAbsentByType(kind: RecordKind): Promise<AbsentRecord[]> {
-    const presentNames = await inventory.names(kind);
+  async function listAbsentByType(kind: NonKeyLossKind): Promise<AbsentRecord[]> {
+    const presentNames = await inventory.readNames(kind);
     if (presentNames === null) return [];
     const absent: AbsentRecord[] = [];
     for await (const record of readNamedRecords(index, kind)) {
-      if (findRecordOwner(record) === "issuer" || isForeign(record, primary)) continue;
+      if (findRecordOwner(record) === "issuer" || isOwnedByPeerOrPrimary(record, primary)) continue;
       const { identity, names, fields } = record;
       const candidates = (kind === "config-entry" ? extractEntryItems(fields) : []).map(
         (item): AbsentRecord => ({ ...item, identity, isNeeded: true, isItem: true, createIndex: 0 }),
@@ -49,24 +51,24 @@ export async function findAbsentRecords(
   }
 
   const absentByType: AbsentRecord[][] = [];
-  for (const kind of namedKinds) absentByType.push(await listAbsentByType(kind));
+  for (const kind of individuallyTrackedKinds) absentByType.push(await listAbsentByType(kind));
   return absentByType.flat();
 }
 
-const countManualTokens = async ({ names, turnover }: Inventory): Promise<number> =>
-  ((await names("acl-token"))?.size() ?? 0) - ((await turnover("acl-token")) ?? 0);
+const countManualTokens = async ({ readNames, countWithTurnover }: DatacenterInventory): Promise<number> =>
+  ((await readNames("acl-token"))?.size() ?? 0) - ((await countWithTurnover("acl-token")) ?? 0);
 
 /** Applications depend on a linked policy or role, on the only token with its permissions, and on all other records. */
 async function judgeIfEssential(
   { kind, identity, names: [id = "", name = ""] }: Omit<MissingRecord, "isNeeded">,
-  before: Inventory,
-  now: Inventory,
+  before: DatacenterInventory,
+  now: DatacenterInventory,
 ): Promise<Pick<MissingRecord, "isNeeded" | "permissions">> {
   if (kind === "acl-token") {
-    const permissions = (await before.permissions())?.byToken.get(identity);
+    const permissions = (await before.readTokenPermissions())?.byToken.get(identity);
     if (permissions === undefined) return { isNeeded: false };
-    return { isNeeded: !(await now.permissions())?.all.has(permissions), permissions };
+    return { isNeeded: !(await now.readTokenPermissions())?.all.has(permissions), permissions };
   }
-  const linked = isLinkable(kind) ? ((await now.linkedIds()) ?? (await before.linkedIds())) : null;
+  const linked = isLinkable(kind) ? ((await now.readLinkedIds()) ?? (await before.readLinkedIds())) : null;
   return { isNeeded: linked === null || linked.has(id) || linked.has(toBindingTargetId(kind, name)) };
 }

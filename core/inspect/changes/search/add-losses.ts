@@ -1,16 +1,16 @@
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { type Followed, isContinuedBy, newLoss } from "../losses/loss.ts";
-import { type Falls, selectExplainedFalls } from "../losses/lost-counts.ts";
+import { type TrackedLoss, isContinuedBy, createStoredLoss } from "../losses/loss.ts";
+import { type CountFalls, selectExplainedFalls } from "../losses/lost-counts.ts";
 import { mergeMissing } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
-import { toParts } from "../losses/to-parts.ts";
-import type { ByGroup, Lesson } from "../rule/ages.ts";
-import type { Lost } from "../rule/counts.ts";
+import { buildMissingParts } from "../losses/to-parts.ts";
+import type { NumbersByGroup, Lesson } from "../rule/ages.ts";
+import type { LostCount } from "../rule/counts.ts";
 import { judgeDeletion } from "../rule/judge.ts";
-import { withLevels } from "../rule/level.ts";
+import { updateLossLevels } from "../rule/level.ts";
 import type { UsualCounts } from "../usual-counts.ts";
-import { readDeletion } from "./facts.ts";
-import { findAbsent, findAbsentWithinLoss } from "./find-absent.ts";
+import { readDeletionFacts } from "./facts.ts";
+import { findAbsentKeysAndRecords, findAbsentWithinLoss } from "./find-absent.ts";
 import { findLostCounts } from "./large.ts";
 import type { Observation } from "./observation.ts";
 
@@ -18,7 +18,7 @@ export type AddLossesDeps = {
   store: LossStore;
   usualCounts: UsualCounts;
   /** By `toScopeKey`. A restart forgets them, which costs a running cleanup one more alert at most. */
-  cleanups: Map<string, { baseId: string | undefined; cleaned: ByGroup }>;
+  cleanups: Map<string, { baseId: string | undefined; cleaned: NumbersByGroup }>;
 };
 
 /**
@@ -28,11 +28,11 @@ export type AddLossesDeps = {
  */
 export async function addLosses(
   observation: Observation,
-  knownLosses: readonly Followed[],
+  knownLosses: readonly TrackedLoss[],
   { store, usualCounts, cleanups }: AddLossesDeps,
-): Promise<{ losses: Followed[]; lesson: Lesson; restoreId: string | null }> {
+): Promise<{ losses: TrackedLoss[]; lesson: Lesson; restoreId: string | null }> {
   const { base, snapshot, percent, counts, at } = observation;
-  const deletion = await readDeletion(observation, knownLosses, store);
+  const deletion = await readDeletionFacts(observation, knownLosses, store);
   if (deletion === null && snapshot === null)
     return { losses: [...knownLosses], lesson: {}, restoreId: null };
   const { lostCounts, restoreId } = await findLostCounts(observation, usualCounts);
@@ -46,10 +46,10 @@ export async function addLosses(
   let losses = knownLosses.map((loss) => {
     const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
     if (judgement === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
-    return withLevels({ ...loss, missing: judgement.withExcuses(loss.missing) }, at);
+    return updateLossLevels({ ...loss, missing: judgement.withExcuses(loss.missing) }, at);
   });
   if (judgement?.loss) {
-    const parts = await toParts(judgement.loss.missing, base?.index ?? null);
+    const parts = await buildMissingParts(judgement.loss.missing, base?.index ?? null);
     losses = await insertOrMergeLoss(
       { ...createEmptyLoss(observation, base), ...judgement.loss, parts, counts },
       losses,
@@ -70,22 +70,22 @@ export async function addLosses(
   return { losses, lesson: judgement?.lesson ?? {}, restoreId };
 }
 
-const withoutNames = (lostCounts: readonly Lost[], others: readonly Lost[]): Lost[] =>
+const withoutNames = (lostCounts: readonly LostCount[], others: readonly LostCount[]): LostCount[] =>
   lostCounts.filter((lost) => others.every(({ name }) => name !== lost.name));
 
-const findClaimedCounts = (loss: Followed, falls: Falls, { base }: Observation): Lost[] =>
+const findClaimedCounts = (loss: TrackedLoss, falls: CountFalls, { base }: Observation): LostCount[] =>
   loss.snapshotId === base?.id && loss.missing !== null && loss.largeUntil === null
     ? withoutNames(selectExplainedFalls(loss.parts, falls), loss.lostCounts)
     : [];
 
-const markGrown = (loss: Followed, { at, seenAt, counts }: Observation): Followed =>
-  withLevels({ ...loss, grewAt: at, seenAt, counts }, at);
+const markGrown = (loss: TrackedLoss, { at, seenAt, counts }: Observation): TrackedLoss =>
+  updateLossLevels({ ...loss, grewAt: at, seenAt, counts }, at);
 
 const createEmptyLoss = (
   observation: Observation,
   snapshot: { id: string; takenAt: Date } | null,
-): Followed => ({
-  ...newLoss(observation, observation),
+): TrackedLoss => ({
+  ...createStoredLoss(observation, observation),
   snapshotId: snapshot?.id ?? null,
   snapshotAt: snapshot?.takenAt ?? null,
   missing: null,
@@ -93,10 +93,10 @@ const createEmptyLoss = (
 
 /** Puts a new loss first, or joins it to the one that it continues. */
 async function insertOrMergeLoss(
-  next: Followed,
-  losses: readonly Followed[],
+  next: TrackedLoss,
+  losses: readonly TrackedLoss[],
   observation: Observation,
-): Promise<Followed[]> {
+): Promise<TrackedLoss[]> {
   const continuedLoss = losses.find((loss) => loss.missing !== null && isContinuedBy(loss, next));
   if (continuedLoss === undefined) return [next, ...losses];
   const missing = {
@@ -110,7 +110,7 @@ async function insertOrMergeLoss(
     })),
     ...withoutNames(next.lostCounts, continuedLoss.lostCounts),
   ];
-  const parts = await toParts(missing, observation.base?.index ?? null);
+  const parts = await buildMissingParts(missing, observation.base?.index ?? null);
   return [
     markGrown({ ...continuedLoss, missing, lostCounts, parts }, observation),
     ...losses.filter((loss) => loss !== continuedLoss),
@@ -119,11 +119,11 @@ async function insertOrMergeLoss(
 
 /** No single deletion was large, but their sum is. The loss has all that is gone since the last full snapshot. */
 async function buildDrainLoss(
-  lostCounts: Lost[],
+  lostCounts: LostCount[],
   observation: Observation,
   usualCounts: UsualCounts,
-): Promise<Followed> {
-  const lastFullSnapshot = await usualCounts.findBefore(observation, lostCounts, observation.at);
+): Promise<TrackedLoss> {
+  const lastFullSnapshot = await usualCounts.findLastFullBefore(observation, lostCounts, observation.at);
   const loss = markGrown(
     {
       ...createEmptyLoss(
@@ -137,9 +137,9 @@ async function buildDrainLoss(
   const index = await observation.open(loss.snapshotId);
   if (index === null) return loss;
   const missing = await findAbsentWithinLoss(
-    await findAbsent(index, observation),
+    await findAbsentKeysAndRecords(index, observation),
     loss,
     observation.watchedFolders,
   );
-  return { ...loss, missing, parts: await toParts(missing, index) };
+  return { ...loss, missing, parts: await buildMissingParts(missing, index) };
 }

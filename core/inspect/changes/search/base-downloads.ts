@@ -5,9 +5,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { type IndexDeps, openIndex } from "../losses/inventory.ts";
+import { type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 
-export type DownloadDeps = IndexDeps & {
+export type BaseDownloadDeps = IndexDeps & {
   snapshots: Pick<SnapshotService, "get">;
   /** A download has ended, so comparisons that lacked an index are worth another try. */
   onDownloadEnd: () => void;
@@ -25,7 +25,7 @@ const patienceMs = 10 * minuteMs;
  * @param resume continues the search of a datacenter that has waited
  */
 export function createBaseDownloads(
-  deps: DownloadDeps,
+  deps: BaseDownloadDeps,
   stopping: AbortSignal,
   resume: (dc: Datacenter) => Promise<unknown>,
 ) {
@@ -36,7 +36,7 @@ export function createBaseDownloads(
   async function downloadAndResume(dc: Datacenter, download: Download): Promise<void> {
     const { snapshotId } = download;
     await Promise.race([
-      contents.openWhole(snapshotId, stopping),
+      contents.openForSinglePass(snapshotId, stopping),
       sleep(patienceMs, null, { ref: false }),
     ]).catch((error: unknown) => log.warn({ err: error, snapshotId }, "earlier snapshot could not be read"));
     // The next start tries again.
@@ -50,18 +50,18 @@ export function createBaseDownloads(
   }
 
   const lacksIndex = async (snapshotId: string): Promise<boolean> =>
-    (await openIndex(deps, snapshotId)) === null;
+    (await openIndexWithRetry(deps, snapshotId)) === null;
 
   return {
     lacksIndex,
     /** Creates the index if this snapshot has none. @returns whether the search has to wait for a download */
-    async isAwaited(dc: Datacenter, snapshotId: string): Promise<boolean> {
+    async mustWaitForDownload(dc: Datacenter, snapshotId: string): Promise<boolean> {
       const runningDownload = downloads.get(toScopeKey(dc));
       if (runningDownload?.snapshotId === snapshotId) return clock.monotonicMs() < runningDownload.untilMs;
       if (!(await lacksIndex(snapshotId))) return false;
       if (!isRemoteOnly(await snapshots.get(snapshotId))) {
         // The copy job downloads a datacenter's latest archive, too, but creates no index.
-        await openIndex(deps, snapshotId, stopping);
+        await openIndexWithRetry(deps, snapshotId, stopping);
         return false;
       }
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
@@ -70,6 +70,6 @@ export function createBaseDownloads(
       return true;
     },
     /** Resolves when the searches that downloads have resumed are done. */
-    idle: async (): Promise<void> => void (await resumed),
+    waitUntilIdle: async (): Promise<void> => void (await resumed),
   };
 }

@@ -10,29 +10,29 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
-import type { Followed } from "../losses/loss.ts";
-import { countOfParts } from "../losses/lost-counts.ts";
+import type { TrackedLoss } from "../losses/loss.ts";
+import { sumPartCounts } from "../losses/lost-counts.ts";
 import { mergeMissing, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
-import { toFolder } from "../losses/missing-parts.ts";
+import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
-import { learnedMs, type Named } from "../rule/ages.ts";
-import { routineMs } from "../rule/amounts.ts";
-import { type DeletedKey, type DeletedRecord, type Deletion, hasAge } from "../rule/judge.ts";
+import { lessonKeptMs, type NamedLossRecord } from "../rule/ages.ts";
+import { recurringWindowMs } from "../rule/amounts.ts";
+import { type DeletedKey, type DeletedRecord, type DeletionFacts, hasAge } from "../rule/judge.ts";
 import { findAbsentRecords } from "./absent-records.ts";
-import { addFolders, findAbsent, toRawKeyName } from "./find-absent.ts";
+import { addParentFolders, findAbsentKeysAndRecords, toRawKeyName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
-import { createItemIndexes, readWeekAgo } from "./past-names.ts";
-import { readRestored } from "./restored.ts";
+import { createItemIndexFinder, readWeekOldPresence } from "./past-names.ts";
+import { readRestoredRecordTests } from "./restored.ts";
 
 /** @returns null if there is nothing to judge. A snapshot is always judged, because it teaches which deletions are recurring. */
-export async function readDeletion(
+export async function readDeletionFacts(
   observation: Observation,
-  losses: readonly Followed[],
+  losses: readonly TrackedLoss[],
   store: LossStore,
-): Promise<Omit<Deletion, "cleaned"> | null> {
+): Promise<Omit<DeletionFacts, "cleaned"> | null> {
   const { base, snapshot, at } = observation;
   if (base === null) return null;
-  const absent = await findAbsent(base.index, observation);
+  const absent = await findAbsentKeysAndRecords(base.index, observation);
   // After a restore, the base can have what a loss of another snapshot lacks.
   const claimed = mergeMissing(
     losses.flatMap(({ missing, snapshotId }) =>
@@ -46,15 +46,15 @@ export async function readDeletion(
       ? absent.keyPaths
       : await absent.keys.where((key) => !isKeyInNameSet(claimedKeys, key)).readMissingPaths();
   const shortfalls = absent.shortfalls.flatMap(({ count, of, ...shortfall }) => {
-    const claimedCount = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
+    const claimedCount = sumPartCounts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
     return count > claimedCount ? { ...shortfall, count: count - claimedCount, of: of - claimedCount } : [];
   });
   const hasNewRecords = absent.records.some((record) => !claimedRecords.has(toMissingRecordKey(record)));
   if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
 
-  const since = new Date(at.getTime() - learnedMs);
-  const weekAgo = await readWeekAgo(absent, observation, store);
-  const restored = await readRestored(observation, since, store);
+  const since = new Date(at.getTime() - lessonKeptMs);
+  const weekAgo = await readWeekOldPresence(absent, observation, store);
+  const restored = await readRestoredRecordTests(observation, since, store);
   const { lastIndex } = base.index.facts;
   const toIndexAge = (createIndex: number): number | null =>
     createIndex > 0 && createIndex <= lastIndex ? lastIndex - createIndex + 1 : null;
@@ -67,7 +67,7 @@ export async function readDeletion(
     wasRestored: restored.hasKey(key),
     isClaimed: isKeyInNameSet(claimedKeys, key),
   });
-  const findItemCreateIndex = createItemIndexes(observation, store);
+  const findItemCreateIndex = createItemIndexFinder(observation, store);
   const records: DeletedRecord[] = [];
   for (const record of absent.records)
     records.push({
@@ -91,9 +91,11 @@ export async function readDeletion(
     watchedFolders: observation.watchedFolders,
     added: streamAddedRecords(base.index, observation),
     survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
-    lessons: (await store.ages.since(observation, since)).filter(isEarlier),
+    lessons: (await store.ages.listLessonsSince(observation, since)).filter(isEarlier),
     firstLessonAt: await store.ages.findFirstSnapshotTime(observation),
-    summaries: (await store.history(observation, new Date(at.getTime() - routineMs), at)).filter(isEarlier),
+    summaries: (
+      await store.listSummaries(observation, new Date(at.getTime() - recurringWindowMs), at)
+    ).filter(isEarlier),
   };
 }
 
@@ -101,7 +103,7 @@ export async function readDeletion(
 async function* streamAddedRecords(
   base: ContentsIndex,
   { snapshot, primary }: Observation,
-): AsyncGenerator<Named[]> {
+): AsyncGenerator<NamedLossRecord[]> {
   if (snapshot === null) return;
   const records = await findAbsentRecords(snapshot.index, {
     inventory: createSnapshotInventory(base),
@@ -117,17 +119,18 @@ async function* streamAddedRecords(
 
 /** A lock doesn't keep its folder alive: an application takes it again as soon as it was deleted. */
 async function readSurvivingFolders(
-  keyPaths: Deletion["keyPaths"],
+  keyPaths: DeletionFacts["keyPaths"],
   base: ContentsIndex,
   { snapshot, inventory }: Observation,
 ) {
-  const presentKeys = (await inventory.names("kv")) ?? createNameSet();
+  const presentKeys = (await inventory.readNames("kv")) ?? createNameSet();
   const folders = createNameSet();
   const firstLevels = keyPaths.map(({ text, isUtf8 }) =>
     isUtf8 ? text.slice(0, text.indexOf("/") + 1) : "",
   );
   for (const firstLevel of new Set(firstLevels))
-    for await (const keys of listIndexedKeys(snapshot?.index ?? base, toFolder(firstLevel)))
-      for (const key of keys) if (!key.isLock && isKeyInNameSet(presentKeys, key)) addFolders(folders, key);
+    for await (const keys of listIndexedKeys(snapshot?.index ?? base, toFolderKeyPath(firstLevel)))
+      for (const key of keys)
+        if (!key.isLock && isKeyInNameSet(presentKeys, key)) addParentFolders(folders, key);
   return (folder: string): boolean => folders.has(Buffer.from(folder, "latin1"));
 }

@@ -8,17 +8,17 @@ import {
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { PathChange } from "../contract.ts";
 import type { StoredLoss } from "../losses/loss.ts";
-import { isCountedIn, toLostFolders } from "../losses/lost-counts.ts";
-import { type Missing, mergeMissing, type Shortfall, toNameSet } from "../losses/missing.ts";
-import { toFolder } from "../losses/missing-parts.ts";
+import { isKindInLostCounts, toLostFolders } from "../losses/lost-counts.ts";
+import { type MissingRecordSet, mergeMissing, type Shortfall, toNameSet } from "../losses/missing.ts";
+import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
-import { isBig, isWatchable } from "../rule/keys.ts";
+import { isBigKey, isWatchableKey } from "../rule/keys.ts";
 import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
 import { findShortfalls } from "./shortfalls.ts";
 
 /** Everything of its own that a datacenter had in a snapshot and lacks later, recurring or not. */
-export type Absent = {
+export type AbsentRecords = {
   keys: MissingKeyFinder;
   /** The folders or keys that cover those keys. */
   keyPaths: PathChange[];
@@ -31,7 +31,7 @@ export const toRawKeyName = ({ bytes, start, end }: ListedKey): string =>
   bytes.toString("latin1", start, end);
 
 /** Adds the folders above a key, up to that of all keys. Those above a known folder are known, too. */
-export function addFolders(folders: NameSet, { bytes, start, end }: ListedKey): void {
+export function addParentFolders(folders: NameSet, { bytes, start, end }: ListedKey): void {
   for (let to = end; to >= start; to -= 1)
     if ((to === start || bytes[to - 1] === 0x2f) && !folders.add(bytes, start, to)) return;
 }
@@ -39,12 +39,12 @@ export function addFolders(folders: NameSet, { bytes, start, end }: ListedKey): 
 /** Each new leader of Vault writes such a key, and deletes those of the earlier ones. */
 const vaultLeader = /(?:^|\/)core\/leader\/[^/]+$/;
 
-export async function findAbsent(
+export async function findAbsentKeysAndRecords(
   index: ContentsIndex,
   later: Pick<Observation, "inventory" | "primary" | "deleted">,
-): Promise<Absent> {
+): Promise<AbsentRecords> {
   const { inventory, deleted } = later;
-  const presentKeys = await inventory.names("kv");
+  const presentKeys = await inventory.readNames("kv");
   const keys = findMissingKeys(index, (key) => presentKeys !== null && !isKeyInNameSet(presentKeys, key))
     .where((key) => deleted === null || !isKeyInNameSet(deleted.keys, key))
     .where((key) => !vaultLeader.test(toRawKeyName(key)));
@@ -59,26 +59,26 @@ export async function findAbsent(
 
 /** The absent records in the folders and types of a loss's parts or, if it has none yet, of its lost counts. */
 export async function findAbsentWithinLoss(
-  absent: Absent,
+  absent: AbsentRecords,
   { parts, lostCounts }: Pick<StoredLoss, "parts" | "lostCounts">,
   watchedFolders: readonly string[],
-): Promise<Missing> {
+): Promise<MissingRecordSet> {
   const keyPaths =
     parts.length > 0
       ? parts.map((part) => part.place).filter((keyPath) => keyPath !== null)
       : toLostFolders(lostCounts);
   const isWithin = (record: { kind: LossKind }) =>
-    isCountedIn(lostCounts, record) || parts.some(({ kind }) => kind === record.kind);
+    isKindInLostCounts(lostCounts, record) || parts.some(({ kind }) => kind === record.kind);
   const keys = await absent.keys.readNameHashes(keyPaths);
-  const watchable = absent.keys.where((key) => isWatchable(toRawKeyName(key)));
-  const unwatched = toNameSet(await watchable.readNameHashes(watchedFolders.map(toFolder))).findMissingHashes(
-    keys,
-  );
+  const watchable = absent.keys.where((key) => isWatchableKey(toRawKeyName(key)));
+  const unwatched = toNameSet(
+    await watchable.readNameHashes(watchedFolders.map(toFolderKeyPath)),
+  ).findMissingHashes(keys);
   return {
     ...mergeMissing([]),
     keys,
     watchedKeys: toNameSet(unwatched).findMissingHashes(keys),
-    bigKeys: await absent.keys.where(isBig).readNameHashes(keyPaths),
+    bigKeys: await absent.keys.where(isBigKey).readNameHashes(keyPaths),
     records: absent.records.filter(isWithin),
     shortfalls: absent.shortfalls.filter(isWithin),
   };

@@ -1,30 +1,30 @@
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import {
-  type Followed,
+  type TrackedLoss,
   getLargestLossParts,
-  isLarge,
-  isNotice,
+  isLargeLoss,
+  isNoticeOrSmaller,
   toLossEndFields,
-  wasLarge,
+  wasLargeLoss,
 } from "../losses/loss.ts";
-import { countOfParts, selectPartsByCountName } from "../losses/lost-counts.ts";
+import { sumPartCounts, selectPartsByCountName } from "../losses/lost-counts.ts";
 import {
   countMissingItems,
   findStillMissing,
-  type Missing,
+  type MissingRecordSet,
   markAllExcused,
   mergeMissing,
-  without,
+  subtractMissing,
 } from "../losses/missing.ts";
-import { toParts } from "../losses/to-parts.ts";
-import { isFull, isLargeOwnFall, type Lost } from "../rule/counts.ts";
-import { withLevels } from "../rule/level.ts";
-import { findAbsent, findAbsentWithinLoss } from "./find-absent.ts";
+import { buildMissingParts } from "../losses/to-parts.ts";
+import { hasUsualCount, isLargeOwnFall, type LostCount } from "../rule/counts.ts";
+import { updateLossLevels } from "../rule/level.ts";
+import { findAbsentKeysAndRecords, findAbsentWithinLoss } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 import { findRemovedAgain } from "./removed-again.ts";
 
 /** Takes the records that are back out of a loss, and ends it with the last one. It never adds records of other deletions. */
-export async function follow(stored: Followed, observation: Observation): Promise<Followed> {
+export async function updateTrackedLoss(stored: TrackedLoss, observation: Observation): Promise<TrackedLoss> {
   const { snapshot, seenAt } = observation;
   // A snapshot takes time, so it can be older than what the deletion check has seen.
   if (snapshot !== null && stored.isSeenTwice && stored.missingInId === null && seenAt < stored.seenAt)
@@ -54,11 +54,13 @@ export async function follow(stored: Followed, observation: Observation): Promis
     filterLargeFalls(next, observation).length < filterLargeFalls(loss, observation).length;
   const mayChangeLevel =
     !loss.isSeenTwice || hasRecovered || toLevelSignature(stillMissing) !== toLevelSignature(before);
-  return mayChangeLevel ? withLevels(updateLargeState(described, observation), observation.at) : described;
+  return mayChangeLevel
+    ? updateLossLevels(updateLargeState(described, observation), observation.at)
+    : described;
 }
 
 /** Changes with everything that the level of a loss depends on. */
-const toLevelSignature = (missing: Missing): string =>
+const toLevelSignature = (missing: MissingRecordSet): string =>
   [
     countMissingItems(missing),
     missing.watchedKeys.length,
@@ -72,10 +74,10 @@ const toLevelSignature = (missing: Missing): string =>
  * @returns `before` itself if nothing has changed
  */
 async function refreshMissing(
-  before: Missing,
-  loss: Followed,
+  before: MissingRecordSet,
+  loss: TrackedLoss,
   { inventory, snapshot, base }: Observation,
-): Promise<Missing> {
+): Promise<MissingRecordSet> {
   const { back = mergeMissing([]), ...rest } = before;
   const neverReturned = (await findStillMissing(before, inventory)).left;
   const deletedAgain = (await findStillMissing(back, inventory)).seen;
@@ -88,36 +90,36 @@ async function refreshMissing(
   const stillMissing = { ...rest, ...mergeMissing([neverReturned, deletedAgain]) };
   return isInSnapshot
     ? stillMissing
-    : { ...stillMissing, back: without(mergeMissing([before, back]), stillMissing) };
+    : { ...stillMissing, back: subtractMissing(mergeMissing([before, back]), stillMissing) };
 }
 
-const refreshLostCounts = ({ lostCounts }: Followed, { counts }: Observation): Lost[] =>
+const refreshLostCounts = ({ lostCounts }: TrackedLoss, { counts }: Observation): LostCount[] =>
   lostCounts.map((lost) => ({ ...lost, left: Math.max(lost.left, counts[lost.name] ?? 0) }));
 
-const filterLargeFalls = ({ lostCounts }: Followed, { percent }: Observation): Lost[] =>
+const filterLargeFalls = ({ lostCounts }: TrackedLoss, { percent }: Observation): LostCount[] =>
   lostCounts.filter((lost) => isLargeOwnFall(lost, percent));
 
-async function refreshLossParts(loss: Followed, observation: Observation): Promise<Followed> {
+async function refreshLossParts(loss: TrackedLoss, observation: Observation): Promise<TrackedLoss> {
   const { missing } = loss;
   if (missing === null) return loss;
   const index = await observation.open(loss.snapshotId);
-  const exactParts = index && (await toParts(missing, index).catch(() => null));
+  const exactParts = index && (await buildMissingParts(missing, index).catch(() => null));
   return {
     ...loss,
-    parts: exactParts ?? (await toParts(missing, null, loss.parts)),
+    parts: exactParts ?? (await buildMissingParts(missing, null, loss.parts)),
     originalParts: getLargestLossParts(loss),
   };
 }
 
 /** Until its second look, a loss is only as large as the counts say. After that, other keys don't make up for its own. */
-function updateLargeState(loss: Followed, observation: Observation): Followed {
+function updateLargeState(loss: TrackedLoss, observation: Observation): TrackedLoss {
   const { percent, at } = observation;
   if (!loss.isSeenTwice) return { ...loss, lostCounts: filterLargeFalls(loss, observation) };
-  if (!wasLarge(loss)) return loss;
+  if (!wasLargeLoss(loss)) return loss;
   const isStillLarge = loss.lostCounts.some((lost) => {
     const left = Math.min(
       lost.left,
-      lost.usual - countOfParts(selectPartsByCountName(lost.name, loss.parts)),
+      lost.usual - sumPartCounts(selectPartsByCountName(lost.name, loss.parts)),
     );
     return isLargeOwnFall({ ...lost, left }, percent);
   });
@@ -126,10 +128,10 @@ function updateLargeState(loss: Followed, observation: Observation): Followed {
 
 /** Remembers what was missing before a full restore, for its rollback. */
 function rememberMissingBeforeRestore(
-  loss: Followed & { missing: Missing },
-  before: Missing,
+  loss: TrackedLoss & { missing: MissingRecordSet },
+  before: MissingRecordSet,
   { restore }: Observation,
-): Followed {
+): TrackedLoss {
   if (
     restore === null ||
     restore.id === loss.restoredBy ||
@@ -144,7 +146,7 @@ function rememberMissingBeforeRestore(
 }
 
 /** A rollback, or a full restore of a snapshot from the time of a loss, takes away the records that had come back. */
-async function reopenAfterRestore(loss: Followed, observation: Observation): Promise<Followed> {
+async function reopenAfterRestore(loss: TrackedLoss, observation: Observation): Promise<TrackedLoss> {
   const { markedBy, restoredBy, missing } = loss;
   if (markedBy === null && restoredBy !== null && restoredBy === observation.restore?.returnOf)
     return reopenLoss(loss, missing?.beforeRestore ?? null, observation);
@@ -159,25 +161,29 @@ async function reopenAfterRestore(loss: Followed, observation: Observation): Pro
 
 /** A reopened loss needs no second look: unlike a deploy, a restore won't write the records again. */
 async function reopenLoss(
-  loss: Followed,
-  missing: Missing | null,
+  loss: TrackedLoss,
+  missing: MissingRecordSet | null,
   observation: Observation,
-): Promise<Followed> {
+): Promise<TrackedLoss> {
   const { at, seenAt, counts } = observation;
   const lostCounts = loss.lostCounts.map((lost) => ({ ...lost, left: counts[lost.name] ?? lost.left }));
   const reopenedLoss = { ...loss, lostCounts, missing, endedAt: null, restoredBy: null, grewAt: at, seenAt };
-  const next = withLevels(
+  const next = updateLossLevels(
     updateLargeState(await refreshLossParts(reopenedLoss, observation), observation),
     at,
   );
-  return { ...next, isSeenTwice: true, alertedAt: isNotice(next.currentLevel) ? loss.alertedAt : at };
+  return {
+    ...next,
+    isSeenTwice: true,
+    alertedAt: isNoticeOrSmaller(next.currentLevel) ? loss.alertedAt : at,
+  };
 }
 
 /** Without names, a large loss ends when nine tenths of the usual number are there again. */
-function updateLossFromCounts(loss: Followed, observation: Observation): Followed {
-  if (!isLarge(loss) || loss.endedAt !== null) return loss;
+function updateLossFromCounts(loss: TrackedLoss, observation: Observation): TrackedLoss {
+  if (!isLargeLoss(loss) || loss.endedAt !== null) return loss;
   const lostCounts = refreshLostCounts(loss, observation);
-  if (lostCounts.some(({ left, usual }) => !isFull(left, usual))) return { ...loss, lostCounts };
+  if (lostCounts.some(({ left, usual }) => !hasUsualCount(left, usual))) return { ...loss, lostCounts };
   return {
     ...loss,
     ...toLossEndFields(loss, observation),
@@ -187,17 +193,20 @@ function updateLossFromCounts(loss: Followed, observation: Observation): Followe
 }
 
 /** For a loss of an earlier version, or one that is only known from counts. What the base still has was lost later. */
-async function findExactMissingRecords(loss: Followed, observation: Observation): Promise<Missing | null> {
+async function findExactMissingRecords(
+  loss: TrackedLoss,
+  observation: Observation,
+): Promise<MissingRecordSet | null> {
   const { snapshot, base, watchedFolders } = observation;
   const index = await observation.open(loss.snapshotId, true);
   const isFirst = loss.missingInId === null || loss.missingInId === snapshot?.id;
   const inventory = isFirst ? observation.inventory : base && createSnapshotInventory(base.index);
   if (index === null || inventory === null) return null;
-  for (const { kind } of loss.parts) if ((await inventory.names(kind)) === null) return null;
+  for (const { kind } of loss.parts) if ((await inventory.readNames(kind)) === null) return null;
   const missing = await findAbsentWithinLoss(
-    await findAbsent(index, { inventory, primary: null, deleted: null }),
+    await findAbsentKeysAndRecords(index, { inventory, primary: null, deleted: null }),
     loss,
     watchedFolders,
   );
-  return isNotice(loss.currentLevel) ? markAllExcused(missing) : missing;
+  return isNoticeOrSmaller(loss.currentLevel) ? markAllExcused(missing) : missing;
 }

@@ -7,17 +7,17 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { parseCountedFolder } from "../losses/lost-counts.ts";
-import { toFolder } from "../losses/missing-parts.ts";
-import { countForeign } from "../losses/owners.ts";
+import { toFolderKeyPath } from "../losses/missing-parts.ts";
+import { countForeignRecords } from "../losses/owners.ts";
 import {
-  type Explanation,
-  findLost,
+  type LowerCountExplanation,
+  findLargeCountFalls,
   findReferenceCounts,
   isLargeFall,
-  type Lost,
-  scaling,
+  type LostCount,
+  scalingCountNames,
 } from "../rule/counts.ts";
-import { isWatchable } from "../rule/keys.ts";
+import { isWatchableKey } from "../rule/keys.ts";
 import type { UsualCounts } from "../usual-counts.ts";
 import { toRawKeyName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
@@ -25,14 +25,14 @@ import type { Observation } from "./observation.ts";
 /** @returns `restoreId`: the restore by Snapkeep that explains other low counts */
 export async function findLostCounts(observation: Observation, usualCounts: UsualCounts) {
   const { at, counts, percent, snapshot } = observation;
-  const { history, explanations, restoreId } = await usualCounts.usualBefore(
+  const { history, explanations, restoreId } = await usualCounts.readCountHistory(
     observation,
     new Date(at.getTime() + 1),
     counts,
   );
   const earlier = history.filter(({ id }) => id !== snapshot?.id);
-  const findUnexplainedFalls = (appliedExplanations: readonly Explanation[]) =>
-    findLost(counts, findReferenceCounts(at.getTime(), earlier, appliedExplanations), percent);
+  const findUnexplainedFalls = (appliedExplanations: readonly LowerCountExplanation[]) =>
+    findLargeCountFalls(counts, findReferenceCounts(at.getTime(), earlier, appliedExplanations), percent);
   const lostCounts = await findFallsHiddenByPeers(
     observation,
     findReferenceCounts(at.getTime(), earlier, explanations).usual,
@@ -49,13 +49,13 @@ export async function findLostCounts(observation: Observation, usualCounts: Usua
 export async function findFallsHiddenByPeers(
   { base, snapshot, counts, percent }: Pick<Observation, "base" | "snapshot" | "counts" | "percent">,
   usual: LastingRecordCounts,
-): Promise<Lost[]> {
+): Promise<LostCount[]> {
   if (base === null || snapshot === null) return [];
-  const lostCounts: Lost[] = [];
-  for (const name of scaling) {
-    const ofPeersBefore = await countForeign(base.index, name, null);
+  const lostCounts: LostCount[] = [];
+  for (const name of scalingCountNames) {
+    const ofPeersBefore = await countForeignRecords(base.index, name, null);
     if (ofPeersBefore === 0) continue;
-    const ofPeers = await countForeign(snapshot.index, name, null);
+    const ofPeers = await countForeignRecords(snapshot.index, name, null);
     const formerCount = base.counts[name] ?? 0;
     const left = counts[name] ?? 0;
     if (isLargeFall(Math.min(formerCount, usual[name] ?? 0) - ofPeersBefore, left - ofPeers, percent))
@@ -69,7 +69,7 @@ export async function findFallsHiddenByPeers(
  * without them. If that is impossible, the loss counts as the datacenter's own.
  */
 async function isFallOfOwnRecords(
-  lost: Lost,
+  lost: LostCount,
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<boolean> {
@@ -79,24 +79,24 @@ async function isFallOfOwnRecords(
   if (folder !== null) return folder === "" || isWatchedFall(lost, folder, observation, usualCounts);
   // Besides keys, the deletion check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
-  const lastFullSnapshot = await usualCounts.findBefore(observation, [lost], observation.at);
+  const lastFullSnapshot = await usualCounts.findLastFullBefore(observation, [lost], observation.at);
   const index = await observation.open(lastFullSnapshot?.id ?? null);
-  const foreignCount = index === null ? 0 : await countForeign(index, name, primary).catch(() => 0);
+  const foreignCount = index === null ? 0 : await countForeignRecords(index, name, primary).catch(() => 0);
   if (foreignCount === 0) return true;
-  const ownLeft = Math.max(0, left - (await countForeign(snapshot.index, name, primary)));
+  const ownLeft = Math.max(0, left - (await countForeignRecords(snapshot.index, name, primary)));
   return isLargeFall((lastFullSnapshot?.counts[name] ?? usual) - foreignCount, ownLeft, percent);
 }
 
 /** The stored count of a watched folder includes the keys that are never watched, so its other keys have to show the fall. */
 async function isWatchedFall(
-  lost: Lost,
+  lost: LostCount,
   folder: string,
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<boolean> {
-  const lastFullSnapshot = await usualCounts.findBefore(observation, [lost], observation.at);
+  const lastFullSnapshot = await usualCounts.findLastFullBefore(observation, [lost], observation.at);
   const index = await observation.open(lastFullSnapshot?.id ?? null);
-  const presentKeys = await observation.inventory.names("kv");
+  const presentKeys = await observation.inventory.readNames("kv");
   if (index === null || presentKeys === null) return true;
   const counts = await countWatchedKeys(index, folder, presentKeys).catch(() => null);
   return (
@@ -106,9 +106,9 @@ async function isWatchedFall(
 
 async function countWatchedKeys(index: ContentsIndex, folder: string, presentKeys: NameSet) {
   const counts = { unwatched: 0, had: 0, left: 0 };
-  for await (const batch of listIndexedKeys(index, toFolder(folder))) {
+  for await (const batch of listIndexedKeys(index, toFolderKeyPath(folder))) {
     const keys = batch.filter(({ isLock }) => !isLock);
-    const watchedKeys = keys.filter((key) => isWatchable(toRawKeyName(key)));
+    const watchedKeys = keys.filter((key) => isWatchableKey(toRawKeyName(key)));
     counts.unwatched += keys.length - watchedKeys.length;
     counts.had += watchedKeys.length;
     counts.left += watchedKeys.filter((key) => isKeyInNameSet(presentKeys, key)).length;

@@ -2,7 +2,7 @@ import type { NameSet, LastingRecordCounts } from "#core/engine/archive/changes/
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { Inventory } from "../losses/inventory.ts";
+import type { DatacenterInventory } from "../losses/inventory.ts";
 
 export type OpenSnapshot = { id: string; takenAt: Date; index: ContentsIndex };
 
@@ -24,7 +24,7 @@ export type Observation = Datacenter & {
   seenAt: Date;
   /** null: it is from the deletion check. */
   snapshot: OpenSnapshot | null;
-  inventory: Inventory;
+  inventory: DatacenterInventory;
   counts: LastingRecordCounts;
   /**
    * What the datacenter should have: the snapshot before, or the one that was restored since. null: there is none, or

@@ -13,12 +13,12 @@ import {
   createUnreadableIndexError,
   estimateLiveCounts,
   type IndexDeps,
-  type Lists,
-  openIndex,
+  type LiveNameLists,
+  openIndexWithRetry,
 } from "../losses/inventory.ts";
-import type { LossStore, Taken } from "../losses/store.ts";
+import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import { toWatchedPrefixes } from "../names.ts";
-import { youngMs } from "../rule/ages.ts";
+import { youngRecordMs } from "../rule/ages.ts";
 import type { AddLossesDeps } from "./add-losses.ts";
 import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./observation.ts";
 
@@ -36,18 +36,22 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
   const { store, clusters, usualCounts, clock } = deps;
   const findPrimary = createPrimaryFinder(deps);
   const open: Observation["open"] = async (id, mayMake) =>
-    id === null ? null : openIndex(deps, id, mayMake ? stopping : null);
+    id === null ? null : openIndexWithRetry(deps, id, mayMake ? stopping : null);
 
   /** After a restore, the datacenter is meant to have what the restored snapshot has. */
-  async function baseAfter(dc: Datacenter, last: Taken | null, until: Date) {
+  async function findBaseSnapshot(dc: Datacenter, last: SearchableSnapshot | null, until: Date) {
     const restore = last && (await deps.findReplacingRestore(dc, last.takenAt, until));
-    return { restore, base: restore === null ? last : await store.good(restore.snapshotId) };
+    return { restore, base: restore === null ? last : await store.findGoodSnapshot(restore.snapshotId) };
   }
 
-  async function loadObservationContext({ clusterId, datacenter }: Datacenter, last: Taken | null, at: Date) {
+  async function loadObservationContext(
+    { clusterId, datacenter }: Datacenter,
+    last: SearchableSnapshot | null,
+    at: Date,
+  ) {
     const dc = { clusterId, datacenter };
     const { name, removalPercent, watchedFolders } = await clusters.get(clusterId);
-    const { restore, base } = await baseAfter(dc, last, at);
+    const { restore, base } = await findBaseSnapshot(dc, last, at);
     const index = base && (await open(base.id));
     return {
       ...dc,
@@ -66,11 +70,11 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
   }
 
   return {
-    baseAfter,
-    async ofSnapshot(
+    findBaseSnapshot,
+    async observeSnapshot(
       dc: Datacenter,
-      snapshot: Taken & OpenSnapshot,
-      last: Taken | null,
+      snapshot: SearchableSnapshot & OpenSnapshot,
+      last: SearchableSnapshot | null,
     ): Promise<Observation> {
       const { index, takenAt, seenAt } = snapshot;
       const context = await loadObservationContext(dc, last, takenAt);
@@ -83,7 +87,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
         inventory: createSnapshotInventory(index, context.primary),
       };
     },
-    async ofLists(dc: Datacenter, lists: Lists, last: Taken): Promise<Observation> {
+    async observeLists(dc: Datacenter, lists: LiveNameLists, last: SearchableSnapshot): Promise<Observation> {
       const seenAt = new Date(clock.seenMs());
       const context = await loadObservationContext(dc, last, new Date(clock.nowMs()));
       const index = context.base?.index ?? (await open(last.id));
@@ -95,7 +99,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
 }
 
 type PrimaryDeps = {
-  store: Pick<LossStore, "takenUntil">;
+  store: Pick<LossStore, "findLatestTakenUntil">;
   clusters: Pick<ClusterService, "client">;
   datacenters: () => readonly (Datacenter & Pick<DatacenterHealth, "state">)[];
   clock: SeenClock;
@@ -127,7 +131,10 @@ function createPrimaryFinder({ store, clusters, datacenters, clock }: PrimaryDep
         : null;
     if (primary === null || !reachableDatacenters.includes(primary.datacenter)) return null;
     // An older snapshot can lack records that are old enough to be sent.
-    const latest = await store.takenUntil({ ...dc, datacenter: primary.datacenter }, clock.seenMs());
-    return latest !== null && clock.seenMs() - latest.seenAt.getTime() <= youngMs ? primary : null;
+    const latest = await store.findLatestTakenUntil(
+      { ...dc, datacenter: primary.datacenter },
+      clock.seenMs(),
+    );
+    return latest !== null && clock.seenMs() - latest.seenAt.getTime() <= youngRecordMs ? primary : null;
   };
 }

@@ -7,29 +7,29 @@ import { wasLargeAtTime } from "../losses/loss.ts";
 import { type MissingRecord, toMissingRecordKey } from "../losses/missing.ts";
 import { readRecordNameSet } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
-import { youngMs } from "../rule/ages.ts";
-import type { Absent } from "./find-absent.ts";
+import { youngRecordMs } from "../rule/ages.ts";
+import type { AbsentRecords } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
 type WeekAgo = { lacksKey: KeyTest; lacksRecord: (record: MissingRecord) => boolean };
 
 /** The snapshots since a time that show no large loss, oldest first. */
 async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
-  const largeLosses = await store.largeSince(observation, since);
-  return (await store.takenBetween(observation, since, observation.at)).filter(
+  const largeLosses = await store.listLargeSince(observation, since);
+  return (await store.listTakenBetween(observation, since, observation.at)).filter(
     ({ id, takenAt }) =>
       id !== observation.snapshot?.id && !largeLosses.some((loss) => wasLargeAtTime(loss, takenAt.getTime())),
   );
 }
 
 /** Says which absent records the past week's oldest readable snapshot lacks. Without one, none of them is young. */
-export async function readWeekAgo(
-  absent: Absent,
+export async function readWeekOldPresence(
+  absent: AbsentRecords,
   observation: Observation,
   store: LossStore,
 ): Promise<WeekAgo> {
   for (const { id } of await listCompleteSnapshots(
-    new Date(observation.at.getTime() - youngMs),
+    new Date(observation.at.getTime() - youngRecordMs),
     observation,
     store,
   )) {
@@ -40,16 +40,20 @@ export async function readWeekAgo(
   return { lacksKey: () => false, lacksRecord: () => false };
 }
 
-async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIndex): Promise<WeekAgo> {
+async function readPastPresence(
+  { keyPaths, records }: AbsentRecords,
+  index: ContentsIndex,
+): Promise<WeekAgo> {
   const keys = await readIndexKeyNames(index, keyPaths);
   const pastState = createSnapshotInventory(index);
   const existed = new Set<string>();
   for (const record of records) {
     const { kind, names, permissions } = record;
-    const presentNames = await pastState.names(kind);
+    const presentNames = await pastState.readNames(kind);
     // A token that was rotated yesterday serves an application that is older.
-    const hadEqualToken = permissions !== undefined && (await pastState.permissions())?.all.has(permissions);
-    const entries = record.isItem ? await pastState.names("config-entry") : null;
+    const hadEqualToken =
+      permissions !== undefined && (await pastState.readTokenPermissions())?.all.has(permissions);
+    const entries = record.isItem ? await pastState.readNames("config-entry") : null;
     if (
       hadEqualToken ||
       names.some((name) => [presentNames, entries].some((set) => set?.has(Buffer.from(name))))
@@ -66,7 +70,7 @@ async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIn
  * An item of a config entry has no CreateIndex, and that of its entry would make each preview look old. This finds the
  * index of the last snapshot without it by bisection, or 0 if there is none.
  */
-export function createItemIndexes(observation: Observation, store: LossStore) {
+export function createItemIndexFinder(observation: Observation, store: LossStore) {
   const listSnapshotsOnce = memoize((currentObservation: Observation) =>
     listCompleteSnapshots(new Date(0), currentObservation, store),
   );

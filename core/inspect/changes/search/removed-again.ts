@@ -1,12 +1,12 @@
 import { createSnapshotInventory } from "../losses/inventory.ts";
-import { type Followed, getLargestLossParts, isNotice } from "../losses/loss.ts";
+import { type TrackedLoss, getLargestLossParts, isNoticeOrSmaller } from "../losses/loss.ts";
 import {
   countMissingItems,
   findStillMissing,
-  type Missing,
+  type MissingRecordSet,
   markAllExcused,
   mergeMissing,
-  without,
+  subtractMissing,
 } from "../losses/missing.ts";
 import type { Observation } from "./observation.ts";
 import { findLostBetweenIndexes } from "./returned.ts";
@@ -15,7 +15,10 @@ import { findLostBetweenIndexes } from "./returned.ts";
  * The records of a loss that had come back, and that a full restore has removed again. No new loss has them, because
  * the restored snapshot lacks them, too. null: there are none, or an index can't be read.
  */
-export async function findRemovedAgain(loss: Followed, observation: Observation): Promise<Missing | null> {
+export async function findRemovedAgain(
+  loss: TrackedLoss,
+  observation: Observation,
+): Promise<MissingRecordSet | null> {
   const { restore, base, previousId, inventory, watchedFolders, open } = observation;
   const hasShrunk = loss.endedAt !== null || getLargestLossParts(loss) !== loss.parts;
   if (restore === null || base === null || loss.markedBy !== null || !hasShrunk) return null;
@@ -33,7 +36,7 @@ export async function findRemovedAgain(loss: Followed, observation: Observation)
   const { seen: absentBefore } = await findStillMissing(notRestored, createSnapshotInventory(previous));
   const { seen: absent } = await findStillMissing(notRestored, inventory);
   const knownMissing = [loss.missing, loss.missing?.back].filter((records) => records != null);
-  const removed = without(absent, mergeMissing([absentBefore, ...knownMissing]));
+  const removed = subtractMissing(absent, mergeMissing([absentBefore, ...knownMissing]));
   if (countMissingItems(removed) === 0) return null;
-  return isNotice(loss.level) ? markAllExcused(removed) : removed;
+  return isNoticeOrSmaller(loss.level) ? markAllExcused(removed) : removed;
 }

@@ -15,8 +15,8 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import { toNameSet } from "../losses/missing.ts";
 import { extractEntryItems, readNamedRecords, readRecordNameSet } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
-import { type AbsentRecord, namedKinds } from "./absent-records.ts";
-import { addFolders } from "./find-absent.ts";
+import { type AbsentRecord, individuallyTrackedKinds } from "./absent-records.ts";
+import { addParentFolders } from "./find-absent.ts";
 import type { OpenSnapshot } from "./observation.ts";
 
 /** A restored record can have a new ID, so only its last name counts. */
@@ -24,8 +24,8 @@ const toStoredName = ({ kind, names }: Pick<AbsentRecord, "kind" | "names">) =>
   Buffer.from(`\0${kind} ${names.at(-1)}`);
 
 /** Says which records Snapkeep has restored since a time. */
-export async function readRestored(dc: Datacenter, since: Date, store: LossStore) {
-  const restores = (await store.ages.restoredSince(dc, since)).map((restore) => ({
+export async function readRestoredRecordTests(dc: Datacenter, since: Date, store: LossStore) {
+  const restores = (await store.ages.listRestoredNamesSince(dc, since)).map((restore) => ({
     ...restore,
     names: toNameSet(restore.names),
   }));
@@ -58,16 +58,16 @@ export async function learnFromRestores(
     for await (const keys of streamRestoredKeys(index, { before, after }))
       for (const key of keys) {
         addKey(names, key);
-        addFolders(groups, key);
+        addParentFolders(groups, key);
       }
     for await (const record of streamRestoredRecords(index, { before, after })) {
       names.add(toStoredName(record));
       groups.add(Buffer.from(record.kind));
     }
-    await store.ages.forget(dc, takenAt, (group) => groups.has(Buffer.from(group, "latin1")));
+    await store.ages.forgetGroups(dc, takenAt, (group) => groups.has(Buffer.from(group, "latin1")));
   }
   if (names.size() > 0)
-    await store.ages.noteRestored(id, { names: names.hashes(), lastIndex: after.facts.lastIndex });
+    await store.ages.saveRestoredNames(id, { names: names.hashes(), lastIndex: after.facts.lastIndex });
 }
 
 /** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */
@@ -83,7 +83,7 @@ async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Sur
 }
 
 async function* streamRestoredRecords(source: ContentsIndex, { before, after }: SurroundingSnapshots) {
-  for (const kind of namedKinds) {
+  for (const kind of individuallyTrackedKinds) {
     const sourceNames = await readRecordNameSet(source, kind);
     const earlierNames = await readRecordNameSet(before, kind);
     for await (const { names, fields } of readNamedRecords(after, kind))

@@ -1,9 +1,9 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { createSnapshotInventory, type IndexDeps, openIndex } from "../losses/inventory.ts";
+import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 import { getLargestLossParts, type StoredLoss } from "../losses/loss.ts";
-import type { Missing } from "../losses/missing.ts";
+import type { MissingRecordSet } from "../losses/missing.ts";
 import { countLostRecordsPresent } from "../losses/records-in.ts";
-import { findAbsent, findAbsentWithinLoss } from "./find-absent.ts";
+import { findAbsentKeysAndRecords, findAbsentWithinLoss } from "./find-absent.ts";
 
 export type LossOutline = Pick<
   StoredLoss,
@@ -16,8 +16,8 @@ export async function findLostBetweenIndexes(
   complete: ContentsIndex,
   lacking: ContentsIndex,
   watchedFolders: readonly string[],
-): Promise<Missing> {
-  const absent = await findAbsent(complete, {
+): Promise<MissingRecordSet> {
+  const absent = await findAbsentKeysAndRecords(complete, {
     inventory: createSnapshotInventory(lacking),
     primary: null,
     deleted: null,
@@ -32,8 +32,8 @@ export async function hasReturnedRecords(
   lackingId: string,
   later: ContentsIndex | null,
 ): Promise<boolean> {
-  const complete = loss.snapshotId === null ? null : await openIndex(deps, loss.snapshotId);
-  const lacking = await openIndex(deps, lackingId);
+  const complete = loss.snapshotId === null ? null : await openIndexWithRetry(deps, loss.snapshotId);
+  const lacking = await openIndexWithRetry(deps, lackingId);
   if (complete === null || lacking === null || later === null) return false;
   const lost = await findLostBetweenIndexes(loss, complete, lacking, []);
   return (await countLostRecordsPresent(createSnapshotInventory(later), lost)).length > 0;

@@ -3,18 +3,18 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { type Lists, openIndex } from "../losses/inventory.ts";
-import { isLater } from "../losses/loss.ts";
-import type { Taken } from "../losses/store.ts";
-import { createBaseDownloads, type DownloadDeps } from "./base-downloads.ts";
-import { examine } from "./examine.ts";
+import { type LiveNameLists, openIndexWithRetry } from "../losses/inventory.ts";
+import { isSecondLookDue } from "../losses/loss.ts";
+import type { SearchableSnapshot } from "../losses/store.ts";
+import { createBaseDownloads, type BaseDownloadDeps } from "./base-downloads.ts";
+import { updateLossesFromObservation } from "./examine.ts";
 import type { OpenSnapshot } from "./observation.ts";
 import { createObserver, type ObserverDeps } from "./observer.ts";
 import { learnFromRestores } from "./restored.ts";
 
-export type Search = ReturnType<typeof createSearch>;
-export type SearchDeps = ObserverDeps &
-  DownloadDeps & {
+export type LossSearch = ReturnType<typeof createLossSearch>;
+export type LossSearchDeps = ObserverDeps &
+  BaseDownloadDeps & {
     clusters: Pick<ClusterService, "exists">;
     /** The IDs of the snapshots that were restored between two times, in full or in part. */
     restoredFrom: (dc: Datacenter, since: Date, until: Date) => Promise<readonly string[]>;
@@ -28,7 +28,7 @@ export type SearchDeps = ObserverDeps &
   };
 
 /** Examines each new snapshot, oldest first, and the lists of the deletion check. */
-export function createSearch(deps: SearchDeps) {
+export function createLossSearch(deps: LossSearchDeps) {
   const { store, clusters, clock, log } = deps;
   const stopping = new AbortController();
   const observer = createObserver(deps, stopping.signal);
@@ -39,14 +39,14 @@ export function createSearch(deps: SearchDeps) {
   const runInTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> =>
     turns.inTurn(work, toScopeKey(dc));
 
-  async function learnFromRestoredSnapshots(dc: Datacenter, last: Taken, next: OpenSnapshot) {
+  async function learnFromRestoredSnapshots(dc: Datacenter, last: SearchableSnapshot, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];
     for (const id of await deps.restoredFrom(dc, last.takenAt, next.takenAt)) {
-      const source = await store.good(id);
-      const index = await openIndex(deps, id);
+      const source = await store.findGoodSnapshot(id);
+      const index = await openIndexWithRetry(deps, id);
       if (source !== null && index !== null) sources.push({ ...source, index });
     }
-    const before = sources.length === 0 ? null : await openIndex(deps, last.id);
+    const before = sources.length === 0 ? null : await openIndexWithRetry(deps, last.id);
     if (before !== null) await learnFromRestores(dc, sources, before, next, store);
   }
 
@@ -60,17 +60,24 @@ export function createSearch(deps: SearchDeps) {
   }
 
   /** @returns false if its index can't be read */
-  async function searchSnapshot(dc: Datacenter, taken: Taken, last: Taken | null): Promise<boolean> {
+  async function searchSnapshot(
+    dc: Datacenter,
+    taken: SearchableSnapshot,
+    last: SearchableSnapshot | null,
+  ): Promise<boolean> {
     const { id } = taken;
-    const index = await openIndex(deps, id);
+    const index = await openIndexWithRetry(deps, id);
     if (index === null) return false;
     await catchDamagedIndex(deps.judgeHistory(dc, id), id);
     const snapshot = { ...taken, index };
-    const observation = await catchDamagedIndex(observer.ofSnapshot(dc, snapshot, last), id);
+    const observation = await catchDamagedIndex(observer.observeSnapshot(dc, snapshot, last), id);
     if (observation === null) return false;
     const openLosses =
-      (await catchDamagedIndex(examine(observation, judging), id)) ??
-      (await catchDamagedIndex(examine({ ...observation, base: null, open: async () => null }, judging), id));
+      (await catchDamagedIndex(updateLossesFromObservation(observation, judging), id)) ??
+      (await catchDamagedIndex(
+        updateLossesFromObservation({ ...observation, base: null, open: async () => null }, judging),
+        id,
+      ));
     if (openLosses === null) return false;
     if (last !== null) await catchDamagedIndex(learnFromRestoredSnapshots(dc, last, snapshot), id);
     return true;
@@ -81,12 +88,12 @@ export function createSearch(deps: SearchDeps) {
    * A stop aborts the creation of indexes, so it also ends the search, which would otherwise skip their snapshots.
    * @returns false if the search waits for the download of an earlier snapshot, or for the next start
    */
-  const snapshots = (dc: Datacenter): Promise<boolean> =>
+  const searchNewSnapshots = (dc: Datacenter): Promise<boolean> =>
     runInTurn(dc, async () => {
-      const unsearchedSnapshots = await store.unsearched(dc, clock.seenMs());
+      const unsearchedSnapshots = await store.listUnsearchedSnapshots(dc, clock.seenMs());
       // Snapshots outlive their cluster.
       if (unsearchedSnapshots[0] === undefined || !(await clusters.exists(dc.clusterId))) return true;
-      let last = await store.takenUntil(dc, unsearchedSnapshots[0].seenAt.getTime() - 1);
+      let last = await store.findLatestTakenUntil(dc, unsearchedSnapshots[0].seenAt.getTime() - 1);
       // A restored database can be from before these were searched. The latest of them is all that there is to compare with.
       const hasNoEarlier = last === null;
       while (
@@ -95,15 +102,15 @@ export function createSearch(deps: SearchDeps) {
         (await downloads.lacksIndex(unsearchedSnapshots[0].id))
       ) {
         if (stopping.signal.aborted) return false;
-        await store.noteSearched(dc, unsearchedSnapshots[0].seenAt);
+        await store.markSearched(dc, unsearchedSnapshots[0].seenAt);
         last = unsearchedSnapshots.shift() ?? null;
       }
       for (const snapshot of unsearchedSnapshots) {
-        const { base } = await observer.baseAfter(dc, last, snapshot.takenAt);
-        if (base !== null && (await downloads.isAwaited(dc, base.id))) return false;
+        const { base } = await observer.findBaseSnapshot(dc, last, snapshot.takenAt);
+        if (base !== null && (await downloads.mustWaitForDownload(dc, base.id))) return false;
         if (stopping.signal.aborted) return false;
         if (!(await searchSnapshot(dc, snapshot, last))) continue;
-        await store.noteSearched(dc, snapshot.seenAt);
+        await store.markSearched(dc, snapshot.seenAt);
         deps.onSearched(snapshot.id);
         last = snapshot;
       }
@@ -112,33 +119,38 @@ export function createSearch(deps: SearchDeps) {
 
   /** Searches all readable snapshots of a datacenter. @returns false if some have to wait for a download */
   async function catchUp(dc: Datacenter): Promise<boolean> {
-    if ((await store.unsearched(dc, clock.seenMs())).length === 0) return true;
+    if ((await store.listUnsearchedSnapshots(dc, clock.seenMs())).length === 0) return true;
     await deps.summarize();
-    return snapshots(dc);
+    return searchNewSnapshots(dc);
   }
 
   return {
-    baseAfter: observer.baseAfter,
-    snapshots,
+    findBaseSnapshot: observer.findBaseSnapshot,
+    searchNewSnapshots,
     catchUp,
     /**
      * @param latest the latest snapshot before the lists were read
      * @returns `isSettled`: whether the same lists would show nothing new later
      */
-    live: (dc: Datacenter, latest: Taken, lists: Lists): Promise<{ isSettled: boolean }> =>
+    searchLiveLists: (
+      dc: Datacenter,
+      latest: SearchableSnapshot,
+      lists: LiveNameLists,
+    ): Promise<{ isSettled: boolean }> =>
       runInTurn(dc, async () => {
-        if ((await store.takenUntil(dc, clock.seenMs()))?.id !== latest.id) return { isSettled: false };
-        const observation = await observer.ofLists(dc, lists, latest);
-        const stillOpenLosses = await examine(observation, judging);
+        if ((await store.findLatestTakenUntil(dc, clock.seenMs()))?.id !== latest.id)
+          return { isSettled: false };
+        const observation = await observer.observeLists(dc, lists, latest);
+        const stillOpenLosses = await updateLossesFromObservation(observation, judging);
         return {
           isSettled: stillOpenLosses.every(
-            ({ isSeenTwice, startedAt }) => isSeenTwice || isLater(observation.at, startedAt),
+            ({ isSeenTwice, startedAt }) => isSeenTwice || isSecondLookDue(observation.at, startedAt),
           ),
         };
       }),
     stop(): Promise<void> {
       stopping.abort();
-      return downloads.idle();
+      return downloads.waitUntilIdle();
     },
   };
 }

@@ -7,7 +7,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { isLarge, keptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
+import { isLargeLoss, lossKeptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
 import type { LossStore } from "../losses/store.ts";
 
 const checkEveryMs = 15_000;
@@ -43,9 +43,9 @@ export function createSecondLooks(deps: {
   const secondLookSinceMs = new Map<string, number>();
 
   async function runRound(): Promise<void> {
-    await store.forget(new Date(clock.seenMs() - keptMs));
+    await store.removeExpired(new Date(clock.seenMs() - lossKeptMs));
     const since = new Date(clock.nowMs() - hourMs);
-    const urgentLosses = await store.urgent(since);
+    const urgentLosses = await store.listUrgent(since);
     const restores = await deps.listRestoresFromOffers(since);
     if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) secondLookSinceMs.clear();
     if (urgentLosses.length + restores.length === 0) return;
@@ -68,9 +68,9 @@ export function createSecondLooks(deps: {
   async function followUpLoss(loss: StoredLoss): Promise<void> {
     if (!(await clusters.exists(loss.clusterId))) return;
     const isOpen = loss.endedAt === null;
-    if (isOpen && isLarge(loss) && (await clusters.get(loss.clusterId)).removalPercent === 0) {
+    if (isOpen && isLargeLoss(loss) && (await clusters.get(loss.clusterId)).removalPercent === 0) {
       const by = { markedBy: "snapkeep", reason: "The alert was turned off." };
-      return store.transaction((tx) => store.mark(loss, by, clock, tx));
+      return store.transaction((tx) => store.markIntended(loss, by, clock, tx));
     }
     if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
     if (loss.missingInId !== null) await takeSnapshotUnlessTakenSince(loss, loss.endedAt ?? loss.largeUntil);

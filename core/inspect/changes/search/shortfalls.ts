@@ -3,12 +3,12 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { toRecordName } from "#core/engine/archive/index.ts";
 import {
   createSnapshotInventory,
-  type Inventory,
+  type DatacenterInventory,
   type TurnoverKind,
   turnoverKinds,
 } from "../losses/inventory.ts";
 import type { Shortfall } from "../losses/missing.ts";
-import { namesShown } from "../losses/missing-parts.ts";
+import { missingNamesShownMax } from "../losses/missing-parts.ts";
 import { readNamedRecords } from "../losses/record-names.ts";
 import type { Observation } from "./observation.ts";
 
@@ -20,11 +20,11 @@ export async function findShortfalls(
   const before = createSnapshotInventory(index, primary);
   const shortfalls: Shortfall[] = [];
   for (const kind of turnoverKinds) {
-    const formerCount = await before.turnover(kind);
-    const currentCount = await inventory.turnover(kind);
+    const formerCount = await before.countWithTurnover(kind);
+    const currentCount = await inventory.countWithTurnover(kind);
     if (formerCount === null || currentCount === null) continue;
-    const of = formerCount - (await before.foreign(kind));
-    const count = of - (currentCount - (await inventory.foreign(kind)));
+    const of = formerCount - (await before.countForeign(kind));
+    const count = of - (currentCount - (await inventory.countForeign(kind)));
     if (count > 0)
       shortfalls.push({ kind, count, of, isOwn: true, ...(await describeShortfall(kind, index, inventory)) });
   }
@@ -32,8 +32,8 @@ export async function findShortfalls(
 }
 
 /** Instances are only known by the name of their service. If no name is gone, `isOfAgents` is judged from all instances. */
-async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: Inventory) {
-  const presentNames = await inventory.names(kind);
+async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: DatacenterInventory) {
+  const presentNames = await inventory.readNames(kind);
   const agentNodes = new Set((await listAgentNodes(index)).map((node) => node.toLowerCase()));
   const names = new Set<string>();
   const deletedCounts = { agents: 0, others: 0 };
@@ -42,7 +42,7 @@ async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inven
     const name = toRecordName(kind, fields);
     const tally = presentNames?.has(Buffer.from(name)) ? remainingCounts : deletedCounts;
     tally[agentNodes.has(toRecordName("node", fields)) ? "agents" : "others"] += 1;
-    if (tally === deletedCounts && names.size < namesShown) names.add(name);
+    if (tally === deletedCounts && names.size < missingNamesShownMax) names.add(name);
   }
   const { agents, others } = names.size > 0 ? deletedCounts : remainingCounts;
   return { names: [...names], isOfAgents: agents > others };

@@ -1,5 +1,5 @@
 import type { SnapshotHistory } from "#core/engine/archive/changes/index.ts";
-import { type IndexDeps, openIndex } from "#core/inspect/changes/index.ts";
+import { type IndexDeps, openIndexWithRetry } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { OutageStore } from "./store.ts";
 
@@ -18,6 +18,6 @@ export async function findEarlierHistory(
       ({ raftIndex, laterIndex, foundAt }) => laterIndex < raftIndex && new Date(foundAt) <= snapshot.takenAt,
     );
   if (fall === undefined) return null;
-  const index = await openIndex(deps, fall.snapshotId);
+  const index = await openIndexWithRetry(deps, fall.snapshotId);
   return index && { index, raftIndex: fall.raftIndex };
 }

@@ -4,7 +4,7 @@ import {
   hasReturnedRecords,
   type IndexDeps,
   type LossOutline,
-  openIndex,
+  openIndexWithRetry,
 } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
@@ -55,7 +55,7 @@ export async function findSnapshotIdBeforeAccident(
   snapshot: TakenSnapshot,
   later: LaterSnapshot,
 ): Promise<string | null> {
-  const latest = await findSnapshotBeforeLoss(deps, dc, snapshot, await openIndex(deps, later.id));
+  const latest = await findSnapshotBeforeLoss(deps, dc, snapshot, await openIndexWithRetry(deps, later.id));
   if (latest !== undefined) return latest.id;
   const counts = (await deps.readRecordCounts(snapshot.id)) ?? {};
   const laterCounts = (await deps.readRecordCounts(later.id)) ?? {};

@@ -1,12 +1,12 @@
 import { compareHistories, summarizeChanges } from "#core/engine/archive/changes/index.ts";
-import { type IndexDeps, openIndex } from "#core/inspect/changes/index.ts";
+import { type IndexDeps, openIndexWithRetry } from "#core/inspect/changes/index.ts";
 import { isAclKind } from "#core/restore/partial/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 
 /** @returns null if an index can't be read */
 export async function compareSnapshots(deps: IndexDeps, earlier: TakenSnapshot, later: TakenSnapshot) {
-  const before = await openIndex(deps, earlier.id);
-  const after = await openIndex(deps, later.id);
+  const before = await openIndexWithRetry(deps, earlier.id);
+  const after = await openIndexWithRetry(deps, later.id);
   if (before === null || after === null) return null;
   const { contradictions, highestFork } = await compareHistories(
     { ...earlier, index: before },

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { countRecords } from "#core/engine/archive/changes/index.ts";
 import type { LossOutline } from "#core/inspect/changes/index.ts";
-import { createChoiceStore, createFindToRestore } from "#core/restore/full/index.ts";
+import { createChoiceStore, createSnapshotToRestoreFinder } from "#core/restore/full/index.ts";
 import { replay, type State, toHistory, type Write } from "#testing/data/raft-history.ts";
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
@@ -34,7 +34,7 @@ async function judgeInTurn(
   const scene = await openTracker(await openFixture());
   const indexOf = async (id: string) => (await toHistory(states[Number(id)] ?? expect.unreachable())).index;
   const countsOf = async (id: string) => countRecords(await indexOf(id));
-  const findToRestore = createFindToRestore({
+  const findToRestore = createSnapshotToRestoreFinder({
     store: createChoiceStore(scene.db),
     snapshots: { get: () => expect.unreachable(), lastSuggested: () => expect.unreachable() },
     readRecordCounts: countsOf,
@@ -42,7 +42,7 @@ async function judgeInTurn(
   });
   const deps = {
     store: scene.store,
-    contents: { openWhole: indexOf },
+    contents: { openForSinglePass: indexOf },
     readRecordCounts: countsOf,
     findToRestore,
     lossesSince: async () => losses,

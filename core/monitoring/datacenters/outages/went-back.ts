@@ -1,4 +1,4 @@
-import { isFull } from "#core/inspect/changes/index.ts";
+import { hasUsualCount } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { type AccidentDeps, findSnapshotIdBeforeAccident, hasOwnWrites } from "./accidents.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
@@ -44,7 +44,10 @@ export async function detectGoingBack(
     const beforeId = await findSnapshotIdBeforeAccident(deps, dc, snapshot, later);
     if (beforeId === null) {
       const isRepaired =
-        comparison !== null && newer.length > 0 && !isDepleted && isFull(newCounts.keys ?? 0, keys ?? 0);
+        comparison !== null &&
+        newer.length > 0 &&
+        !isDepleted &&
+        hasUsualCount(newCounts.keys ?? 0, keys ?? 0);
       if (comparison?.wentBack) await recordProof(dc, snapshot, sighting);
       else if (isRepaired) await store.withdrawOffers(dc, snapshot.id);
       return;

@@ -2,13 +2,13 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { isLargeFall } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { FindToRestore } from "#core/restore/full/index.ts";
+import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OutageStore } from "./store.ts";
 
 export type DepletedSnapshotDeps = {
   store: OutageStore;
-  findToRestore: FindToRestore;
+  findToRestore: FindSnapshotToRestore;
   /** null: the snapshot can't be read. */
   readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>;
 };

@@ -19,7 +19,7 @@ import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { AuthMethodsCheck, KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
+import type { AuthMethodsCheck, SavedAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
@@ -39,7 +39,7 @@ async function checkRouteWarning(route: AuthRoute, datacenter: string): Promise<
 }
 
 /** Saves auth methods that a safety snapshot may lack, and writes them back on request. */
-export function createKeptMethods(deps: {
+export function createSavedAuthMethods(deps: {
   store: RestoreStore;
   snapshots: SnapshotService;
   clusters: ClusterService;
@@ -59,7 +59,7 @@ export function createKeptMethods(deps: {
 
   /** The methods that were saved with the restored snapshot, or otherwise those from before this restore. */
   async function findRestoreWithMethods(row: RestoreRecord): Promise<RestoreRecord | null> {
-    const ownerOfSnapshot = await store.bySafety(row.snapshotId);
+    const ownerOfSnapshot = await store.findBySafetySnapshot(row.snapshotId);
     return [ownerOfSnapshot, row].find((restore) => restore?.authMethodsJson != null) ?? null;
   }
 
@@ -93,7 +93,7 @@ export function createKeptMethods(deps: {
     },
 
     /** For the page of a restore. null: none were saved. */
-    async of(row: RestoreRecord): Promise<KeptAuthMethods | null> {
+    async readSaved(row: RestoreRecord): Promise<SavedAuthMethods | null> {
       const sourceRestore = await findRestoreWithMethods(row);
       if (sourceRestore === null) return null;
       return {
@@ -104,7 +104,7 @@ export function createKeptMethods(deps: {
     },
 
     /** Separate from `readSaved`, because it asks Consul, and the page of a restore must open without it. */
-    async check({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
+    async checkRoute({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
       const route = createAuthRoute(await clusters.client(clusterId ?? ""), { datacenter, token: undefined });
       return { warning: await checkRouteWarning(route, datacenter) };
     },
@@ -115,7 +115,7 @@ export function createKeptMethods(deps: {
      */
     async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
       const sourceRestore = await findRestoreWithMethods(row);
-      const encrypted = sourceRestore && (await store.sealedAuthMethods(sourceRestore.id));
+      const encrypted = sourceRestore && (await store.readEncryptedAuthMethods(sourceRestore.id));
       if (sourceRestore === null || encrypted === null)
         throw createConflictError("No auth methods were saved with this restore.");
       const problem = await findRecreateObstacle(row);

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { type Candidate, type ChoiceOptions, chooseSnapshot } from "./choose.ts";
+import { type RestoreCandidate, type CandidateChoiceOptions, chooseSnapshot } from "./choose.ts";
 
 /** The counts, or only the keys, by the hours before the latest snapshot. */
 type History = Record<number, number | LastingRecordCounts>;
-type More = ChoiceOptions & { deleted?: number[] };
+type More = CandidateChoiceOptions & { deleted?: number[] };
 
 const ago = (hours: number) => Date.UTC(2027, 0, 1) - hours * hourMs;
 
 function choose(history: History, { deleted = [], ...options }: More = {}): string {
   const [latest, ...earlier] = Object.entries(history).map(
-    ([id, counts]): Candidate => ({
+    ([id, counts]): RestoreCandidate => ({
       id,
       atMs: ago(Number(id)),
       counts: typeof counts === "number" ? { keys: counts } : counts,

@@ -1,25 +1,30 @@
 import {
-  type Counted,
-  type Explanation,
-  isFull,
+  type TimedCounts,
+  type LowerCountExplanation,
+  hasUsualCount,
   isLargeFall,
   withoutExplained,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { findLacks, type Lack } from "./lacks.ts";
+import { findDepletedCounts, type DepletedCount } from "./lacks.ts";
 
 /** A snapshot with its counts. One that can't be restored still shows what the datacenter had. */
-export type Candidate = Counted & { id: string; isRestorable: boolean };
+export type RestoreCandidate = TimedCounts & { id: string; isRestorable: boolean };
 
 /** `pick` names the snapshot to restore. With `none`, each of the two lacks much data, so the user decides. */
-export type Choice =
-  | { pick: "latest"; latest: Candidate }
-  | { pick: "complete" | "none"; latest: Candidate; complete: Candidate; lacks: Lack[] };
+export type RestoreCandidateChoice =
+  | { pick: "latest"; latest: RestoreCandidate }
+  | {
+      pick: "complete" | "none";
+      latest: RestoreCandidate;
+      complete: RestoreCandidate;
+      lacks: DepletedCount[];
+    };
 
-export type ChoiceOptions = {
-  explanations?: readonly Explanation[];
+export type CandidateChoiceOptions = {
+  explanations?: readonly LowerCountExplanation[];
   /** How many records each restore by Snapkeep has written, at most. */
-  refills?: readonly Counted[];
+  refills?: readonly TimedCounts[];
   sinceMs?: number;
 };
 
@@ -33,13 +38,13 @@ const recentMs = 3 * dayMs;
  * @param earlier newest first
  */
 export function chooseSnapshot(
-  latest: Candidate,
-  earlier: readonly Candidate[],
-  options: ChoiceOptions = {},
-): Choice {
+  latest: RestoreCandidate,
+  earlier: readonly RestoreCandidate[],
+  options: CandidateChoiceOptions = {},
+): RestoreCandidateChoice {
   const { explanations = [], refills = [], sinceMs = latest.atMs - missedForMs } = options;
   const history = [latest, ...earlier.map((candidate) => withoutExplained(candidate, explanations))];
-  const allLacks = findLacks(history, refills, sinceMs);
+  const allLacks = findDepletedCounts(history, refills, sinceMs);
   const fixableLacks = allLacks.filter((lack) => findComplete(earlier, [lack]) !== undefined);
   const urgentLacks = fixableLacks.filter(isUrgent);
   const lacks = urgentLacks.length > 0 ? urgentLacks : fixableLacks;
@@ -50,7 +55,7 @@ export function chooseSnapshot(
     ...options,
     sinceMs,
   });
-  const isStillUrgent = (lack: Lack) =>
+  const isStillUrgent = (lack: DepletedCount) =>
     isUrgent({ ...lack, forMs: lack.forMs + latest.atMs - lastComplete.atMs });
   const goesBack =
     earlierChoice.pick === "complete" &&
@@ -59,21 +64,24 @@ export function chooseSnapshot(
   return { pick: urgentLacks.length > 0 ? "complete" : "none", latest, complete, lacks };
 }
 
-const isUrgent = ({ name, usual, left, forMs }: Lack): boolean =>
+const isUrgent = ({ name, usual, left, forMs }: DepletedCount): boolean =>
   forMs < recentMs || (name === "keys" && left * 10 <= usual);
 
 /**
  * The latest snapshot that has nearly all missing records. If retention has deleted all such snapshots, the latest one
  * that has far more records than are left now.
  */
-function findComplete(earlier: readonly Candidate[], lacks: readonly Lack[]): Candidate | undefined {
-  const findNewestRestorable = (hasEnough: (count: number, lack: Lack) => boolean) =>
+function findComplete(
+  earlier: readonly RestoreCandidate[],
+  lacks: readonly DepletedCount[],
+): RestoreCandidate | undefined {
+  const findNewestRestorable = (hasEnough: (count: number, lack: DepletedCount) => boolean) =>
     earlier.find(
       (candidate) =>
         candidate.isRestorable && lacks.every((lack) => hasEnough(candidate.counts[lack.name] ?? 0, lack)),
     );
   return (
-    findNewestRestorable((count, { usual }) => isFull(count, usual)) ??
+    findNewestRestorable((count, { usual }) => hasUsualCount(count, usual)) ??
     findNewestRestorable((count, { left }) => isLargeFall(count, left))
   );
 }

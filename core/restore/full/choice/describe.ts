@@ -1,11 +1,11 @@
 import { describeLostCounts } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
-import type { Candidate, Choice } from "./choose.ts";
+import type { RestoreCandidate, RestoreCandidateChoice } from "./choose.ts";
 import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
 
 /** A choice as pages, the API and the command show it. */
-export function describeChoice(choice: Choice): SnapshotChoice {
+export function describeSnapshotChoice(choice: RestoreCandidateChoice): SnapshotChoice {
   const latest = toOfferedSnapshot(choice.latest);
   if (choice.pick === "latest") return createLatestOnlyChoice(latest);
   const { pick, complete, lacks } = choice;
@@ -35,7 +35,7 @@ export function createLatestOnlyChoice(latest: {
 export const getSuggestedSnapshot = ({ pick, latest, complete }: SnapshotChoice): OfferedSnapshot =>
   pick === "complete" ? (complete ?? latest) : latest;
 
-function toOfferedSnapshot({ id, atMs, counts: { keys, acl, config } }: Candidate): OfferedSnapshot {
+function toOfferedSnapshot({ id, atMs, counts: { keys, acl, config } }: RestoreCandidate): OfferedSnapshot {
   const countTexts = [
     ...(keys === undefined ? [] : [pluralize(keys, "key")]),
     ...(acl ? [pluralize(acl, "ACL record")] : []),

@@ -1,24 +1,29 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { type Counted, type Explanation, type StoredLoss, toCountName } from "#core/inspect/changes/index.ts";
-import { estimateRemovedByUndo, parseFacts } from "#core/restore/partial/index.ts";
-import type { Candidate } from "./choose.ts";
+import {
+  type TimedCounts,
+  type LowerCountExplanation,
+  type StoredLoss,
+  toCountName,
+} from "#core/inspect/changes/index.ts";
+import { estimateRemovedByUndo, parseStoredPlanFacts } from "#core/restore/partial/index.ts";
+import type { RestoreCandidate } from "./choose.ts";
 import type { ChoiceStore } from "./store.ts";
 
 /** What users have done in a datacenter that can explain its counts. */
-export type Decisions = {
+export type CountChangingActions = {
   losses: readonly StoredLoss[];
-  restores: Awaited<ReturnType<ChoiceStore["restores"]>>;
-  partialRestores: Awaited<ReturnType<ChoiceStore["partialRestores"]>>;
+  restores: Awaited<ReturnType<ChoiceStore["listRestores"]>>;
+  partialRestores: Awaited<ReturnType<ChoiceStore["listPartialRestores"]>>;
 };
 
 /** @param history the datacenter's own snapshots */
 export async function explainCounts(
-  { losses, restores, partialRestores }: Decisions,
-  history: readonly Candidate[],
+  { losses, restores, partialRestores }: CountChangingActions,
+  history: readonly RestoreCandidate[],
   readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>,
-): Promise<{ explanations: Explanation[]; refills: Counted[] }> {
+): Promise<{ explanations: LowerCountExplanation[]; refills: TimedCounts[] }> {
   const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(toLossExplanations);
-  const refills: Counted[] = [];
+  const refills: TimedCounts[] = [];
   const findSendTimeMs = (id: string | null) =>
     restores.find((restore) => restore.id === id)?.firstByteSentAt?.getTime() ?? 0;
   for (const { id, snapshotId, returnOf } of restores) {
@@ -43,7 +48,7 @@ export async function explainCounts(
       });
       continue;
     }
-    const { counts, created } = parseFacts(row);
+    const { counts, created } = parseStoredPlanFacts(row);
     const acl = created?.acl ?? 0;
     const config = created?.config ?? 0;
     refills.push({ atMs: appliedMs, counts: { keys: counts.create - acl - config, acl, config } });
@@ -61,7 +66,7 @@ export async function explainCounts(
 }
 
 /** Marking a loss as intended only explains the records of that loss, not those of another open loss. */
-function toLossExplanations({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Explanation[] {
+function toLossExplanations({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): LowerCountExplanation[] {
   const left = Object.fromEntries(lostCounts.map((lost) => [lost.name, lost.left]));
   const removed: Record<string, number> = {};
   for (const { kind, count } of parts) removed[toCountName(kind)] = (removed[toCountName(kind)] ?? 0) + count;

@@ -1,8 +1,8 @@
-import { type Counted, fewerLeast, isFull, isLargeFall } from "#core/inspect/changes/index.ts";
+import { type TimedCounts, lostRecordsMin, hasUsualCount, isLargeFall } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 
 /** A record type that is depleted in the latest snapshot. `forMs`: since the first depleted snapshot. */
-export type Lack = { name: string; usual: number; left: number; forMs: number };
+export type DepletedCount = { name: string; usual: number; left: number; forMs: number };
 
 type Point = { atMs: number; count: number };
 /** Consecutive snapshots with more than twice the latest count, newest first, and their neighbours. */
@@ -21,7 +21,11 @@ const rhythmPeaks = 3;
  * @param refills what Snapkeep has restored
  * @param sinceMs records that were already gone at this time no longer count as missing
  */
-export function findLacks(history: readonly Counted[], refills: readonly Counted[], sinceMs: number): Lack[] {
+export function findDepletedCounts(
+  history: readonly TimedCounts[],
+  refills: readonly TimedCounts[],
+  sinceMs: number,
+): DepletedCount[] {
   return judgedTypes.flatMap((name) => {
     if (history[0]?.counts[name] === undefined) return [];
     const lack = detectLack(toCountPoints(history, name), toCountPoints(refills, name), sinceMs);
@@ -29,14 +33,14 @@ export function findLacks(history: readonly Counted[], refills: readonly Counted
   });
 }
 
-const toCountPoints = (history: readonly Counted[], name: string): Point[] =>
+const toCountPoints = (history: readonly TimedCounts[], name: string): Point[] =>
   history.flatMap(({ atMs, counts: { [name]: count } }) => (count === undefined ? [] : [{ atMs, count }]));
 
 function detectLack(
   points: readonly Point[],
   refills: readonly Point[],
   sinceMs: number,
-): Omit<Lack, "name"> | null {
+): Omit<DepletedCount, "name"> | null {
   const latest = points[0];
   const oldest = points.at(-1);
   if (latest === undefined || oldest === undefined) return null;
@@ -49,7 +53,8 @@ function detectLack(
   const lostPeak = peaks.find((peak) => !(recurringPeaks.includes(peak) && isBurst(peak, oldest)));
   if (lostPeak === undefined) return null;
   const usual = countBeforeFall(lostPeak);
-  const afterFull = points[points.findIndex(({ count }) => isFull(count, usual)) - 1] ?? lostPeak.after;
+  const afterFull =
+    points[points.findIndex(({ count }) => hasUsualCount(count, usual)) - 1] ?? lostPeak.after;
   return { usual, left: latestCount, forMs: latest.atMs - Math.max(lostPeak.after.atMs, afterFull.atMs) };
 }
 
@@ -74,7 +79,7 @@ function findPeaksAbove(latestCount: number, points: readonly Point[]): Peak[] {
  */
 const hasRisenFrom = (latestCount: number, { before }: Peak): boolean =>
   before !== undefined &&
-  Math.min(latestCount, before.count) >= fewerLeast &&
+  Math.min(latestCount, before.count) >= lostRecordsMin &&
   !isLargeFall(latestCount, before.count);
 
 /**

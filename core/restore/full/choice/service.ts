@@ -3,9 +3,9 @@ import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts"
 import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
+import { type RestoreCandidate, chooseSnapshot, missedForMs } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
-import { describeChoice } from "./describe.ts";
+import { describeSnapshotChoice } from "./describe.ts";
 import { explainCounts } from "./explanations.ts";
 import { burstMs } from "./lacks.ts";
 import type { ChoiceStore } from "./store.ts";
@@ -14,7 +14,7 @@ import type { ChoiceStore } from "./store.ts";
  * Finds the snapshot for a full restore of a datacenter. null: it has no good one.
  * @param stale takes the place of the latest good snapshot, so that it gets the same check for missing data
  */
-export type FindToRestore = (
+export type FindSnapshotToRestore = (
   dc: Datacenter,
   stale?: { id: string; takenAt: string },
 ) => Promise<SnapshotChoice | null>;
@@ -31,12 +31,12 @@ type Deps = {
 /** Usually only the newest snapshot waits for its summary. After Snapkeep's own restore, its later copies do. */
 const uncountedMax = 200;
 
-export function createFindToRestore({
+export function createSnapshotToRestoreFinder({
   store,
   snapshots,
   readRecordCounts,
   listLargeLosses,
-}: Deps): FindToRestore {
+}: Deps): FindSnapshotToRestore {
   /** Cached per datacenter, because an open page polls every few seconds, and a month can have thousands of snapshots. */
   const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
 
@@ -48,10 +48,16 @@ export function createFindToRestore({
     return records.length === 0 ? {} : { keys: records.find(({ name }) => name === "KVS")?.count ?? 0 };
   }
 
-  async function readEarlierCandidates(dc: Datacenter, latest: Candidate, since: Date): Promise<Candidate[]> {
-    const uncounted = new Map((await store.restorable(dc, since)).map(({ id, takenAt }) => [id, takenAt]));
-    const candidates: Candidate[] = [];
-    for (const { id, takenAt, countsJson, isTaken } of await store.summaries(dc, since)) {
+  async function readEarlierCandidates(
+    dc: Datacenter,
+    latest: RestoreCandidate,
+    since: Date,
+  ): Promise<RestoreCandidate[]> {
+    const uncounted = new Map(
+      (await store.listRestorable(dc, since)).map(({ id, takenAt }) => [id, takenAt]),
+    );
+    const candidates: RestoreCandidate[] = [];
+    for (const { id, takenAt, countsJson, isTaken } of await store.listSummaries(dc, since)) {
       const counts = storedCounts.readOr(countsJson, null);
       if (counts === null) continue;
       const isRestorable = uncounted.delete(id);
@@ -82,9 +88,9 @@ export function createFindToRestore({
     const sinceMs = Math.min(atMs - missedForMs, ...lostMs);
     // A burst at the start of the period is only recognized by what came before it.
     const since = new Date(sinceMs - 2 * burstMs);
-    const restores = await store.restores(dc, since);
-    const decisions = { losses, restores, partialRestores: await store.partialRestores(dc, since) };
-    const basis = JSON.stringify([row.id, await store.sizes(dc, since), decisions]);
+    const restores = await store.listRestores(dc, since);
+    const decisions = { losses, restores, partialRestores: await store.listPartialRestores(dc, since) };
+    const basis = JSON.stringify([row.id, await store.countRows(dc, since), decisions]);
     const cacheKey = `${stale === undefined ? "good" : "stale"} ${toScopeKey(dc)}`;
     const cached = cache.get(cacheKey);
     if (cached?.basis === basis) return cached.choice;
@@ -92,7 +98,7 @@ export function createFindToRestore({
     const latest = { id: row.id, atMs, counts: await readOrEstimateCounts(row.id), isRestorable: true };
     const earlier = await readEarlierCandidates(dc, latest, since);
     const explained = await explainCounts(decisions, [latest, ...earlier], readRecordCounts);
-    const choice = describeChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
+    const choice = describeSnapshotChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
     cache.set(cacheKey, { basis, choice });
     return choice;
   };

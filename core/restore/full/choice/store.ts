@@ -23,12 +23,12 @@ export function createChoiceStore({ prisma }: Database) {
 
   return {
     /** Good snapshots and found copies from a time on, and the last one before it. Newest first. */
-    restorable: async (dc: Datacenter, since: Date) => [
+    listRestorable: async (dc: Datacenter, since: Date) => [
       ...(await listRestorableSnapshots(dc, ">=", since, rowsMax)),
       ...(await listRestorableSnapshots(dc, "<", since, 1)),
     ],
     /** Summaries outlive their snapshots, so they show a history that retention has thinned out. */
-    summaries: (dc: Datacenter, since: Date) =>
+    listSummaries: (dc: Datacenter, since: Date) =>
       prisma.snapshotChange.findMany({
         where: { ...pickScope(dc), takenAt: { gte: since } },
         orderBy: { takenAt: "desc" },
@@ -36,12 +36,12 @@ export function createChoiceStore({ prisma }: Database) {
         select: { id: true, takenAt: true, countsJson: true, isTaken: true },
       }),
     /** These numbers change when a snapshot is added, counted, damaged or deleted. */
-    sizes: async (dc: Datacenter, since: Date) => [
+    countRows: async (dc: Datacenter, since: Date) => [
       await prisma.snapshot.count({ where: { ...pickScope(dc), state: "verified" } }),
       await prisma.snapshotChange.count({ where: { ...pickScope(dc), takenAt: { gte: since } } }),
     ],
     /** The restores that have replaced the data, or may have. */
-    restores: (dc: Datacenter, since: Date) =>
+    listRestores: (dc: Datacenter, since: Date) =>
       prisma.restore.findMany({
         where: {
           ...pickScope(dc),
@@ -50,7 +50,7 @@ export function createChoiceStore({ prisma }: Database) {
         },
         select: { id: true, snapshotId: true, returnOf: true, firstByteSentAt: true },
       }),
-    partialRestores: (dc: Datacenter, since: Date) =>
+    listPartialRestores: (dc: Datacenter, since: Date) =>
       prisma.recovery.findMany({
         where: { ...pickScope(dc), appliedAt: { gte: since } },
         select: { snapshotId: true, appliedAt: true, undoneAt: true, countsJson: true, selectionJson: true },

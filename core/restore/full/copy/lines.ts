@@ -1,12 +1,12 @@
 import { pluralize } from "#core/kernel/words.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
-import type { PreflightLine } from "../contract.ts";
-import { type CheckResult, sortChecksBySeverity } from "../preflight/line.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
+import type { PreflightCheckView } from "../contract.ts";
+import { type PreflightCheckResult, sortChecksBySeverity } from "../preflight/line.ts";
 import type { CopyRole } from "./role.ts";
 import { copiedVaultText } from "./steps.ts";
 
-type WarningTexts = Pick<PreflightLine, "title" | "detail" | "todo" | "accept">;
+type WarningTexts = Pick<PreflightCheckView, "title" | "detail" | "todo" | "accept">;
 
 /** The one warning of a copy. Its title names no source, because users who can't see the source also read it in errors. */
 export function describeCopyWarning(source: string, target: string, origin: Origin | null): WarningTexts {
@@ -31,7 +31,11 @@ export function describeCopyWarning(source: string, target: string, origin: Orig
  * Folds the warnings that only say that two datacenters differ, and rewords those that speak of going back in time. They
  * stay warnings, because scripts accept them by name.
  */
-export function foldForCopy(lines: readonly CheckResult[], role: CopyRole, target: string): CheckResult[] {
+export function foldForCopy(
+  lines: readonly PreflightCheckResult[],
+  role: CopyRole,
+  target: string,
+): PreflightCheckResult[] {
   if (role === null) return [...lines];
   const originLine = role === "copy" ? lines.find(({ origin }) => origin !== undefined) : undefined;
   const otherChecks = lines
@@ -51,8 +55,8 @@ export function foldForCopy(lines: readonly CheckResult[], role: CopyRole, targe
 }
 
 /** Reversing a rollback copies again, although its snapshot is the target's own. */
-function toCopyWarning(line: CheckResult, target: string): CheckResult {
-  if (isCopy(line.origin ?? null)) return line;
+function toCopyWarning(line: PreflightCheckResult, target: string): PreflightCheckResult {
+  if (isCopyOrigin(line.origin ?? null)) return line;
   // Scripts have to accept `same_cluster`, so a check that had passed takes the other name.
   const name = line.result === "pass" ? "origin" : line.name;
   return {
@@ -65,7 +69,7 @@ function toCopyWarning(line: CheckResult, target: string): CheckResult {
 }
 
 function describeStandaloneWarning(
-  { name, reason }: CheckResult,
+  { name, reason }: PreflightCheckResult,
   role: CopyRole,
   target: string,
 ): Partial<WarningTexts> {
@@ -84,7 +88,7 @@ function describeStandaloneWarning(
   };
 }
 
-function describeFoldedWarning({ name, reason, extent }: CheckResult): Partial<WarningTexts> | null {
+function describeFoldedWarning({ name, reason, extent }: PreflightCheckResult): Partial<WarningTexts> | null {
   const common = {
     detail: "The snapshot and the target's current data come from different datacenters.",
     todo: "Review the impact.",

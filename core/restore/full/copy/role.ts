@@ -1,4 +1,4 @@
-import { isCopy } from "#core/restore/origin/names.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
 
@@ -15,11 +15,11 @@ type RestoreKey = Pick<
 
 /** The safety snapshot of the previous restore reverses it, also in a new restore. Reversing a rollback copies again. */
 export async function resolveCopyRole(
-  store: Pick<RestoreStore, "previous">,
+  store: Pick<RestoreStore, "findPreviousReplacing">,
   restore: RestoreKey,
 ): Promise<CopyRole> {
-  if (isCopy(parseRestoreOrigin(restore))) return "copy";
-  const previousRestore = await store.previous(restore);
+  if (isCopyOrigin(parseRestoreOrigin(restore))) return "copy";
+  const previousRestore = await store.findPreviousReplacing(restore);
   if (previousRestore?.safetySnapshotId !== restore.snapshotId) return null;
   const reversed = await resolveCopyRole(store, previousRestore);
   return reversed && (reversed === "copy" ? "rollback" : "copy");

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import { type SeenServers, withSourceServers } from "./source-servers.ts";
 
 const source = { clusterId: "c-1", clusterName: "production", datacenter: "dc1" };
@@ -30,5 +30,5 @@ it.each<[string, boolean, Origin["sourceServers"], Partial<SeenServers>]>([
   ],
 ])("a restore with %s is a copy: %s", (_, expected, sourceServers, change) => {
   const origin = withSourceServers({ kind: "other", source }, { ...seen, ...change });
-  expect([isCopy(origin), origin.sourceServers]).toEqual([expected, sourceServers]);
+  expect([isCopyOrigin(origin), origin.sourceServers]).toEqual([expected, sourceServers]);
 });

@@ -2,7 +2,7 @@ import { haveSameServer, type RaftServers } from "#core/kernel/consul-servers.ts
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
 
 export type SeenServers = {
   inSnapshot: RaftServers;
@@ -19,7 +19,7 @@ export function withSourceServers(
   { inSnapshot, inTarget, datacenters }: SeenServers,
 ): Origin {
   const { source } = origin;
-  if (source === null || !isCopy(origin)) return origin;
+  if (source === null || !isCopyOrigin(origin)) return origin;
   if (haveSameServer(inSnapshot, inTarget)) return { ...origin, sourceServers: "shared" };
   const hasLeader = datacenters.some((dc) => toScopeKey(dc) === toScopeKey(source) && dc.state === "ok");
   return hasLeader ? origin : { ...origin, sourceServers: "unavailable" };

@@ -1,5 +1,5 @@
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { storedLabelOf } from "#core/restore/origin/index.ts";
+import { formatStoredLabel } from "#core/restore/origin/index.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 
@@ -9,8 +9,8 @@ export const copiedVaultText =
   "A Vault that is unsealed on the copied data acts as the source's Vault. It can revoke leases and rotate credentials that the source still uses.";
 
 /** @param origin as the reader may see it. */
-export function copyStep(origin: Origin | null): ExplainedStep {
-  const source = origin === null ? "another datacenter" : describeOriginSource(origin, storedLabelOf);
+export function buildCopyNextStep(origin: Origin | null): ExplainedStep {
+  const source = origin === null ? "another datacenter" : describeOriginSource(origin, formatStoredLabel);
   if (origin?.sourceServers === "unavailable")
     return {
       ...common,

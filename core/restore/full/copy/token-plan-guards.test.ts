@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { userWith } from "#testing/runtime.ts";
-import { createPreflightWarning, pass } from "../preflight/line.ts";
+import { createPreflightWarning, createPassedCheck } from "../preflight/line.ts";
 import { decideTokenPlan } from "./token-plan.ts";
 
 const by = (role: "administrator" | "restorer", datacenter: string | null = null) =>
@@ -28,7 +28,7 @@ it.each<[string, Partial<Parameters<typeof decideTokenPlan>[0]>, string | null]>
     "entered",
   ],
   ["Snapkeep was restarted", { secrets: undefined }, "dropped"],
-  ["the current token keeps working", { lines: [pass("token", "")] }, null],
+  ["the current token keeps working", { lines: [createPassedCheck("token", "")] }, null],
 ])("what an approver is told about the token if %s", (_, change, plan) => {
   expect(decideTokenPlan({ ...request, ...change })).toBe(plan);
 });

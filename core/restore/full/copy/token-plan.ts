@@ -1,15 +1,15 @@
 import { explainFixedToken } from "#core/platform/clusters/names.ts";
 import type { TokenPlan } from "../contract.ts";
-import type { CheckResult } from "../preflight/line.ts";
+import type { PreflightCheckResult } from "../preflight/line.ts";
 import { explainSaveTokenRefusal } from "../repairs/previous-token.ts";
-import type { Secrets } from "../run/deps.ts";
+import type { RestoreSecrets } from "../run/deps.ts";
 
 type Request = {
   cluster: Parameters<typeof explainFixedToken>[0] & { id: string };
   /** The checks of its preflight. */
-  lines: readonly CheckResult[];
+  lines: readonly PreflightCheckResult[];
   /** They are only in memory, so undefined after a restart. */
-  secrets: Secrets | undefined;
+  secrets: RestoreSecrets | undefined;
 };
 
 /** What a copy that waits for approval will do about the target's token. null: that token keeps working. */
@@ -18,7 +18,7 @@ export function decideTokenPlan({ cluster, lines, secrets }: Request): TokenPlan
   if (line === undefined) return null;
   if (explainFixedToken(cluster) !== null) return "none";
   if (secrets === undefined) return line.hasPreviousToken ? "dropped" : "none";
-  const maySave = (request: Secrets["repairFor"]): boolean =>
+  const maySave = (request: RestoreSecrets["repairFor"]): boolean =>
     request !== undefined && explainSaveTokenRefusal(request.caller, { clusterId: cluster.id }) === null;
   if (secrets.tokenAfter !== undefined && maySave(secrets.saveTokenFor)) return "entered";
   return line.hasPreviousToken && maySave(secrets.repairFor) ? "source" : "none";

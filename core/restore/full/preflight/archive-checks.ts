@@ -13,12 +13,12 @@ import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { AppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import type { Impact } from "../contract.ts";
+import type { RestoreImpact } from "../contract.ts";
 import { createDamagedArchiveBlocker, createUnreadableTargetCheck } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
-import { isEmpty } from "./empty-target.ts";
+import { isEmptyDatacenter } from "./empty-target.ts";
 import { countImpact, readImpact } from "./impact.ts";
-import { pass } from "./line.ts";
+import { createPassedCheck } from "./line.ts";
 import { checkAgainstLiveData } from "./live-lines.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -30,7 +30,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   async function compareWithLive(target: PreflightTarget, isSecondary: boolean, context: PreflightContext) {
     const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
-    const index = await contents.indexOf(await snapshots.stored(snapshotId));
+    const index = await contents.loadIndex(await snapshots.stored(snapshotId));
     let live: ArchiveOutline | undefined;
     let servers: RaftServers = [];
     let onOutlined: () => void;
@@ -48,7 +48,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
       },
       // For an empty target, the indexes give the impact without a full comparison. That doesn't work in a secondary
       // datacenter or with unknown record types, which only the comparison counts correctly.
-      canWait: () => live !== undefined && isEmpty(live) && !isSecondary && index.count("unknown") === 0,
+      canWait: () =>
+        live !== undefined && isEmptyDatacenter(live) && !isSecondary && index.count("unknown") === 0,
     });
     context.onComparison(id);
     // The snapshot's outline is read while a thread compares the archives. An empty target has no workloads to lose.
@@ -56,7 +57,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const [impact, snapshot] = await waitForAll([
       compared.then(() => loadImpact(id, index, context.signal)),
       Promise.race([outlined, compared]).then(
-        () => live && (isEmpty(live) ? readOutlineWithoutWorkloads(index) : loadIndexOutline(index)),
+        () =>
+          live && (isEmptyDatacenter(live) ? readOutlineWithoutWorkloads(index) : loadIndexOutline(index)),
       ),
     ]);
     return {
@@ -65,17 +67,21 @@ export function createArchiveChecks(deps: PreflightDeps) {
     };
   }
 
-  async function loadImpact(id: string, index: ContentsIndex, signal: AbortSignal): Promise<Impact | null> {
+  async function loadImpact(
+    id: string,
+    index: ContentsIndex,
+    signal: AbortSignal,
+  ): Promise<RestoreImpact | null> {
     const comparison = comparisons.get(id);
     if (comparison.state !== "ready") return null;
     if (comparison.summary !== null) return readImpact(comparisons, comparison);
-    const [live, chosen] = comparisons.archives(id);
+    const [live, chosen] = comparisons.getArchives(id);
     const countFromIndexes = async () => {
       const archive = await snapshots.openArchive(chosen.id);
       if (archive.state !== "verified") return null;
       // Its records were verified when it was stored, so the same bytes are enough.
       await assertArchiveUnchanged(archive, signal);
-      return countImpact(await contents.indexOf(live), index, comparison);
+      return countImpact(await contents.loadIndex(live), index, comparison);
     };
     // If counting fails, the full comparison runs instead. It needs no index, and reports the damage of an archive.
     const impact = await countFromIndexes().catch((error: unknown) => {
@@ -102,7 +108,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   }
 
   /** Checks the archive, and the changes that a restore would make. */
-  async function archiveAndImpact(
+  async function checkArchiveAndImpact(
     target: PreflightTarget,
     snapshot: SnapshotDetail,
     {
@@ -114,7 +120,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   ): Promise<PreflightFindings & { liveBytes: number | null }> {
     const noImpact = { impact: null, liveIndex: null, comparisonId: null };
     const records = snapshot.records.reduce((sum, record) => sum + record.count, 0);
-    const verified = pass(
+    const verified = createPassedCheck(
       "archive",
       "Checksums and all records verified",
       `${formatCount(records)} records, verified just now`,
@@ -127,8 +133,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
       liveBytes = comparison.a.archiveBytes;
       if (result !== null) {
         const { impact, servers, ...sides } = result;
-        impact.isTargetEmpty = isEmpty(sides.live);
-        const compared = pass("impact", "Compared with the live data");
+        impact.isTargetEmpty = isEmptyDatacenter(sides.live);
+        const compared = createPassedCheck("impact", "Compared with the live data");
         const { administrators } = facts;
         const live = await checkLiveData(target, { ...sides, administrators }, current.consulVersion);
         const lines = [verified, compared, ...live];
@@ -158,5 +164,5 @@ export function createArchiveChecks(deps: PreflightDeps) {
     return { lines, ...noImpact, liveBytes };
   }
 
-  return { archiveAndImpact };
+  return { checkArchiveAndImpact };
 }

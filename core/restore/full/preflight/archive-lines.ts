@@ -2,20 +2,20 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { ErrorReason } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
-import type { Impact } from "../contract.ts";
+import type { RestoreImpact } from "../contract.ts";
 import {
-  type CheckResult,
+  type PreflightCheckResult,
   createPreflightBlocker,
   createPreflightWarning,
   formatPreflightDuration,
   formatUtcMoment,
-  pass,
+  createPassedCheck,
 } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Sessions are restored with their full TTL. */
-export function checkSnapshotSessions({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
-  if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
+export function checkSnapshotSessions({ sessions, lockedKeys }: SnapshotFacts): PreflightCheckResult {
+  if (sessions === 0) return createPassedCheck("sessions", "The snapshot has no sessions");
   return createPreflightWarning(
     "sessions",
     `${pluralize(sessions, "session")} will be restored with a full TTL`,
@@ -35,7 +35,7 @@ type ChangesSince = {
   snapshotIndex: number | null;
   liveIndex: number | null;
   /** How many records a restore would change. null: the live data could not be read. */
-  changes: Impact["total"] | null;
+  changes: RestoreImpact["total"] | null;
   /** The raft indexes of two clusters can't be compared. */
   isSameHistory: boolean;
   /** The snapshot may not be the target's own, so its age says nothing about what is lost. */
@@ -49,12 +49,12 @@ export function checkSnapshotAge({
   ageMs,
   newerAt,
   ...since
-}: ChangesSince & { ageMs: number }): CheckResult {
+}: ChangesSince & { ageMs: number }): PreflightCheckResult {
   const { changes } = since;
   if (changes !== null && changes.reverts + changes.disappears === 0)
     return changes.comesBack === 0
-      ? pass("age", "The live data matches the snapshot", "nothing would change")
-      : pass(
+      ? createPassedCheck("age", "The live data matches the snapshot", "nothing would change")
+      : createPassedCheck(
           "age",
           "Nothing is reverted or removed",
           `${pluralize(changes.comesBack, "deleted record")} will be restored`,
@@ -93,7 +93,7 @@ function describeWritesSince({ snapshotIndex, liveIndex, changes, isSameHistory 
 }
 
 /** @param detail the damage. */
-export function createDamagedArchiveBlocker(detail: string): CheckResult {
+export function createDamagedArchiveBlocker(detail: string): PreflightCheckResult {
   return createPreflightBlocker("archive", "The archive failed verification", {
     detail,
     todo: "If a destination has a good copy, wait until Snapkeep has repaired the archive, then run the checks again. Otherwise, choose another snapshot.",
@@ -101,7 +101,7 @@ export function createDamagedArchiveBlocker(detail: string): CheckResult {
 }
 
 /** @param problem why the preflight's own snapshot of the target has failed */
-export function createUnreadableTargetCheck(problem: string, reason?: ErrorReason): CheckResult {
+export function createUnreadableTargetCheck(problem: string, reason?: ErrorReason): PreflightCheckResult {
   // Raft stores a restored archive among its own snapshots, too, and panics if it can't open it there.
   if (hasConsulErrorText("snapshotOvertaken", problem))
     return createPreflightBlocker(
@@ -127,9 +127,11 @@ export function createUnreadableTargetCheck(problem: string, reason?: ErrorReaso
 }
 
 /** The result of the latest drill or restore of the snapshot. Without any, there is no check. */
-export function checkDrillResult({ drill, restored, consulVersion }: SnapshotDetail): CheckResult[] {
+export function checkDrillResult({ drill, restored, consulVersion }: SnapshotDetail): PreflightCheckResult[] {
   if (restored !== null && restored.at > (drill?.at ?? ""))
-    return [pass("drill", "Restore proven", `Restored successfully ${formatUtcMoment(restored.at)}`)];
+    return [
+      createPassedCheck("drill", "Restore proven", `Restored successfully ${formatUtcMoment(restored.at)}`),
+    ];
   if (drill === null) return [];
   const versionText = drill.consulVersion === null ? "" : ` on Consul ${drill.consulVersion}`;
   const at = formatUtcMoment(drill.at);
@@ -137,7 +139,7 @@ export function checkDrillResult({ drill, restored, consulVersion }: SnapshotDet
     const isOtherVersion =
       consulVersion !== null && drill.consulVersion !== null && consulVersion !== drill.consulVersion;
     return [
-      pass(
+      createPassedCheck(
         "drill",
         "Restore proven",
         `Drill passed ${at}${versionText}, ${formatPreflightDuration(drill.ms)}${isOtherVersion ? `; the snapshot is from Consul ${consulVersion}` : ""}`,

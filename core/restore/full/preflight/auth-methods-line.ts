@@ -5,7 +5,7 @@ import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /**
@@ -19,7 +19,7 @@ export async function checkMissingAuthMethods(question: {
   index: ContentsIndex;
   snapshotVersion: string | null;
   targetVersion: string | null;
-}): Promise<CheckResult[]> {
+}): Promise<PreflightCheckResult[]> {
   const { client, index, snapshotVersion, targetVersion } = question;
   const mayLackMethods = [snapshotVersion, targetVersion].some((version) =>
     keepsOneAuthMethod(parseConsulVersion(version)),
@@ -44,7 +44,7 @@ export async function checkMissingAuthMethods(question: {
   const lostNames = liveMethods.map(({ name }) => name).filter((name) => !snapshotMethodNames.has(name));
   if (lostNames.length === 0)
     return [
-      pass(
+      createPassedCheck(
         "auth_methods",
         "The snapshot contains all auth methods of the target",
         formatShortList([...snapshotMethodNames]),

@@ -3,9 +3,9 @@ import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
-import { isEmpty } from "./empty-target.ts";
-import { type CheckResult, createPreflightWarning } from "./line.ts";
-import { type AdministratorToken, hasExpired, toTextOrEmpty } from "./snapshot-facts.ts";
+import { isEmptyDatacenter } from "./empty-target.ts";
+import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
+import { type AdministratorToken, isTokenExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
 const getTokenRecords = ({ records }: ArchiveOutline) => records.filter(({ kind }) => kind === "acl-token");
 
@@ -22,15 +22,15 @@ export function checkDeletedTokens(
     nowMs: number;
   },
   namedMax = 5,
-): CheckResult[] {
+): PreflightCheckResult[] {
   const { snapshot, live, administrators, nowMs } = question;
   const liveTokenIds = new Set(getTokenRecords(live).map(({ identity }) => identity));
   // With ACLs, a datacenter has at least the anonymous token.
-  if (liveTokenIds.size === 0 || isEmpty(live)) return [];
+  if (liveTokenIds.size === 0 || isEmptyDatacenter(live)) return [];
   const managementIds = new Set(administrators.map(({ accessorId }) => accessorId));
   const tokens = getTokenRecords(snapshot)
     .filter((token) => !liveTokenIds.has(token.identity))
-    .filter((token) => !isIssuedToken(token) && !hasExpired(token.fields, nowMs))
+    .filter((token) => !isIssuedToken(token) && !isTokenExpired(token.fields, nowMs))
     .map(({ fields }) => ({
       label: formatAclTokenLabel(toTextOrEmpty(fields.AccessorID), toTextOrEmpty(fields.Description)),
       isManagement: managementIds.has(toTextOrEmpty(fields.AccessorID)),
@@ -63,7 +63,7 @@ export function checkDeletedTokens(
 }
 
 /** The step that this warning asks for, with the same names. */
-export const buildDeletedTokenSteps = (lines: readonly CheckResult[]): ExplainedStep[] =>
+export const buildDeletedTokenSteps = (lines: readonly PreflightCheckResult[]): ExplainedStep[] =>
   lines
     .filter(({ name }) => name === "deleted_tokens")
     .map(({ detail }) => ({

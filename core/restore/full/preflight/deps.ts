@@ -5,9 +5,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { FindToRestore } from "../choice/service.ts";
-import type { Impact } from "../contract.ts";
-import type { CheckResult } from "./line.ts";
+import type { FindSnapshotToRestore } from "../choice/service.ts";
+import type { RestoreImpact } from "../contract.ts";
+import type { PreflightCheckResult } from "./line.ts";
 
 export type PreflightDeps = {
   snapshots: SnapshotService;
@@ -18,7 +18,7 @@ export type PreflightDeps = {
   clock: Clock;
   log: Logger;
   fingerprintKey: string;
-  findToRestore: FindToRestore;
+  findToRestore: FindSnapshotToRestore;
   /** Other operations in the same datacenter. */
   running: (clusterId: string, datacenter: string) => Promise<{ restores: number; partialRestores: number }>;
 };
@@ -28,14 +28,14 @@ export type PreflightContext = {
   token: string | undefined;
   signal: AbortSignal;
   /** Gets the checks that have finished so far. */
-  onLines: (lines: readonly CheckResult[]) => void;
+  onLines: (lines: readonly PreflightCheckResult[]) => void;
   onPhase: (phase: "target" | "taking" | "comparing") => void;
   /** Gets the comparison, for the progress. */
   onComparison: (id: string) => void;
 };
 export type PreflightFindings = {
-  lines: CheckResult[];
-  impact: Impact | null;
+  lines: PreflightCheckResult[];
+  impact: RestoreImpact | null;
   liveIndex: number | null;
   comparisonId: string | null;
   /** The servers that were checked. */

@@ -1,5 +1,5 @@
 import { formatByteSize } from "#core/kernel/words.ts";
-import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 
 export type DiskSpaceQuestion = {
   /** In the archive store. null: unknown. */
@@ -22,7 +22,11 @@ const reserveBytes = 16 * 1024 * 1024;
  * sent. If it is full at the comparison, data was replaced and the result is unknown. The check runs after the copy of
  * the live state was written, so that it isn't counted twice. It assumes that everything is on one disk.
  */
-export function checkRestoreDiskSpace({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQuestion): CheckResult {
+export function checkRestoreDiskSpace({
+  freeBytes,
+  liveBytes,
+  chosenBytes,
+}: DiskSpaceQuestion): PreflightCheckResult {
   if (freeBytes === null || liveBytes === null || chosenBytes === null)
     return createPreflightWarning("room", "Unknown disk space for the safety snapshot", {
       reason: "unknown",
@@ -53,7 +57,7 @@ export function checkRestoreDiskSpace({ freeBytes, liveBytes, chosenBytes }: Dis
       todo,
       accept: "The outcome may stay unknown until there is enough disk space",
     });
-  return pass(
+  return createPassedCheck(
     "room",
     "Enough disk space for the safety and verification snapshots",
     `${formatByteSize(archiveBytes)} per snapshot, ${formatByteSize(freeBytes)} free on the Snapkeep host`,

@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
-import type { PreflightName } from "../contract.ts";
-import { markExpected, type TargetAndSnapshot } from "./empty-target.ts";
-import { type CheckResult, createPreflightBlocker, createPreflightWarning } from "./line.ts";
+import type { PreflightCheckName } from "../contract.ts";
+import { markExpectedWarnings, type TargetAndSnapshot } from "./empty-target.ts";
+import { type PreflightCheckResult, createPreflightBlocker, createPreflightWarning } from "./line.ts";
 
 const words = { detail: "", todo: "", accept: "" };
-const warned = (name: PreflightName, reason = "gone") =>
+const warned = (name: PreflightCheckName, reason = "gone") =>
   createPreflightWarning(name, "", { ...words, reason });
 const rebuilt = { isTargetEmpty: true, origin: "same" as const, hasOwnToken: true, hasNewerSnapshot: false };
 
-it.each<[string, CheckResult, Partial<TargetAndSnapshot>, boolean]>([
+it.each<[string, PreflightCheckResult, Partial<TargetAndSnapshot>, boolean]>([
   ["lost writes of an empty target", warned("age"), {}, false],
   ["lost writes of any other", warned("age"), { isTargetEmpty: false }, true],
   ["lost writes of a newer snapshot", warned("age"), { hasNewerSnapshot: true }, true],
@@ -24,7 +24,7 @@ it.each<[string, CheckResult, Partial<TargetAndSnapshot>, boolean]>([
   ["another version", warned("version"), {}, true],
   ["a blocker", createPreflightBlocker("age", "", words), {}, true],
 ])("decides whether to ask about %s", (_, line, about, isAsked) => {
-  expect(markExpected([line], { ...rebuilt, ...about })).toEqual([
+  expect(markExpectedWarnings([line], { ...rebuilt, ...about })).toEqual([
     isAsked ? line : { ...line, isExpected: true },
   ]);
 });

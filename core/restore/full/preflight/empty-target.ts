@@ -1,7 +1,7 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import type { CheckResult } from "./line.ts";
+import type { PreflightCheckResult } from "./line.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** Record types that hold nothing of a user. Any type that this file doesn't name counts as data. */
@@ -22,7 +22,7 @@ const bookkeeping: readonly RecordKind[] = [
 const builtInId = /^0{8}-0{4}-0{4}-0{4}-0{11}\d$/;
 
 /** Whether a datacenter only has what Consul writes when servers start, agents join and ACLs are bootstrapped. */
-export const isEmpty = (live: ArchiveOutline): boolean =>
+export const isEmptyDatacenter = (live: ArchiveOutline): boolean =>
   [...live.kinds].every(([kind, count]) => isWrittenByConsul(live, kind, count));
 
 function isWrittenByConsul(live: ArchiveOutline, kind: RecordKind, count: number): boolean {
@@ -57,7 +57,10 @@ export type TargetAndSnapshot = {
  * Marks the warnings that every restore onto empty servers has, so that the console doesn't ask about them. They stay
  * warnings, because scripts and the next steps rely on them.
  */
-export function markExpected(lines: readonly CheckResult[], facts: TargetAndSnapshot): CheckResult[] {
+export function markExpectedWarnings(
+  lines: readonly PreflightCheckResult[],
+  facts: TargetAndSnapshot,
+): PreflightCheckResult[] {
   return lines.map((line) =>
     facts.isTargetEmpty && line.result === "warning" && isExpected(line, facts)
       ? { ...line, isExpected: true }
@@ -66,7 +69,7 @@ export function markExpected(lines: readonly CheckResult[], facts: TargetAndSnap
 }
 
 function isExpected(
-  { name, reason }: CheckResult,
+  { name, reason }: PreflightCheckResult,
   { origin, hasOwnToken, hasNewerSnapshot }: TargetAndSnapshot,
 ): boolean {
   if (name === "same_cluster") return origin === "same";

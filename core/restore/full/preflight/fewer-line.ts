@@ -1,6 +1,6 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { describeLostCounts, findLost } from "#core/inspect/changes/index.ts";
-import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { describeLostCounts, findLargeCountFalls } from "#core/inspect/changes/index.ts";
+import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 
 /**
  * Warns if a restore would leave less than half of the datacenter's current records, by the rule for large losses.
@@ -10,8 +10,8 @@ export function checkFewerRecords(
   datacenter: string,
   { snapshot, live }: { snapshot: LastingRecordCounts; live: LastingRecordCounts },
   percent: number,
-): CheckResult | null {
-  const lostCounts = findLost(snapshot, { usual: live }, percent);
+): PreflightCheckResult | null {
+  const lostCounts = findLargeCountFalls(snapshot, { usual: live }, percent);
   if (lostCounts.length === 0) return null;
   return createPreflightWarning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {
     reason: lostCounts.map(({ name }) => name).join(" "),

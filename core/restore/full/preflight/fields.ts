@@ -118,7 +118,7 @@ const fieldsSince: { readonly [kind in RecordKind]?: readonly Row[] } = {
 /** Since this version, a service can have several ports. Older servers leave such a service without any. */
 const severalPorts: ConsulVersion = [1, 22, 0];
 
-export type Dropped = {
+export type UnsupportedData = {
   /** `kind Path.Of.Field`, sorted. */
   readonly fields: readonly string[];
   /** Services that would have no port: `web-1 on node-3`. */
@@ -128,7 +128,10 @@ export type Dropped = {
 };
 
 /** Finds data in the snapshot that a server of this version doesn't support. */
-export async function findUnsupportedData(target: ConsulVersion, index: ContentsIndex): Promise<Dropped> {
+export async function findUnsupportedData(
+  target: ConsulVersion,
+  index: ContentsIndex,
+): Promise<UnsupportedData> {
   const fields = new Set<string>();
   const portless: string[] = [];
   const losesPorts = isOlder(target, severalPorts);

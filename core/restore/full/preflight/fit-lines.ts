@@ -3,22 +3,22 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type ReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
-import type { Where } from "#core/restore/new-servers/index.ts";
-import type { Route } from "#core/restore/origin/index.ts";
+import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
+import type { OriginContext } from "#core/restore/origin/index.ts";
 import { checkSnapshotSessions } from "./archive-lines.ts";
 import { checkMissingAuthMethods } from "./auth-methods-line.ts";
-import type { CheckResult } from "./line.ts";
-import { getLoadFaults, loadLine } from "./load-line.ts";
-import { newServersLines } from "./new-servers-lines.ts";
+import type { PreflightCheckResult } from "./line.ts";
+import { getLoadFaults, checkRecordsLoadable } from "./load-line.ts";
+import { checkReplacedNodes } from "./new-servers-lines.ts";
 import { checkSnapshotOrigin } from "./origin-line.ts";
 import { checkCaProvider, checkRestoredPeerings } from "./outside-lines.ts";
-import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
+import { findTokenBySecret, hasSnapshotToken, type SnapshotFacts } from "./snapshot-facts.ts";
 import { checkRestoreToken, readTokenInUse, type TokenInUse } from "./token-lines.ts";
 import { checkVaultStorage, type VaultSearch } from "./vault.ts";
 import { checkEditionAndVersion, hasEnterpriseRecords } from "./version-lines.ts";
 
 /** A snapshot and the datacenter that it should replace. A null version is unknown. */
-type SnapshotAndTarget = Where & {
+type SnapshotAndTarget = DatacenterAccess & {
   index: ContentsIndex;
   facts: SnapshotFacts;
   snapshotVersion: string | null;
@@ -28,8 +28,8 @@ type SnapshotAndTarget = Where & {
 /** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
 export async function checkSnapshotContents(
   question: SnapshotAndTarget,
-  { route, vaults, hasLeader }: { route: Route; vaults: readonly VaultSearch[]; hasLeader: boolean },
-): Promise<CheckResult[]> {
+  { route, vaults, hasLeader }: { route: OriginContext; vaults: readonly VaultSearch[]; hasLeader: boolean },
+): Promise<PreflightCheckResult[]> {
   const { client, datacenter, token, index, facts } = question;
   const faults = getLoadFaults(index);
   // The list of members can be long, so it is only read if the edition matters.
@@ -37,7 +37,7 @@ export async function checkSnapshotContents(
     hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(question) : null;
   const lines = [
     ...(await checkEditionAndVersion({ ...question, serverBuild })),
-    loadLine(faults, question.targetVersion, serverBuild),
+    checkRecordsLoadable(faults, question.targetVersion, serverBuild),
   ];
   for (const vault of vaults) {
     const isLocked =
@@ -54,7 +54,7 @@ export async function checkSnapshotContents(
   return [
     ...lines,
     sameCluster,
-    ...(await newServersLines(question, route)),
+    ...(await checkReplacedNodes(question, route)),
     ...(await checkCaProvider(index, isInPlace)),
   ];
 }
@@ -69,13 +69,13 @@ export async function checkAclAccess(
     hasToken: boolean;
     hasPreviousToken?: boolean;
     primary: ReportedPrimary;
-    fingerprintOf: Fingerprinter;
+    computeFingerprint: Fingerprinter;
   },
-): Promise<CheckResult[]> {
+): Promise<PreflightCheckResult[]> {
   const inUse = await readTokenInUse(question.client, question.datacenter, question.token);
   const lines = checkRestoreToken(
     inUse,
-    await findAccessorInSnapshot(question.index, inUse, access.fingerprintOf),
+    await findAccessorInSnapshot(question.index, inUse, access.computeFingerprint),
     {
       ...question.facts,
       hasToken: access.hasToken,
@@ -95,5 +95,5 @@ async function findAccessorInSnapshot(
   computeFingerprint: Fingerprinter,
 ) {
   if (secretId !== null) return findTokenBySecret(index, computeFingerprint(Buffer.from(secretId)));
-  return accessorId !== null && (await hasToken(index, accessorId)) ? accessorId : null;
+  return accessorId !== null && (await hasSnapshotToken(index, accessorId)) ? accessorId : null;
 }

@@ -4,7 +4,7 @@ import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-ind
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Comparison, DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import { type ComparisonService, toKeyRow } from "#core/inspect/comparisons/index.ts";
-import { type Impact, type ImpactGroup, impactGroups } from "../contract.ts";
+import { type RestoreImpact, type ImpactGroup, impactGroups } from "../contract.ts";
 
 type KindChanges = Pick<KindCounts, "kind" | "typeName" | "added" | "changed" | "removed">;
 type KeyChange = Pick<DifferenceRow, "label" | "name" | "change" | "before" | "after" | "closed">;
@@ -35,7 +35,10 @@ const impactGroupsByKind: { readonly [kind in RecordKind]?: ImpactGroup } = {
  * Derives the effects of a restore from a comparison of the live state (A) with the snapshot (B): records only in the
  * snapshot are restored, different ones revert, and records only in the live state disappear.
  */
-export async function readImpact(comparisons: ComparisonService, comparison: Comparison): Promise<Impact> {
+export async function readImpact(
+  comparisons: ComparisonService,
+  comparison: Comparison,
+): Promise<RestoreImpact> {
   const [reverted, removed, restored] = await Promise.all([
     readFirstChangedKeys(comparisons, comparison, "changed"),
     readFirstChangedKeys(comparisons, comparison, "removed"),
@@ -57,7 +60,14 @@ async function readFirstChangedKeys(
   // Among many other differences, a page can end before its first match.
   let cursor: string | null | undefined;
   while (keys.length < limit && cursor !== null) {
-    const page = await comparisons.differences({ id, kind: "kv", changes, churn: false, limit, cursor });
+    const page = await comparisons.readDifferencesPage({
+      id,
+      kind: "kv",
+      changes,
+      churn: false,
+      limit,
+      cursor,
+    });
     keys.push(...page.rows);
     cursor = page.nextCursor;
   }
@@ -69,7 +79,7 @@ export async function countImpact(
   live: ContentsIndex,
   snapshot: ContentsIndex,
   postponedComparison: Comparison,
-): Promise<Impact> {
+): Promise<RestoreImpact> {
   const kinds: KindChanges[] = [];
   for (const kind of differenceOrder) {
     const index = [snapshot, live].find((side) => side.count(kind) > 0);
@@ -96,8 +106,8 @@ export async function countImpact(
 function toImpact(
   comparison: Comparison,
   changes: readonly KindChanges[],
-  sampleKeys: Impact["keys"],
-): Impact {
+  sampleKeys: RestoreImpact["keys"],
+): RestoreImpact {
   const kinds = changes.map(({ kind, typeName, added, changed, removed }) => ({
     kind,
     typeName,
@@ -133,7 +143,14 @@ function sumCounts(rows: readonly Counts[], name: keyof Counts): number {
   return rows.reduce((sum, row) => sum + row[name], 0);
 }
 
-function toImpactKey({ label, name, change, before, after, closed }: KeyChange): Impact["keys"][number] {
+function toImpactKey({
+  label,
+  name,
+  change,
+  before,
+  after,
+  closed,
+}: KeyChange): RestoreImpact["keys"][number] {
   return {
     label,
     keyId: name?.keyId,

@@ -2,12 +2,12 @@
 import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { checkDeletedTokens } from "./deleted-tokens-line.ts";
-import type { CheckResult } from "./line.ts";
+import type { PreflightCheckResult } from "./line.ts";
 import { findAdministrators } from "./snapshot-facts.ts";
 import { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
 
 /** `deletedTokens` has the warning about tokens that are valid again, or is empty. */
-export type LateImpact = { workloads: WorkloadImpact; deletedTokens: CheckResult[] };
+export type LateImpact = { workloads: WorkloadImpact; deletedTokens: PreflightCheckResult[] };
 
 /** The user has to go through these tokens, so the list is longer than in the preflight. */
 const namedMax = 50;
@@ -29,6 +29,6 @@ export async function findLateImpact(
 
 /** The checks of a preflight, with these instead of its own warning about deleted tokens. */
 export const withDeletedTokens = (
-  lines: readonly CheckResult[],
-  deletedTokens: readonly CheckResult[],
-): CheckResult[] => [...lines.filter(({ name }) => name !== "deleted_tokens"), ...deletedTokens];
+  lines: readonly PreflightCheckResult[],
+  deletedTokens: readonly PreflightCheckResult[],
+): PreflightCheckResult[] => [...lines.filter(({ name }) => name !== "deleted_tokens"), ...deletedTokens];

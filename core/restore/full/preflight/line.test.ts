@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkResult, createPreflightWarning, wasAccepted } from "./line.ts";
+import { preflightCheckResult, createPreflightWarning, wasAccepted } from "./line.ts";
 
 const words = { detail: "", todo: "", accept: "" };
 const unhealthy = (title: string, extent: number) =>
@@ -32,7 +32,7 @@ describe("a warning right before a restore", () => {
   });
   it("is compared by its title if the stored preflight has no reasons", () => {
     const { reason: _, extent: __, ...old } = accepted;
-    const [stored = accepted] = checkResult.array().parse([old]);
+    const [stored = accepted] = preflightCheckResult.array().parse([old]);
     expect(stored.reason).toBeNull();
     expect(wasAccepted(accepted, [stored])).toBe(true);
     expect(wasAccepted(unhealthy("2 of 5 servers unhealthy", 0), [stored])).toBe(false);

@@ -2,11 +2,11 @@ import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
-import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
+import { type PreflightCheckView, type PreflightCheckName, preflightCheckView } from "../contract.ts";
 import { workloadImpact } from "./workloads.ts";
 
 /** A preflight check, plus the fields that are stored with it but never shown. */
-export const checkResult = preflightLine.extend({
+export const preflightCheckResult = preflightCheckView.extend({
   /**
    * A constant name for the reason of a warning, because the numbers and names in its title can change. null: from a
    * version without reasons.
@@ -23,17 +23,22 @@ export const checkResult = preflightLine.extend({
   /** For `workloads`. */
   workloads: workloadImpact.optional(),
 });
-export type CheckResult = z.output<typeof checkResult>;
+export type PreflightCheckResult = z.output<typeof preflightCheckResult>;
 
-const storedChecks = defineStoredJson("the checks of a preflight", checkResult.array());
-export const parsePreflightChecks = (preflight: { linesJson: string } | null): CheckResult[] =>
+const storedChecks = defineStoredJson("the checks of a preflight", preflightCheckResult.array());
+export const parsePreflightChecks = (preflight: { linesJson: string } | null): PreflightCheckResult[] =>
   storedChecks.read(preflight?.linesJson ?? "[]");
-export const parsePreflightChecksOrEmpty = (preflight: { linesJson: string } | null): CheckResult[] =>
-  storedChecks.readOr(preflight?.linesJson ?? null, []);
+export const parsePreflightChecksOrEmpty = (
+  preflight: { linesJson: string } | null,
+): PreflightCheckResult[] => storedChecks.readOr(preflight?.linesJson ?? null, []);
 
 const withoutAdvice = { todo: "", accept: "", reason: null, extent: 0 };
 
-export const pass = (name: PreflightName, title: string, detail = ""): CheckResult => ({
+export const createPassedCheck = (
+  name: PreflightCheckName,
+  title: string,
+  detail = "",
+): PreflightCheckResult => ({
   ...withoutAdvice,
   name,
   result: "pass",
@@ -43,22 +48,25 @@ export const pass = (name: PreflightName, title: string, detail = ""): CheckResu
 
 /** @param texts `accept` is what the user confirms, in the first person. */
 export const createPreflightWarning = (
-  name: PreflightName,
+  name: PreflightCheckName,
   title: string,
   texts: { reason: string; extent?: number; detail: string; todo: string; accept: string },
-): CheckResult => ({ extent: 0, name, result: "warning", title, ...texts });
+): PreflightCheckResult => ({ extent: 0, name, result: "warning", title, ...texts });
 
 export const createPreflightBlocker = (
-  name: PreflightName,
+  name: PreflightCheckName,
   title: string,
   texts: { detail: string; todo: string },
-): CheckResult => ({ ...withoutAdvice, name, result: "block", title, ...texts });
+): PreflightCheckResult => ({ ...withoutAdvice, name, result: "block", title, ...texts });
 
 /**
  * Whether a current warning was already accepted: with the same name and reason, and at least the same extent. Titles
  * aren't compared, because their numbers can change without a new risk.
  */
-export function wasAccepted(warning: CheckResult, earlierChecks: readonly CheckResult[]): boolean {
+export function wasAccepted(
+  warning: PreflightCheckResult,
+  earlierChecks: readonly PreflightCheckResult[],
+): boolean {
   return earlierChecks.some(
     ({ name, result, title, reason, extent }) =>
       result === "warning" &&
@@ -68,19 +76,20 @@ export function wasAccepted(warning: CheckResult, earlierChecks: readonly CheckR
 }
 
 /** A warning with the name under which it is accepted. */
-export const formatWarningWithName = ({ name, title }: Pick<PreflightLine, "name" | "title">): string =>
+export const formatWarningWithName = ({ name, title }: Pick<PreflightCheckView, "name" | "title">): string =>
   `"${name}" (${title})`;
 
 /** The warnings of a preflight that aren't among these names. */
 export const findUnacceptedWarnings = (
-  lines: readonly CheckResult[],
-  accepted: readonly PreflightName[],
-): CheckResult[] => lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
+  lines: readonly PreflightCheckResult[],
+  accepted: readonly PreflightCheckName[],
+): PreflightCheckResult[] =>
+  lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
 
 const severityOrder = { block: 0, warning: 1, pass: 2 } as const;
 
 /** Sorts blockers first, then warnings, then passed checks, each in its original order. */
-export function sortChecksBySeverity<Line extends PreflightLine>(lines: readonly Line[]): Line[] {
+export function sortChecksBySeverity<Line extends PreflightCheckView>(lines: readonly Line[]): Line[] {
   return lines
     .map((line, at) => ({ line, at }))
     .sort((a, b) => severityOrder[a.line.result] - severityOrder[b.line.result] || a.at - b.at)
@@ -109,5 +118,5 @@ export const aclsDisabledReason = "acls_disabled";
 const releasedAclsDisabledTitle = "ACLs are disabled in the target";
 
 /** Whether a preflight has found that its target has no ACLs. */
-export const isWithoutAcls = (lines: readonly CheckResult[]): boolean =>
+export const isWithoutAcls = (lines: readonly PreflightCheckResult[]): boolean =>
   lines.some(({ reason, title }) => reason === aclsDisabledReason || title === releasedAclsDisabledTitle);

@@ -1,7 +1,7 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { checkDeletedTokens } from "./deleted-tokens-line.ts";
 import { checkFewerRecords } from "./fewer-line.ts";
-import type { CheckResult } from "./line.ts";
+import type { PreflightCheckResult } from "./line.ts";
 import { checkRollbackPossible } from "./load-line.ts";
 import { checkLostPeerings } from "./outside-lines.ts";
 import type { AdministratorToken } from "./snapshot-facts.ts";
@@ -19,7 +19,7 @@ export function checkAgainstLiveData(question: {
   /** The cluster's setting for alerts about removed records. */
   removalPercent?: number;
   nowMs: number;
-}): CheckResult[] {
+}): PreflightCheckResult[] {
   const { snapshot, live, datacenter, targetVersion, removalPercent, nowMs } = question;
   const counts = { snapshot: snapshot.counts, live: live.counts };
   // Even if alerts are disabled, the restore can be a mistake.

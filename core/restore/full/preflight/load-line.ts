@@ -1,7 +1,12 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Inspection, LoadFault } from "#core/engine/archive/contract.ts";
 import { describeLoadFaults, judgeLoad, judgeOwnLoad } from "#core/engine/archive/loadable/index.ts";
-import { type CheckResult, createPreflightBlocker, createPreflightWarning, pass } from "./line.ts";
+import {
+  type PreflightCheckResult,
+  createPreflightBlocker,
+  createPreflightWarning,
+  createPassedCheck,
+} from "./line.ts";
 
 /** The problems that were found when the archive's index was created. */
 export function getLoadFaults(index: ContentsIndex): readonly LoadFault[] {
@@ -12,11 +17,11 @@ const crashText =
   "The leader crashes when it reads them, and every server crashes again each time it starts with this data.";
 
 /** Whether the target can load each record of the archive. Unknown types and kinds have their own check. */
-export function loadLine(
+export function checkRecordsLoadable(
   faults: readonly LoadFault[],
   targetVersion: string | null,
   serverBuild: string | null,
-): CheckResult {
+): PreflightCheckResult {
   const { stops, mayStop } = judgeLoad(faults, targetVersion, serverBuild);
   if (stops.length > 0) {
     const { detail, fix } = describeLoadFaults(stops);
@@ -39,7 +44,7 @@ export function loadLine(
       },
     );
   }
-  return pass("records", "Snapkeep found no records that would crash Consul");
+  return createPassedCheck("records", "Snapkeep found no records that would crash Consul");
 }
 
 /**
@@ -49,10 +54,11 @@ export function loadLine(
 export function checkRollbackPossible(
   liveFaults: readonly LoadFault[],
   targetVersion: string | null,
-): CheckResult {
+): PreflightCheckResult {
   const { stops, mayStop } = judgeOwnLoad(liveFaults, targetVersion);
   const faults = [...stops, ...mayStop];
-  if (faults.length === 0) return pass("way_back", "Nothing in the current data would prevent a rollback");
+  if (faults.length === 0)
+    return createPassedCheck("way_back", "Nothing in the current data would prevent a rollback");
   const { detail, fix } = describeLoadFaults(faults);
   const can = stops.length > 0 ? "can't" : "may not be able to";
   return createPreflightWarning("way_back", `The target ${can} reload its current data`, {

@@ -3,19 +3,19 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { toNodeIdentity } from "#core/engine/archive/identity/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import {
-  type Archived,
+  type ArchivedNodeFacts,
   archivedKinds,
-  createArchived,
+  createArchivedFactsCollector,
   createDatacenterNameWarning,
   createReplacedNodesWarning,
-  findReplaced,
+  findReplacedNodes,
   findStrandedClients,
   matchReplacedNodes,
-  type Where,
+  type DatacenterAccess,
 } from "#core/restore/new-servers/index.ts";
-import type { Route } from "#core/restore/origin/index.ts";
+import type { OriginContext } from "#core/restore/origin/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
-import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { checkMissingNodes } from "./target-lines.ts";
 
@@ -23,41 +23,45 @@ import { checkMissingNodes } from "./target-lines.ts";
 const withoutMembers = "replaced in the catalog";
 
 /** How the nodes with new IDs were found. null if there are none. */
-export function findNodeRepairSource(lines: readonly CheckResult[]): NodeRepairPlan["source"] | null {
+export function findNodeRepairSource(
+  lines: readonly PreflightCheckResult[],
+): NodeRepairPlan["source"] | null {
   const line = lines.find(({ name }) => name === "node_ids");
   if (line === undefined) return null;
   return line.reason === withoutMembers ? "preflight" : "members";
 }
 
 /** Also finds the keys that sessions hold, for which it reads every key. */
-export async function readArchived(index: ContentsIndex): Promise<Archived> {
-  const archived = createArchived();
+export async function readArchivedNodeFacts(index: ContentsIndex): Promise<ArchivedNodeFacts> {
+  const archived = createArchivedFactsCollector();
   for (const kind of archivedKinds)
-    for await (const record of readIndexRecords(index, kind)) archived.take(kind, record);
-  if (archived.result().sessions.size > 0)
-    for await (const entries of index.kv.scan()) for (const entry of entries) archived.lock(entry);
-  return archived.result();
+    for await (const record of readIndexRecords(index, kind)) archived.addRecord(kind, record);
+  if (archived.getFacts().sessions.size > 0)
+    for await (const entries of index.kv.scan()) for (const entry of entries) archived.addLockedKey(entry);
+  return archived.getFacts();
 }
 
 /** Services are most of a catalog, and only the servers' own and those of replaced nodes matter here. */
-async function readReplacedNodes(where: Where, index: ContentsIndex) {
-  const { take, result } = createArchived();
+async function readReplacedNodes(where: DatacenterAccess, index: ContentsIndex) {
+  const { addRecord, getFacts } = createArchivedFactsCollector();
   for (const kind of archivedKinds)
-    if (kind !== "service") for await (const record of readIndexRecords(index, kind)) take(kind, record);
+    if (kind !== "service") for await (const record of readIndexRecords(index, kind)) addRecord(kind, record);
   // If the nodes can't be read, the check `nodes` says so.
-  const { members = null, replaced = [] } = (await findReplaced(where, result()).catch(nullIfExpected)) ?? {};
+  const { members = null, replaced = [] } =
+    (await findReplacedNodes(where, getFacts()).catch(nullIfExpected)) ?? {};
   const names = new Set(replaced.map(({ name }) => name.toLowerCase()));
   const isRelevantService = (id: string) =>
     id.endsWith("/consul") || names.has(toNodeIdentity("service", id).toLowerCase());
-  for await (const record of readIndexRecords(index, "service", isRelevantService)) take("service", record);
-  return { archived: result(), members, replaced: matchReplacedNodes(replaced, result()) };
+  for await (const record of readIndexRecords(index, "service", isRelevantService))
+    addRecord("service", record);
+  return { archived: getFacts(), members, replaced: matchReplacedNodes(replaced, getFacts()) };
 }
 
 /** The check `nodes`, and for a rebuilt or renamed datacenter, what else is different about it. */
-export async function newServersLines(
-  where: Where & { index: ContentsIndex; facts: SnapshotFacts },
-  { origin }: Route,
-): Promise<CheckResult[]> {
+export async function checkReplacedNodes(
+  where: DatacenterAccess & { index: ContentsIndex; facts: SnapshotFacts },
+  { origin }: OriginContext,
+): Promise<PreflightCheckResult[]> {
   const { client, datacenter, token, index, facts } = where;
   const { archived, members, replaced } = await readReplacedNodes(where, index);
   const nodeIdsWarning = createReplacedNodesWarning(replaced);
@@ -72,7 +76,9 @@ export async function newServersLines(
     haveServersMoved && origin.kind !== "other"
       ? findStrandedClients(members, archived, facts.agentNodes)
       : [];
-  const lines: CheckResult[] = [{ ...(await checkMissingNodes(client, datacenter, facts, token)), stranded }];
+  const lines: PreflightCheckResult[] = [
+    { ...(await checkMissingNodes(client, datacenter, facts, token)), stranded },
+  ];
   if (nodeIdsWarning !== null) {
     const line = createPreflightWarning("node_ids", nodeIdsWarning.title, {
       reason: members ? "replaced" : withoutMembers,

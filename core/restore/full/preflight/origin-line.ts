@@ -1,12 +1,12 @@
 import { readClusterId } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import type { Where } from "#core/restore/new-servers/index.ts";
+import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { createOriginWarning, type Route } from "#core/restore/origin/index.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
+import { createOriginWarning, type OriginContext } from "#core/restore/origin/index.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import { describeCopyWarning } from "../copy/lines.ts";
-import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
@@ -16,14 +16,14 @@ const consequence = "The restore replaces the target's nodes, services, ACLs and
 const todo = "Continue only if you want to move the data to this datacenter.";
 
 /** null: the preflight didn't get that far, or is from a version that didn't record it. */
-export const findOriginInChecks = (lines: readonly CheckResult[]): Origin | null =>
+export const findOriginInChecks = (lines: readonly PreflightCheckResult[]): Origin | null =>
   lines.find(({ origin }) => origin !== undefined)?.origin ?? null;
 
 /** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
 export async function checkSnapshotOrigin(
-  target: Where & { facts: SnapshotFacts },
-  route: Route,
-): Promise<CheckResult> {
+  target: DatacenterAccess & { facts: SnapshotFacts },
+  route: OriginContext,
+): Promise<PreflightCheckResult> {
   const { client, datacenter, token, facts } = target;
   const { clusterId } = facts.inspection;
   const answer = await readClusterId(client, datacenter, token).catch(toAppError);
@@ -33,7 +33,7 @@ export async function checkSnapshotOrigin(
     findForeignOriginWarning(route, hasOtherCa) ??
     (isAppError(answer) && clusterId !== null
       ? createUncheckedClusterIdWarning(answer.userMessage)
-      : pass(
+      : createPassedCheck(
           "same_cluster",
           "The snapshot is from this datacenter",
           liveId === null ? "" : `Cluster ID ${liveId}`,
@@ -42,9 +42,9 @@ export async function checkSnapshotOrigin(
 }
 
 /** null if the snapshot is from the target, and has its CA. */
-function findForeignOriginWarning(route: Route, hasOtherCa: boolean): CheckResult | null {
+function findForeignOriginWarning(route: OriginContext, hasOtherCa: boolean): PreflightCheckResult | null {
   const texts = createOriginWarning(route);
-  const targetName = route.labelOf(route.target);
+  const targetName = route.formatLabel(route.target);
   if (texts !== null)
     return {
       ...createPreflightWarning(hasOtherCa ? "same_cluster" : texts.name, texts.title, {
@@ -53,7 +53,7 @@ function findForeignOriginWarning(route: Route, hasOtherCa: boolean): CheckResul
         todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
         accept: `I want to replace ${targetName} with data from ${texts.sourceName}`,
       }),
-      ...(isCopy(route.origin) && describeCopyWarning(texts.sourceName, targetName, route.origin)),
+      ...(isCopyOrigin(route.origin) && describeCopyWarning(texts.sourceName, targetName, route.origin)),
     };
   if (!hasOtherCa) return null;
   return createPreflightWarning("same_cluster", "The snapshot has another cluster ID than the target", {
@@ -64,7 +64,7 @@ function findForeignOriginWarning(route: Route, hasOtherCa: boolean): CheckResul
   });
 }
 
-const createUncheckedClusterIdWarning = (problem: string): CheckResult =>
+const createUncheckedClusterIdWarning = (problem: string): PreflightCheckResult =>
   createPreflightWarning("origin", "Could not check the target's cluster ID", {
     reason: "unread",
     detail: `${ensureFullStop(problem)} If the target has another ID than the snapshot, the restore replaces the CA of its service mesh.`,

@@ -9,9 +9,9 @@ import {
   makeIndex,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { alwaysRequired } from "../names.ts";
+import { alwaysRequiredWarnings } from "../names.ts";
 import { buildRestoreNextSteps } from "../next-steps.ts";
-import type { CheckResult } from "./line.ts";
+import type { PreflightCheckResult } from "./line.ts";
 import { checkCaProvider, checkLostPeerings, checkRestoredPeerings } from "./outside-lines.ts";
 
 const facts = { ...testFacts, inspection: { loadFaults: [] } };
@@ -19,7 +19,7 @@ const indexWith = async (others: ReturnType<typeof createTestRecord>[]) =>
   openContentsIndex(createTestIndexSource(makeIndex(others, { facts })));
 const withPeering = async (ID: string, State = 3) =>
   loadIndexOutline(await indexWith([createTestRecord("peering", "billing", { ID, Name: "billing", State })]));
-const stepsAfter = (lines: CheckResult[]) =>
+const stepsAfter = (lines: PreflightCheckResult[]) =>
   buildRestoreNextSteps(
     {
       state: "succeeded",
@@ -46,7 +46,7 @@ it.each([
     { title: expect.stringMatching(/peerings?: \w/), detail: expect.stringMatching(detail) },
   ]);
   expect(stepsAfter(lines)).toMatch(steps);
-  expect(alwaysRequired).not.toContain(lines[0]?.name);
+  expect(alwaysRequiredWarnings).not.toContain(lines[0]?.name);
 });
 
 it.each([

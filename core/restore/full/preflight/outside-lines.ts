@@ -4,7 +4,7 @@
 import { type ArchiveOutline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** The reason of a warning if the cluster of the snapshot may still be running beside the target. */
@@ -20,7 +20,7 @@ function getPeeringNamesById(outline: ArchiveOutline): Map<string, string> {
   return new Map(peerings.map(({ fields }) => [toTextOrEmpty(fields.ID), toTextOrEmpty(fields.Name)]));
 }
 
-export function checkRestoredPeerings(snapshot: ArchiveOutline, isInPlace: boolean): CheckResult[] {
+export function checkRestoredPeerings(snapshot: ArchiveOutline, isInPlace: boolean): PreflightCheckResult[] {
   const names = [...getPeeringNamesById(snapshot).values()];
   if (names.length === 0) return [];
   const title = `The snapshot has ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`;
@@ -50,7 +50,7 @@ export function checkLostPeerings({
 }: {
   snapshot: ArchiveOutline;
   live: ArchiveOutline;
-}): CheckResult[] {
+}): PreflightCheckResult[] {
   const restored = getPeeringNamesById(snapshot);
   const names = [...getPeeringNamesById(live)].filter(([id]) => !restored.has(id)).map(([, name]) => name);
   if (names.length === 0) return [];
@@ -68,7 +68,10 @@ export function checkLostPeerings({
   ];
 }
 
-export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean): Promise<CheckResult[]> {
+export async function checkCaProvider(
+  index: ContentsIndex,
+  isInPlace: boolean,
+): Promise<PreflightCheckResult[]> {
   for await (const { fields } of readIndexRecords(index, "ca-config")) {
     const provider = toTextOrEmpty(fields.Provider);
     if (provider === "" || provider === "consul") continue;
@@ -99,8 +102,8 @@ export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean):
 }
 
 /** Which next steps these warnings need. */
-export function decidePeeringAndCaSteps(lines: readonly CheckResult[]) {
-  const findCheck = (checkName: CheckResult["name"]) => lines.find(({ name }) => name === checkName);
+export function decidePeeringAndCaSteps(lines: readonly PreflightCheckResult[]) {
+  const findCheck = (checkName: PreflightCheckResult["name"]) => lines.find(({ name }) => name === checkName);
   const peering = findCheck("peering");
   return {
     copiedPeering: peering?.reason === otherClusterReason,

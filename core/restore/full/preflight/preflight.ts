@@ -8,14 +8,14 @@ import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { getSuggestedSnapshot } from "../choice/describe.ts";
-import { writeLines } from "./address-lines.ts";
+import { checkWriteRestriction } from "./address-lines.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { checkRestoreDiskSpace } from "./disk-space-line.ts";
-import { isEmpty, markExpected } from "./empty-target.ts";
-import { type CheckResult, sortChecksBySeverity } from "./line.ts";
-import { getLoadFaults, loadLine } from "./load-line.ts";
+import { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
+import { type PreflightCheckResult, sortChecksBySeverity } from "./line.ts";
+import { getLoadFaults, checkRecordsLoadable } from "./load-line.ts";
 import { findOriginInChecks } from "./origin-line.ts";
 import { checkReplicatedRecords } from "./primary-line.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
@@ -27,11 +27,11 @@ import { createTokenChecks } from "./token-checks.ts";
 export function createPreflightChecks(deps: PreflightDeps) {
   const { snapshots, contents, clusters, health, clock } = deps;
   const { checkTokenInUse, checkToken } = createTokenChecks(deps);
-  const { snapshotLines } = createSnapshotChecks(deps);
-  const { archiveAndImpact } = createArchiveChecks(deps);
+  const { checkSnapshot } = createSnapshotChecks(deps);
+  const { checkArchiveAndImpact } = createArchiveChecks(deps);
 
   async function loadSnapshotFacts(snapshotId: string): Promise<SnapshotFacts> {
-    return readSnapshotFacts(await contents.indexOf(await snapshots.stored(snapshotId)), clock.nowMs());
+    return readSnapshotFacts(await contents.loadIndex(await snapshots.stored(snapshotId)), clock.nowMs());
   }
 
   /** The checks of the target's current state. */
@@ -50,7 +50,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     if (targetHealth.state === "ok") {
       const facts = knownFacts ?? (await loadSnapshotFacts(snapshotId));
       lines.push(...(await checkTokenInUse(target, token, { ...facts, ...targetHealth, primary })));
-      lines.push(...(await writeLines(await clusters.client(clusterId), datacenter, token)));
+      lines.push(...(await checkWriteRestriction(await clusters.client(clusterId), datacenter, token)));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
     lines.push(
@@ -72,7 +72,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     target: PreflightTarget,
     liveBytes: number | null,
     mustBeKnown: boolean,
-  ): Promise<CheckResult> {
+  ): Promise<PreflightCheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
     const lastSnapshot = await snapshots.readLastSizeAndDuration(target.clusterId, target.datacenter);
     return checkRestoreDiskSpace({
@@ -85,7 +85,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   /** An archive that only exists as copies isn't downloaded for this. */
   async function isEmptySnapshot(id: string): Promise<boolean> {
     if (isRemoteOnly(await snapshots.get(id))) return false;
-    return isEmpty(await loadIndexOutline(await contents.indexOf(await snapshots.stored(id))));
+    return isEmptyDatacenter(await loadIndexOutline(await contents.loadIndex(await snapshots.stored(id))));
   }
 
   /** The time of the snapshot that Snapkeep would restore instead, if that is newer. */
@@ -131,13 +131,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
     const [{ liveBytes, ...findings }] = await waitForAll([
-      archiveAndImpact(
+      checkArchiveAndImpact(
         target,
         snapshot,
         { current: targetHealth, isSecondary: primary !== null, facts },
         context,
       ),
-      snapshotLines(target, { snapshot, facts, current: targetHealth, servers }, context).then(
+      checkSnapshot(target, { snapshot, facts, current: targetHealth, servers }, context).then(
         (contentLines) => {
           lines.push(...contentLines);
           context.onLines(sortChecksBySeverity(lines));
@@ -168,7 +168,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       isSameHistory,
       isForeign: origin !== "same",
     });
-    const allLines = markExpected([...findings.lines, ...lines, age], {
+    const allLines = markExpectedWarnings([...findings.lines, ...lines, age], {
       isTargetEmpty,
       hasNewerSnapshot: newerAt !== undefined,
       origin,
@@ -188,10 +188,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
     runAll,
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
-    async repeatQuickChecks(target: PreflightTarget, token: string | undefined): Promise<CheckResult[]> {
+    async repeatQuickChecks(
+      target: PreflightTarget,
+      token: string | undefined,
+    ): Promise<PreflightCheckResult[]> {
       const { current: targetHealth, lines } = await checkTargetState(target, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
-      const index = await contents.indexOf(await snapshots.stored(target.snapshotId));
+      const index = await contents.loadIndex(await snapshots.stored(target.snapshotId));
       const faults = getLoadFaults(index);
       const serverBuild = faults.some(needsEnterprise)
         ? await readServerBuild({
@@ -200,7 +203,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
             token,
           })
         : null;
-      lines.push(loadLine(faults, targetHealth.consulVersion, serverBuild));
+      lines.push(checkRecordsLoadable(faults, targetHealth.consulVersion, serverBuild));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await checkDiskSpace(target, null, false)];
     },

@@ -1,6 +1,6 @@
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 
 /**
  * Warns about records that belong to another datacenter. A restore replaces them by the snapshot's version, until
@@ -12,11 +12,11 @@ export function checkReplicatedRecords(
   target: string,
   primary: ConsulPrimary,
   differing: number | null,
-): CheckResult {
+): PreflightCheckResult {
   const { datacenter, acls, isReplicating } = primary;
   const recordsText = acls === "none" ? "Config entries" : "ACLs and config entries";
   if (differing === 0)
-    return pass(
+    return createPassedCheck(
       "primary",
       `${recordsText} belong to ${datacenter}`,
       "The snapshot has their current version",

@@ -6,11 +6,11 @@ type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number;
 export type RemovedCounts = Omit<RemovedRecords, "wasEmpty">;
 
 /** Agents register their nodes and services again, and the next steps name the workloads that don't. */
-export const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "service");
+export const replacedCountKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "service");
 
 /** @param kinds from a comparison of the safety snapshot with the restored one */
 export const toReplacedCounts = (kinds: readonly Replaced<string>[]): Replaced[] =>
-  countedKinds.flatMap((kind) =>
+  replacedCountKinds.flatMap((kind) =>
     kinds
       .filter((counts) => counts.kind === kind)
       .map(({ removed, changed, added }) => ({ kind, removed, changed, added })),
@@ -21,7 +21,7 @@ const joinClauses = (clauses: readonly string[]): string =>
   clauses.map((clause, at) => (at > 0 && at === clauses.length - 1 ? `and ${clause}` : clause)).join(", ");
 
 /** The text has no names, so notification channels can get it. */
-export function describeReplaced(
+export function describeReplacedRecords(
   replaced: readonly Replaced[],
   action: "restore" | "rollback" | "copy" = "restore",
 ): RemovedCounts {

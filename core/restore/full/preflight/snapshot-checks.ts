@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
+import { areServersOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { withSourceServers } from "../copy/source-servers.ts";
 import { checkServiceAddresses, createSharedServersWarning } from "./address-lines.ts";
 import { checkDrillResult } from "./archive-lines.ts";
@@ -19,7 +19,7 @@ const vaultSearchMs = 30_000;
 export function createSnapshotChecks(deps: PreflightDeps) {
   const { snapshots, contents, clusters } = deps;
 
-  async function snapshotLines(
+  async function checkSnapshot(
     target: PreflightTarget,
     {
       snapshot,
@@ -31,12 +31,12 @@ export function createSnapshotChecks(deps: PreflightDeps) {
   ) {
     const { clusterId, datacenter } = target;
     const client = await clusters.client(clusterId);
-    const index = await contents.indexOf(await snapshots.stored(snapshot.id));
+    const index = await contents.loadIndex(await snapshots.stored(snapshot.id));
     const versions = {
       snapshotVersion: resolveSnapshotVersion(snapshot, facts),
       targetVersion: current.consulVersion,
     };
-    const labelOf = createLabelerForClusters(await clusters.list());
+    const formatLabel = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);
     const route = {
       origin: withSourceServers(await findOrigin(deps, snapshot, target), {
@@ -49,16 +49,16 @@ export function createSnapshotChecks(deps: PreflightDeps) {
         datacenter: snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null,
       },
       target: { ...target, clusterName },
-      labelOf,
+      formatLabel,
     };
     const vaults = [await findVault(index, { budgetMs: vaultSearchMs, signal })];
     const fit = { client, datacenter, token, index, facts, ...versions };
     const hasLeader = current.state === "ok";
     const lines = await checkSnapshotContents(fit, { route, vaults, hasLeader });
-    if (await areOfOtherCluster(deps, servers, target))
-      lines.unshift(createSharedServersWarning(labelOf(target), current.leader));
+    if (await areServersOfOtherCluster(deps, servers, target))
+      lines.unshift(createSharedServersWarning(formatLabel(target), current.leader));
     return [...lines, ...checkServiceAddresses(addresses), ...checkDrillResult(snapshot)];
   }
 
-  return { snapshotLines };
+  return { checkSnapshot };
 }

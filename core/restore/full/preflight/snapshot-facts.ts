@@ -53,7 +53,7 @@ export async function findTokenBySecret(index: ContentsIndex, fingerprint: strin
   return null;
 }
 
-export async function hasToken(index: ContentsIndex, accessorId: string): Promise<boolean> {
+export async function hasSnapshotToken(index: ContentsIndex, accessorId: string): Promise<boolean> {
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
     if (toTextOrEmpty(fields.AccessorID) === accessorId) return true;
   }
@@ -67,7 +67,7 @@ export async function hasValidToken(
   nowMs: number,
 ): Promise<boolean> {
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
-    if (toTextOrEmpty(fields.AccessorID) === accessorId) return !hasExpired(fields, nowMs);
+    if (toTextOrEmpty(fields.AccessorID) === accessorId) return !isTokenExpired(fields, nowMs);
   }
   return false;
 }
@@ -77,7 +77,7 @@ export async function findAdministrators(index: ContentsIndex, nowMs: number): P
   const administrators: AdministratorToken[] = [];
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
     const isByPolicy = hasManagementLink(fields);
-    if ((isByPolicy || toTextOrEmpty(fields.Type) === "management") && !hasExpired(fields, nowMs)) {
+    if ((isByPolicy || toTextOrEmpty(fields.Type) === "management") && !isTokenExpired(fields, nowMs)) {
       const accessorId = toTextOrEmpty(fields.AccessorID);
       administrators.push({
         accessorId,
@@ -89,7 +89,7 @@ export async function findAdministrators(index: ContentsIndex, nowMs: number): P
   return administrators;
 }
 
-export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {
+export function isTokenExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {
   return typeof expires === "string" && expires !== zeroTime && Date.parse(expires) <= nowMs;
 }
 

@@ -1,9 +1,9 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { Preflight, PreflightLine } from "../contract.ts";
+import type { PreflightView, PreflightCheckView } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
-import { maySkipSafety } from "../without-safety.ts";
+import { checkMaySkipSafety } from "../without-safety.ts";
 
 export type TargetFactsDeps = {
   store: RestoreStore;
@@ -17,12 +17,12 @@ export type TargetFactsDeps = {
 const targetFreshMs = 2_000;
 
 /** The target for the page of a preflight: its current state, and data from the history. */
-export function createTargetFacts(deps: TargetFactsDeps) {
+export function createTargetFactsReader(deps: TargetFactsDeps) {
   const { store, snapshots, clusters, health, clock } = deps;
 
   /** Estimated from the last restore of the datacenter, in proportion to the size. */
   async function estimateRestoreMs(clusterId: string, datacenter: string, bytes: number | null) {
-    const lastRestore = await store.lastSucceeded(clusterId, datacenter);
+    const lastRestore = await store.findLastSucceeded(clusterId, datacenter);
     if (lastRestore?.firstByteSentAt == null || lastRestore.finishedAt === null || bytes === null)
       return null;
     const tookMs = Math.max(0, lastRestore.finishedAt.getTime() - lastRestore.firstByteSentAt.getTime());
@@ -32,8 +32,8 @@ export function createTargetFacts(deps: TargetFactsDeps) {
   return async function readTargetFacts(
     clusterId: string,
     datacenter: string,
-    { lines, archiveBytes }: { lines: readonly PreflightLine[]; archiveBytes: number | null },
-  ): Promise<Preflight["target"]> {
+    { lines, archiveBytes }: { lines: readonly PreflightCheckView[]; archiveBytes: number | null },
+  ): Promise<PreflightView["target"]> {
     const { restoreApproval, name } = await clusters.get(clusterId);
     const { datacenters } = await health.datacenters();
     const lastCheck = datacenters.find(
@@ -66,7 +66,7 @@ export function createTargetFacts(deps: TargetFactsDeps) {
       lastSnapshotBytes: lastSnapshot.bytes,
       lastSnapshotMs: lastSnapshot.ms,
       expectedMs: await estimateRestoreMs(clusterId, datacenter, archiveBytes),
-      withoutSafety: await maySkipSafety(deps, { clusterId, datacenter }, lines),
+      withoutSafety: await checkMaySkipSafety(deps, { clusterId, datacenter }, lines),
     };
   };
 }

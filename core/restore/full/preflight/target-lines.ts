@@ -9,12 +9,17 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
-import { type CheckResult, createPreflightBlocker, createPreflightWarning, pass } from "./line.ts";
+import {
+  type PreflightCheckResult,
+  createPreflightBlocker,
+  createPreflightWarning,
+  createPassedCheck,
+} from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { readTokenInUse } from "./token-lines.ts";
 
 /** Whether the target responds, has a leader, and has healthy servers. */
-export function checkTargetHealth(health: DatacenterHealth, label: string): CheckResult[] {
+export function checkTargetHealth(health: DatacenterHealth, label: string): PreflightCheckResult[] {
   const { state, problem, serversHealthy, serversTotal } = health;
   const obstacle = findRestoreObstacle(health) ?? state;
   switch (obstacle) {
@@ -43,7 +48,11 @@ export function checkTargetHealth(health: DatacenterHealth, label: string): Chec
       ];
     case "ok":
       return [
-        pass("target", "The target is reachable and has a leader", `Leader: ${describeLeader(health)}`),
+        createPassedCheck(
+          "target",
+          "The target is reachable and has a leader",
+          `Leader: ${describeLeader(health)}`,
+        ),
         checkServerHealth(serversHealthy, serversTotal),
       ];
     default:
@@ -51,7 +60,7 @@ export function checkTargetHealth(health: DatacenterHealth, label: string): Chec
   }
 }
 
-export function checkServerHealth(healthy: number | null, total: number | null): CheckResult {
+export function checkServerHealth(healthy: number | null, total: number | null): PreflightCheckResult {
   if (healthy === null || total === null)
     return createPreflightWarning("servers", "Server health unknown", {
       reason: "unknown",
@@ -60,7 +69,11 @@ export function checkServerHealth(healthy: number | null, total: number | null):
       accept: "I have checked that the servers are healthy",
     });
   if (healthy === total)
-    return pass("servers", `All servers are healthy`, `Autopilot reports ${healthy} of ${total} as healthy`);
+    return createPassedCheck(
+      "servers",
+      `All servers are healthy`,
+      `Autopilot reports ${healthy} of ${total} as healthy`,
+    );
   return createPreflightWarning(
     "servers",
     `${formatCount(total - healthy)} of ${pluralize(total, "server")} unhealthy`,
@@ -82,7 +95,7 @@ export async function checkMissingNodes(
   datacenter: string,
   facts: Pick<SnapshotFacts, "agentNodes">,
   token: string | undefined,
-): Promise<CheckResult> {
+): Promise<PreflightCheckResult> {
   const agents = await readAgentNodes(client, { datacenter, token }).catch(toAppError);
   if (isAppError(agents)) {
     const detail = `Could not read the catalog. ${ensureFullStop(agents.userMessage)}`;
@@ -95,7 +108,7 @@ export async function checkMissingNodes(
   const members = new Set(agents.map(({ node }) => node.toLowerCase()));
   const missingNodes = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
   if (missingNodes.length === 0)
-    return pass(
+    return createPassedCheck(
       "nodes",
       "All nodes in the snapshot are current members",
       `${formatCount(facts.agentNodes.length)} of ${formatCount(facts.agentNodes.length)}`,
@@ -143,7 +156,7 @@ export function checkRunningOperations(running: {
   restores: number;
   takes: number;
   partialRestores: number;
-}): CheckResult {
+}): PreflightCheckResult {
   if (running.restores > 0)
     return createPreflightBlocker("others", "Another restore is running", {
       detail: "With two restores at once, the result would be undefined.",
@@ -161,5 +174,5 @@ export function checkRunningOperations(running: {
       todo: "Wait a moment, then run the checks again.",
       accept: "That snapshot may have the data from before or after the restore",
     });
-  return pass("others", "No other jobs are running");
+  return createPassedCheck("others", "No other jobs are running");
 }

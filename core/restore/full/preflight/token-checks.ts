@@ -11,7 +11,7 @@ import { resolveSnapshotVersion } from "./snapshot-version.ts";
 /** Checks the token that sends the restore, and whether a token still works afterwards. */
 export function createTokenChecks(deps: PreflightDeps) {
   const { snapshots, contents, clusters, clock } = deps;
-  const fingerprintOf = createFingerprinter(deps.fingerprintKey);
+  const computeFingerprint = createFingerprinter(deps.fingerprintKey);
 
   async function checkTokenInUse(
     target: PreflightTarget,
@@ -20,14 +20,14 @@ export function createTokenChecks(deps: PreflightDeps) {
   ) {
     const { datacenter, clusterId, snapshotId } = target;
     const client = await clusters.client(clusterId);
-    const index = await contents.indexOf(await snapshots.stored(snapshotId));
+    const index = await contents.loadIndex(await snapshots.stored(snapshotId));
     const snapshotVersion = resolveSnapshotVersion(await snapshots.get(snapshotId), facts);
     const hasToken = token !== undefined || (await clusters.get(clusterId)).hasToken;
     const accessorId = (await snapshots.openArchive(snapshotId).catch(nullIfExpected))?.tokenAccessorId;
     const hasPreviousToken = accessorId != null && (await hasValidToken(index, accessorId, clock.nowMs()));
     return checkAclAccess(
       { client, datacenter, token, index, facts, snapshotVersion, targetVersion: facts.consulVersion },
-      { hasToken, hasPreviousToken, primary: facts.primary, fingerprintOf },
+      { hasToken, hasPreviousToken, primary: facts.primary, computeFingerprint },
     );
   }
 
@@ -39,8 +39,8 @@ export function createTokenChecks(deps: PreflightDeps) {
      * stored.
      */
     async checkToken(snapshotId: string, token: string): Promise<TokenCheck> {
-      const index = await contents.indexOf(await snapshots.stored(snapshotId));
-      const accessorId = await findTokenBySecret(index, fingerprintOf(Buffer.from(token)));
+      const index = await contents.loadIndex(await snapshots.stored(snapshotId));
+      const accessorId = await findTokenBySecret(index, computeFingerprint(Buffer.from(token)));
       if (accessorId === null) {
         const text = "This token isn't in the snapshot and won't work after the restore.";
         return { inSnapshot: false, accessorId: null, isManagement: false, text };

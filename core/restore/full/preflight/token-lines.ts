@@ -14,10 +14,10 @@ import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import {
   aclsDisabledReason,
-  type CheckResult,
+  type PreflightCheckResult,
   createPreflightBlocker,
   createPreflightWarning,
-  pass,
+  createPassedCheck,
 } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -89,10 +89,15 @@ export function checkRestoreToken(
   token: TokenInUse,
   snapshotAccessorId: string | null,
   facts: Tokens,
-): CheckResult[] {
+): PreflightCheckResult[] {
   if (!token.acl) {
     const detail = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
-    return [{ ...pass("token", "ACLs are disabled in the target", detail), reason: aclsDisabledReason }];
+    return [
+      {
+        ...createPassedCheck("token", "ACLs are disabled in the target", detail),
+        reason: aclsDisabledReason,
+      },
+    ];
   }
   if (token.mayRestore === false && !facts.hasToken)
     return [
@@ -115,7 +120,7 @@ function checkTokenSurvives(
   { accessorId, mayRestore, problem, isLocal }: TokenInUse,
   snapshotAccessorId: string | null,
   { hasPreviousToken, ...facts }: Tokens,
-): CheckResult {
+): PreflightCheckResult {
   const primary = facts.primary?.isReplicating ? facts.primary : null;
   if (accessorId === null || mayRestore === null)
     return createPreflightWarning("token", "Token permissions unknown", {
@@ -125,20 +130,24 @@ function checkTokenSurvives(
       accept: "The token is a management token, and is in the snapshot",
     });
   if (snapshotAccessorId === accessorId)
-    return pass(
+    return createPassedCheck(
       "token",
       "The current token is in the snapshot",
       `Accessor ${shortenAccessorId(accessorId)}, a management token`,
     );
   // Users and Consul identify a token by its secret.
   if (snapshotAccessorId !== null)
-    return pass(
+    return createPassedCheck(
       "token",
       "The current token keeps working",
       `The snapshot contains its SecretID with a different AccessorID: ${shortenAccessorId(snapshotAccessorId)} instead of ${shortenAccessorId(accessorId)}`,
     );
   if (primary?.acls === "policies" && !isLocal)
-    return pass("token", "The current token keeps working", `${primary.datacenter} validates the token`);
+    return createPassedCheck(
+      "token",
+      "The current token keeps working",
+      `${primary.datacenter} validates the token`,
+    );
   if (primary?.acls === "tokens" && !isLocal)
     return createPreflightWarning("token", "The current token stops working for a few minutes", {
       reason: "replicated",
@@ -157,18 +166,23 @@ function checkTokenSurvives(
   return hasPreviousToken ? { ...line, hasPreviousToken } : line;
 }
 
-function checkManagementTokens({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
+function checkManagementTokens({
+  administrators,
+  tokens,
+  targetVersion,
+  primary,
+}: Tokens): PreflightCheckResult {
   const target = parseConsulVersion(targetVersion);
   const countsType = target === null || isOlder(target, firstVersionWithoutTokenRules);
   const usableTokens = administrators.filter(({ isByType }) => countsType || !isByType);
   if (usableTokens.length > 0)
-    return pass(
+    return createPassedCheck(
       "administrators",
       "The snapshot contains a management token",
       `${usableTokens.length} of ${pluralize(tokens, "token")} ${usableTokens.length === 1 ? "is a management token" : "are management tokens"}`,
     );
   if (primary && primary.acls !== "none")
-    return pass("administrators", `Management tokens come from ${primary.datacenter}`);
+    return createPassedCheck("administrators", `Management tokens come from ${primary.datacenter}`);
   const legacyTokensText =
     administrators.length === 0
       ? ""

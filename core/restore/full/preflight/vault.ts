@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { parseVaultStoragePath, vaultMarks } from "#core/engine/archive/index.ts";
 import { createVaultWarning } from "#core/engine/consul/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 
 /** Matches both marks and few other keys, so that one search is enough. */
 const markPattern = "*core/?e*";
@@ -59,13 +59,13 @@ export function checkVaultStorage(
   { path, isWhole }: VaultSearch,
   keys: number,
   isLocked: boolean | null,
-): CheckResult[] {
+): PreflightCheckResult[] {
   if (path === null) return isWhole ? [] : [createVaultSearchTimeoutWarning(keys)];
   const { title, ...texts } = createVaultWarning(path, isLocked);
   return [createPreflightWarning("vault", title, { reason: "found", ...texts })];
 }
 
-function createVaultSearchTimeoutWarning(keys: number): CheckResult {
+function createVaultSearchTimeoutWarning(keys: number): PreflightCheckResult {
   return createPreflightWarning("vault", "The snapshot may contain Vault's storage", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,

@@ -15,7 +15,12 @@ import {
 } from "#core/kernel/consul-version.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
-import { type CheckResult, createPreflightBlocker, createPreflightWarning, pass } from "./line.ts";
+import {
+  type PreflightCheckResult,
+  createPreflightBlocker,
+  createPreflightWarning,
+  createPassedCheck,
+} from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 export type VersionQuestion = {
@@ -29,19 +34,23 @@ export type VersionQuestion = {
 };
 
 /** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
-export async function checkEditionAndVersion(question: VersionQuestion): Promise<CheckResult[]> {
+export async function checkEditionAndVersion(question: VersionQuestion): Promise<PreflightCheckResult[]> {
   return [checkConsulEdition(question), await checkConsulVersion(question)];
 }
 
 export const hasEnterpriseRecords = ({ inspection, configKinds }: VersionQuestion["facts"]): boolean =>
   inspection.edition === "enterprise" || configKinds.some(isEnterpriseKind);
 
-export function checkConsulEdition({ facts, serverBuild }: Omit<VersionQuestion, "index">): CheckResult {
+export function checkConsulEdition({
+  facts,
+  serverBuild,
+}: Omit<VersionQuestion, "index">): PreflightCheckResult {
   const types = facts.types.filter(({ type }) => isEnterpriseType(type));
   const kinds = facts.configKinds.filter(isEnterpriseKind);
-  if (!hasEnterpriseRecords(facts)) return pass("edition", "Snapshot from Consul Community Edition", "");
+  if (!hasEnterpriseRecords(facts))
+    return createPassedCheck("edition", "Snapshot from Consul Community Edition", "");
   if (serverBuild !== null && isEnterprise(serverBuild))
-    return pass("edition", "Enterprise snapshot and Enterprise target", serverBuild);
+    return createPassedCheck("edition", "Enterprise snapshot and Enterprise target", serverBuild);
   const typeNames = [...types.map(({ name }) => name), ...kinds];
   const detail = `The snapshot contains Consul Enterprise records (${typeNames.length === 0 ? "namespaces or partitions" : formatShortList(typeNames)}).`;
   const version = parseConsulVersion(serverBuild);
@@ -65,7 +74,7 @@ export function checkConsulEdition({ facts, serverBuild }: Omit<VersionQuestion,
   });
 }
 
-async function checkConsulVersion(question: VersionQuestion): Promise<CheckResult> {
+async function checkConsulVersion(question: VersionQuestion): Promise<PreflightCheckResult> {
   const { snapshotVersion, targetVersion } = question;
   const target = parseConsulVersion(targetVersion);
   if (target === null)
@@ -105,11 +114,15 @@ async function compareVersions(
   { facts, index, snapshotVersion, targetVersion }: VersionQuestion,
   target: ConsulVersion,
   source: ConsulVersion | null,
-): Promise<CheckResult> {
+): Promise<PreflightCheckResult> {
   const typeCountText = `${formatCount(facts.types.length)} of ${formatCount(facts.types.length)}`;
   const supportText = `Consul ${targetVersion} supports all record types`;
   if (source === null)
-    return pass("version", supportText, `${typeCountText}; the snapshot's Consul version is unknown`);
+    return createPassedCheck(
+      "version",
+      supportText,
+      `${typeCountText}; the snapshot's Consul version is unknown`,
+    );
   const todo = "Run a drill with the target's Consul version first.";
   if (isOlder(target, source)) {
     return createPreflightWarning("version", `Downgrade from Consul ${snapshotVersion} to ${targetVersion}`, {
@@ -119,7 +132,8 @@ async function compareVersions(
       accept: `I want to downgrade to Consul ${targetVersion}`,
     });
   }
-  if (source[0] === target[0] && source[1] === target[1]) return pass("version", supportText, typeCountText);
+  if (source[0] === target[0] && source[1] === target[1])
+    return createPassedCheck("version", supportText, typeCountText);
   const legacyTokenCount =
     isOlder(source, firstVersionWithoutTokenRules) && !isOlder(target, firstVersionWithoutTokenRules)
       ? await countLegacyRuleTokens(index)

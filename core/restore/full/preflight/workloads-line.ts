@@ -1,6 +1,6 @@
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
-import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 import type { WorkloadImpact } from "./workloads.ts";
 
 const manual = "/manual/integrations#workloads";
@@ -8,7 +8,7 @@ const namesInWarning = 10;
 const namesInStep = 100;
 
 /** Warns if workloads started or stopped after the snapshot, and Consul doesn't correct that. */
-export function checkAffectedWorkloads(workloads: WorkloadImpact): CheckResult[] {
+export function checkAffectedWorkloads(workloads: WorkloadImpact): PreflightCheckResult[] {
   const { cutOff, tokens, registrations, stopped } = workloads;
   if (cutOff.count + stopped.count === 0) return [];
   const stoppedText = pluralize(
@@ -33,8 +33,9 @@ export function checkAffectedWorkloads(workloads: WorkloadImpact): CheckResult[]
   return [{ ...line, workloads }];
 }
 
-export const findWorkloadImpactInChecks = (lines: readonly CheckResult[]): WorkloadImpact | undefined =>
-  lines.find(({ name }) => name === "workloads")?.workloads;
+export const findWorkloadImpactInChecks = (
+  lines: readonly PreflightCheckResult[],
+): WorkloadImpact | undefined => lines.find(({ name }) => name === "workloads")?.workloads;
 
 /** What to do for these workloads after the restore. */
 export function buildWorkloadSteps(workloads: WorkloadImpact | undefined): ExplainedStep[] {

@@ -5,7 +5,7 @@ import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { isRecordFields } from "#core/engine/archive/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { hasExpired, toTextOrEmpty } from "./snapshot-facts.ts";
+import { isTokenExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** A number of tokens or instances, and the names of their services. */
 const affected = z.object({ count: z.number(), names: z.array(z.string()) });
@@ -72,7 +72,7 @@ const subtractByKey = <Value>(
 ): Value[] => [...entries].filter(([id]) => !others.has(id)).map(([, value]) => value);
 
 function extractWorkloads({ records, instances, agentNodes }: ArchiveOutline, nowMs: number): Workloads {
-  const tokens = records.filter((record) => isIssuedToken(record) && !hasExpired(record.fields, nowMs));
+  const tokens = records.filter((record) => isIssuedToken(record) && !isTokenExpired(record.fields, nowMs));
   return {
     tokens: new Map(tokens.map(({ identity, fields }) => [identity, { name: describeTokenHolder(fields) }])),
     instances: new Map(instances.map(({ id, name, node }) => [id, { name, hasAgent: agentNodes.has(node) }])),

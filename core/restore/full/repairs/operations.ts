@@ -22,7 +22,7 @@ export function createRepairOperations(
   restores: RestoreService,
   loadTarget: (id: string) => Promise<Target>,
 ) {
-  const { repairs, row } = restores;
+  const { repairs, loadRecord } = restores;
   const common = { uses: "answer", seenWith: "restore.read" } as const;
   return {
     "restores.planNodeRepair": defineOperation({
@@ -37,7 +37,7 @@ export function createRepairOperations(
       audit: "read",
       auditAction: "restore.plan_node_repair",
       target: (_, input) => loadTarget(input.id),
-      run: async (_, input) => repairs.planNodes(await row(input.id), toRestoreSecrets(input).token),
+      run: async (_, input) => repairs.planNodes(await loadRecord(input.id), toRestoreSecrets(input).token),
     }),
     "restores.repairNodes": defineOperation({
       api: ["POST /restores/{id}/nodes/repair", "Update the IDs and addresses of replaced nodes"],
@@ -52,7 +52,7 @@ export function createRepairOperations(
       reason: (input) => input.reason,
       judge: (repaired) => ({ outcome: "ok", detail: describeRepairedNodes(repaired) }),
       run: async (_, input) =>
-        repairs.repairNodes(await row(input.id), toRestoreSecrets(input).token, input.endSessions),
+        repairs.repairNodes(await loadRecord(input.id), toRestoreSecrets(input).token, input.endSessions),
     }),
     "restores.dismissRepairs": defineOperation({
       api: [
@@ -88,7 +88,7 @@ export function createRepairOperations(
         return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
       },
       judge: ({ accessorId }) => ({ outcome: "ok", detail: describeSavedPreviousToken(accessorId) }),
-      run: async (_, input) => ({ accessorId: await repairs.usePreviousToken(await row(input.id)) }),
+      run: async (_, input) => ({ accessorId: await repairs.usePreviousToken(await loadRecord(input.id)) }),
     }),
   };
 }

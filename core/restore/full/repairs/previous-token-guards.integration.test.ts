@@ -68,5 +68,5 @@ it.each([
   const { clusterId } = await fixture.prisma.restore.create({
     data: restoreRow("r-1", { state: "running" }),
   });
-  expect(await fixture.services.store.busyInCluster(clusterId ?? "", savingId)).toBe(others);
+  expect(await fixture.services.store.countBusyInCluster(clusterId ?? "", savingId)).toBe(others);
 });

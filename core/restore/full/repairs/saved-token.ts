@@ -1,14 +1,18 @@
 import { readTokenSelf } from "#core/engine/consul/index.ts";
 import { createConflictError, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
 import { explainFixedToken } from "#core/platform/clusters/names.ts";
-import type { Where } from "#core/restore/new-servers/index.ts";
+import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
 import { assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
 import { findRestoredSnapshotAccessor, readPreviousToken } from "./previous-token.ts";
 
 /** @returns null if Consul can't tell now. */
-export const isRejected = ({ client, datacenter, token }: Where): Promise<boolean | null> =>
+export const isTokenRejectedByConsul = ({
+  client,
+  datacenter,
+  token,
+}: DatacenterAccess): Promise<boolean | null> =>
   readTokenSelf(client, token, datacenter).then(
     () => false,
     (error: unknown) => (isAppError(error) && error.code === "consul_denied" ? true : null),
@@ -39,7 +43,7 @@ export function createSavedToken(deps: RepairsDeps) {
   }
 
   /** Why the cluster can't switch to the token that took the snapshot, or null. */
-  async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
+  async function findPreviousTokenObstacle(row: RestoreRecord): Promise<string | null> {
     const unknownText =
       "Snapkeep can't use the token that took this snapshot. Edit the cluster and enter a token from the snapshot.";
     return (
@@ -57,7 +61,7 @@ export function createSavedToken(deps: RepairsDeps) {
     if (obstacle !== null) throw createConflictError(obstacle);
     const { datacenter } = row;
     const client = await clusters.client(row.clusterId ?? "");
-    const rejected = await isRejected({ client, datacenter, token: undefined });
+    const rejected = await isTokenRejectedByConsul({ client, datacenter, token: undefined });
     if (rejected === null)
       throw createConflictError(
         `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
@@ -72,7 +76,7 @@ export function createSavedToken(deps: RepairsDeps) {
       );
     await assertSameServersAnswer(deps, row, token);
     await db.transaction(async (tx) => {
-      if ((await store.busyInCluster(row.clusterId ?? "", row.id)) > 0)
+      if ((await store.countBusyInCluster(row.clusterId ?? "", row.id)) > 0)
         throw createConflictError("Another restore is running in this cluster. Wait until it finishes.");
       await clusters.replaceToken(row.clusterId ?? "", token, tx);
     });
@@ -81,10 +85,10 @@ export function createSavedToken(deps: RepairsDeps) {
 
   return {
     hasWorkedSince,
-    whyNoPreviousToken,
+    findPreviousTokenObstacle,
     /** Saves the token that took the snapshot. */
     savePreviousToken: async (row: RestoreRecord): Promise<string> =>
-      replaceSavedToken(row, await whyNoPreviousToken(row), () => readPreviousToken(deps, row)),
+      replaceSavedToken(row, await findPreviousTokenObstacle(row), () => readPreviousToken(deps, row)),
     /** Saves a token that a user has entered. */
     saveToken: async (row: RestoreRecord, token: string): Promise<string> =>
       replaceSavedToken(row, await findFixedTokenReason(row), async () => token),

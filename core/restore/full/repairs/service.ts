@@ -8,8 +8,8 @@ import {
   findStaleNodes,
   hasSameAddress,
   type ReplacedNode,
-  repairNodes,
-  type Where,
+  repairStaleNodes,
+  type DatacenterAccess,
 } from "#core/restore/new-servers/index.ts";
 import {
   type NodeRepairPlan,
@@ -19,16 +19,16 @@ import {
   type RestoreDetail,
 } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { readArchived } from "../preflight/new-servers-lines.ts";
+import { readArchivedNodeFacts } from "../preflight/new-servers-lines.ts";
 import { areOtherServersAnswering, assertSameServersAnswer, createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
 import { readPreviousToken } from "./previous-token.ts";
-import { createSavedToken, isRejected } from "./saved-token.ts";
+import { createSavedToken, isTokenRejectedByConsul } from "./saved-token.ts";
 
 const storedRepairs = defineStoredJson("the open repairs of a restore", openRepairs);
 
-export type Repairs = ReturnType<typeof createRepairs>;
+export type RestoreRepairs = ReturnType<typeof createRestoreRepairs>;
 
 export const parseOpenRepairs = ({
   openRepairsJson,
@@ -36,8 +36,8 @@ export const parseOpenRepairs = ({
   openRepairsJson === null ? null : storedRepairs.read(openRepairsJson);
 
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
-export function createRepairs(deps: RepairsDeps) {
-  const { hasWorkedSince, whyNoPreviousToken, savePreviousToken, saveToken } = createSavedToken(deps);
+export function createRestoreRepairs(deps: RepairsDeps) {
+  const { hasWorkedSince, findPreviousTokenObstacle, savePreviousToken, saveToken } = createSavedToken(deps);
   const { store, clusters, snapshots, contents, clock, log } = deps;
   /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
   const { inTurn } = createTurns();
@@ -50,7 +50,10 @@ export function createRepairs(deps: RepairsDeps) {
   });
   let isStopped = false;
 
-  async function loadConsulAccess({ clusterId, datacenter }: RestoreRecord, token?: string): Promise<Where> {
+  async function loadConsulAccess(
+    { clusterId, datacenter }: RestoreRecord,
+    token?: string,
+  ): Promise<DatacenterAccess> {
     return { client: await clusters.client(clusterId ?? ""), datacenter, token };
   }
 
@@ -63,7 +66,7 @@ export function createRepairs(deps: RepairsDeps) {
    * if other servers answer. Only a snapshot with the saved token still ends its rejection. The stored value is only read
    * then, so that a complete result can replace an unreadable one.
    */
-  async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
+  async function findOpenRepairs(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
     const replaced = await readReplacedNodes(row);
     // Until a check has seen otherwise, the nodes that the preflight found count as stale.
     const getLastKnownRepairs = () =>
@@ -76,7 +79,7 @@ export function createRepairs(deps: RepairsDeps) {
     const { hasToken } = await clusters.get(row.clusterId ?? "");
     const hasWorked = await hasWorkedSince(row);
     const wasRejected = () => getLastKnownRepairs().isTokenRejected && !hasWorked;
-    const isRejectedNow = hasToken && ((await isRejected(savedAccess)) ?? wasRejected());
+    const isRejectedNow = hasToken && ((await isTokenRejectedByConsul(savedAccess)) ?? wasRejected());
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
     const isTokenRejected = isRejectedNow && (!hasWorked || getLastKnownRepairs().isTokenRejected);
     const workingToken = isTokenRejected
@@ -108,7 +111,7 @@ export function createRepairs(deps: RepairsDeps) {
     const row = await store.find(id);
     if (row === null) return;
     const exists = (await clusters.list()).some((cluster) => cluster.id === row.clusterId);
-    const open = exists && !(await store.isSucceededSince(row)) ? await findOpen(row, token) : null;
+    const open = exists && !(await store.isSucceededSince(row)) ? await findOpenRepairs(row, token) : null;
     const isOpen = open !== null && (open.staleNodes + open.unsyncedNodes > 0 || open.isTokenRejected);
     const openRepairsJson = isOpen ? JSON.stringify(open) : null;
     if (openRepairsJson !== row.openRepairsJson) await store.update(id, { openRepairsJson });
@@ -139,12 +142,12 @@ export function createRepairs(deps: RepairsDeps) {
     const archived =
       archive === null
         ? { nodes: new Map(), sessions: new Map() }
-        : await readArchived(await contents.indexOf(archive));
+        : await readArchivedNodeFacts(await contents.loadIndex(archive));
     return { archived, replaced: await readReplacedNodes(row) };
   }
 
   async function checkEachOpen(): Promise<void> {
-    for (const { id } of await store.withOpenRepairs()) if (!isStopped) await check(id);
+    for (const { id } of await store.listWithOpenRepairs()) if (!isStopped) await check(id);
   }
 
   async function writeNodes(
@@ -153,14 +156,18 @@ export function createRepairs(deps: RepairsDeps) {
     options: { endSessions: boolean },
   ) {
     const client = await createRepairClient(deps, row, token);
-    return repairNodes({ client, datacenter: row.datacenter, token }, await readRepairBasis(row), options);
+    return repairStaleNodes(
+      { client, datacenter: row.datacenter, token },
+      await readRepairBasis(row),
+      options,
+    );
   }
 
   return {
     check,
     dismiss: (id: string): Promise<void> => inTurn(() => dismissOpenRepairs(id), id),
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
-    withinRun: { findOpen, savePreviousToken, saveToken, writeNodes },
+    withinRun: { findOpenRepairs, savePreviousToken, saveToken, writeNodes },
 
     /** Checks the restores that have open repairs in the background, also after their monitoring. */
     start: rounds.start,
@@ -172,7 +179,7 @@ export function createRepairs(deps: RepairsDeps) {
     /** For the page of a restore. */
     async readOpenRepairs(row: RestoreRecord): Promise<RestoreDetail["openRepairs"]> {
       const open = row.state === "succeeded" ? parseOpenRepairs(row) : null;
-      return open && { ...open, whyNoPreviousToken: await whyNoPreviousToken(row) };
+      return open && { ...open, whyNoPreviousToken: await findPreviousTokenObstacle(row) };
     },
 
     async planNodes(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {

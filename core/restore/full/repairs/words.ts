@@ -9,5 +9,5 @@ export function describeRepairedNodes({ repaired, endedSessions }: RepairedNodes
 export const describeSavedPreviousToken = (accessorId: string): string =>
   `The cluster now uses the token with AccessorID ${accessorId}`;
 
-export const newTokenText = (accessorId: string): string =>
+export const describeSavedNewToken = (accessorId: string): string =>
   `The cluster now uses the token with AccessorID ${accessorId}`;

@@ -3,21 +3,21 @@ import { waitForAll } from "#core/kernel/all-ended.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {
-  dataWords,
-  type Examination,
-  type ExaminationResult,
-  type Examined,
-  examine,
+  verdictDataTexts,
+  type RestoreComparison,
+  type RestoreVerification,
+  type RestoreVerificationInput,
+  verifyRestoredData,
   sleepOrThrowOnAbort,
-  type Unexamined,
+  type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import type { LateImpact } from "../preflight/late-impact.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
-import { toRow } from "../rows.ts";
+import { toRestoreRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
-import type { RestoreRunDeps, Restoring, Secrets } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore, RestoreSecrets } from "./deps.ts";
 import { withDoubts } from "./doubts.ts";
 import { endRestore } from "./end.ts";
 import { readLateImpact } from "./late-impact.ts";
@@ -25,11 +25,15 @@ import { createMonitoring } from "./monitoring.ts";
 import {
   createNotComparedOutcome,
   createStillProvenOutcome,
-  fromExamination,
+  toComparedOutcome,
   isProvenBefore,
   mayServersDiffer,
 } from "./outcome-words.ts";
-import { type Counted, countRemoved, summarizeRemovedRecords } from "./removed.ts";
+import {
+  type StoredRemovedCounts,
+  countRecordsRemovedByRestore,
+  summarizeRemovedRecords,
+} from "./removed.ts";
 import { repairAndStoreSnapshot } from "./repair.ts";
 import { createFreshSnapshots, createSnapshotSide, type FreshSnapshots } from "./sides.ts";
 import { recordTokenStep } from "./token-step.ts";
@@ -45,7 +49,7 @@ export function createConclusion(deps: RestoreRunDeps) {
   const watch = createMonitoring(deps, recordSample);
 
   /** Compares the datacenter, saves the outcome, and monitors the datacenter if it has the restored data. */
-  async function conclude(restoring: Restoring): Promise<void> {
+  async function conclude(restoring: RunningRestore): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
     const freshSnapshots = createFreshSnapshots(deps, row);
@@ -54,13 +58,16 @@ export function createConclusion(deps: RestoreRunDeps) {
     if (outcome.state === "succeeded")
       await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
     if (outcome.state === "unknown")
-      await steps.skipped("watch", "Snapkeep only monitors a restore after a comparison has confirmed it.");
+      await steps.recordSkipped(
+        "watch",
+        "Snapkeep only monitors a restore after a comparison has confirmed it.",
+      );
     await endRestore(deps, restoring, outcome);
     const endedRow = await store.find(row.id);
     if (endedRow?.state === "succeeded")
       await deps
         .announceRestore({
-          ...toRow(endedRow, null, { isRolledBack: false, reach: null }),
+          ...toRestoreRow(endedRow, null, { isRolledBack: false, reach: null }),
           removed: summarizeRemovedRecords(endedRow),
         })
         .catch((error: unknown) =>
@@ -71,7 +78,7 @@ export function createConclusion(deps: RestoreRunDeps) {
   }
 
   /** Only informative: if no leader is found, the comparison decides. */
-  async function waitForLeader({ row, job: { signal }, secrets, steps }: Restoring): Promise<void> {
+  async function waitForLeader({ row, job: { signal }, secrets, steps }: RunningRestore): Promise<void> {
     const untilMs = clock.monotonicMs() + leaderForMs;
     const work = steps.run("leader", `Waiting for a leader of ${row.datacenter}`, async (setText) => {
       for (;;) {
@@ -89,7 +96,7 @@ export function createConclusion(deps: RestoreRunDeps) {
 
   /** @returns also the token for the monitoring. */
   async function compare(
-    restoring: Restoring,
+    restoring: RunningRestore,
     freshSnapshots: FreshSnapshots,
   ): Promise<{ outcome: SendArchiveOutcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
@@ -105,12 +112,12 @@ export function createConclusion(deps: RestoreRunDeps) {
     const stepText = "Comparing a new snapshot with the restored one";
     const { result, outcome } = await steps.run("compared", stepText, async (setText) => {
       const { signal } = job;
-      const onFirstResult = (examination: Examination) => saveDoubt(restoring, examination);
+      const onFirstResult = (examination: RestoreComparison) => saveDoubt(restoring, examination);
       // The stored snapshots are read while Consul writes the new one.
       const [result, lateImpact, removedCounts] = await waitForAll([
-        examine(question, { clock, signal, say: steps.log, onFirstResult }),
+        verifyRestoredData(question, { clock, signal, say: steps.log, onFirstResult }),
         readLateImpact(deps, row, job.progress.safetyOutline),
-        countRemoved(deps, restoring),
+        countRecordsRemovedByRestore(deps, restoring),
       ]);
       const outcome = await saveComparison(restoring, result, lateImpact, removedCounts);
       setText(outcome.text);
@@ -124,13 +131,15 @@ export function createConclusion(deps: RestoreRunDeps) {
     await recordTokenStep(tokenDeps, { row, secrets, tokens, previousToken }, result).catch(
       (error: unknown) => log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
-    const compared = freshSnapshots.last();
+    const compared = freshSnapshots.getLast();
     if (outcome.state === "succeeded" && compared !== null)
       await repairAndStoreSnapshot(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 
-  async function buildComparisonInput(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
+  async function buildComparisonInput(
+    row: RestoreRecord,
+  ): Promise<Omit<RestoreVerificationInput, "fresh" | "tokens">> {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
     return {
@@ -152,16 +161,16 @@ export function createConclusion(deps: RestoreRunDeps) {
   }
 
   /** Saved at once, because the second comparison can fail, and Snapkeep can stop before it. */
-  async function saveDoubt({ row, job }: Restoring, examination: Examination): Promise<void> {
+  async function saveDoubt({ row, job }: RunningRestore, examination: RestoreComparison): Promise<void> {
     if (mayServersDiffer(row, examination))
       await job.write(() => store.update(row.id, withDoubts(row, { mayServersDiffer: true })));
   }
 
   async function saveComparison(
-    { row, job }: Restoring,
-    result: ExaminationResult | Unexamined,
+    { row, job }: RunningRestore,
+    result: RestoreVerification | FailedRestoreComparison,
     lateImpact: LateImpact | undefined,
-    removedCounts: Counted,
+    removedCounts: StoredRemovedCounts,
   ): Promise<SendArchiveOutcome> {
     if ("problem" in result) {
       const resultText = `could not be compared: ${result.problem}`;
@@ -171,9 +180,9 @@ export function createConclusion(deps: RestoreRunDeps) {
     }
     const { verdict, snapshot, safety } = result;
     if (isProvenBefore(row) && verdict === "neither")
-      return createStillProvenOutcome(row, `has ${dataWords[verdict]}`);
+      return createStillProvenOutcome(row, `has ${verdictDataTexts[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
-    const outcome = fromExamination(row, result);
+    const outcome = toComparedOutcome(row, result);
     const removed = outcome.state === "succeeded" ? removedCounts : {};
     const doubt = { mayServersDiffer: mayServersDiffer(row, result) };
     const verdictJson = JSON.stringify({ snapshot, safety, ...doubt, ...lateImpact, ...removed });
@@ -207,7 +216,7 @@ export function createConclusion(deps: RestoreRunDeps) {
 }
 
 /** In the order of use. undefined is the cluster's own token. */
-function getCandidateTokens({ tokenAfter, token }: Secrets): (string | undefined)[] {
+function getCandidateTokens({ tokenAfter, token }: RestoreSecrets): (string | undefined)[] {
   const tokens = [tokenAfter, undefined, token];
   return [...new Set(tokens.filter((candidate, at) => candidate !== undefined || at === 1))];
 }

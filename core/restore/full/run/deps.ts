@@ -9,13 +9,13 @@ import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Job } from "#core/platform/jobs/index.ts";
 import type { RestoreDetail, RestorePhase, RestoreRow } from "../contract.ts";
-import type { Preflights } from "../preflights.ts";
-import type { Repairs } from "../repairs/service.ts";
+import type { PreflightService } from "../preflights.ts";
+import type { RestoreRepairs } from "../repairs/service.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
-import type { Steps } from "./steps.ts";
+import type { RestoreStepRecorder } from "./steps.ts";
 
 /** What channels are told about a restore. */
-export type RestoreNews = RestoreRow & Pick<RestoreDetail, "removed">;
+export type RestoreAnnouncement = RestoreRow & Pick<RestoreDetail, "removed">;
 
 export type RestoreRunDeps = {
   db: Database;
@@ -24,7 +24,7 @@ export type RestoreRunDeps = {
   contents: ContentsService;
   clusters: ClusterService;
   health: HealthMonitor;
-  preflights: Preflights;
+  preflights: PreflightService;
   audit: AuditService;
   clock: Clock;
   log: Logger;
@@ -39,13 +39,13 @@ export type RestoreRunDeps = {
    * Saves the auth methods that a safety snapshot may lack, and returns their names. If that fails, nothing is sent.
    */
   saveAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
-  repairs: Repairs;
+  repairs: RestoreRepairs;
   /** Called once for a restore that has succeeded. An unknown outcome has an alert instead. */
-  announceRestore: (restore: RestoreNews) => Promise<void>;
+  announceRestore: (restore: RestoreAnnouncement) => Promise<void>;
 };
 
 /** The typed tokens of this operation. They only exist in memory, so those of an earlier process are lost. */
-export type Secrets = {
+export type RestoreSecrets = {
   token: string | undefined;
   tokenAfter: string | undefined;
   areLost?: boolean;
@@ -69,11 +69,11 @@ export type RestoreProgress = {
 };
 
 /** A running restore, as passed to each of its steps. */
-export type Restoring = {
+export type RunningRestore = {
   /** The row at the start of this part of the restore. */
   row: RestoreRecord;
   job: Job<RestoreProgress>;
-  secrets: Secrets;
+  secrets: RestoreSecrets;
   subject: AuditSubject;
-  steps: Steps;
+  steps: RestoreStepRecorder;
 };

@@ -1,12 +1,12 @@
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
-import { redactHiddenOrigin, storedLabelOf } from "#core/restore/origin/index.ts";
+import { redactHiddenOrigin, formatStoredLabel } from "#core/restore/origin/index.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/line.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { parseRestoreDoubts, withDoubts } from "./doubts.ts";
-import { auditOutcome, isProvenBefore, parseAcceptedWarningNames } from "./outcome-words.ts";
+import { auditOutcomesByState, isProvenBefore, parseAcceptedWarningNames } from "./outcome-words.ts";
 
 type Deps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
 
@@ -16,7 +16,7 @@ type Deps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit" | "clock
  */
 export async function endRestore(
   deps: Deps,
-  restoring: Restoring,
+  restoring: RunningRestore,
   outcome: SendArchiveOutcome,
 ): Promise<void> {
   const { row, job, subject } = restoring;
@@ -47,7 +47,7 @@ export async function endRestore(
     progress.phase = phase;
     const written = saveEnd({
       subject,
-      outcome: auditOutcome[outcome.state],
+      outcome: auditOutcomesByState[outcome.state],
       text,
       row: async (tx) => {
         await deps.store.update(row.id, { ...finalFields, ...doubts }, tx);
@@ -77,15 +77,18 @@ async function loadDoubtsUpdate({ store }: Deps, id: string, { reason }: SendArc
  * For the target's audit log, whose readers may have no role in a connected source. Its own entry, `restore.send`, names
  * both datacenters.
  */
-function describeDataSource(row: Restoring["row"]): string {
+function describeDataSource(row: RunningRestore["row"]): string {
   const origin = parseRestoreOrigin(row);
   if (origin === null || origin.kind === "same") return "";
-  return `The data is from ${describeOriginSource(redactHiddenOrigin(origin, []), storedLabelOf)}. `;
+  return `The data is from ${describeOriginSource(redactHiddenOrigin(origin, []), formatStoredLabel)}. `;
 }
 
 /** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
-async function loadUnacceptedWarningsText({ store }: Deps, row: Restoring["row"]): Promise<string> {
-  const warnings = findUnacceptedWarnings(await store.linesToShow(row), parseAcceptedWarningNames(row));
+async function loadUnacceptedWarningsText({ store }: Deps, row: RunningRestore["row"]): Promise<string> {
+  const warnings = findUnacceptedWarnings(
+    await store.readPreflightChecksOrEmpty(row),
+    parseAcceptedWarningNames(row),
+  );
   return warnings.length === 0
     ? ""
     : ` Warnings that weren't accepted: ${warnings.map(formatWarningWithName).join("; ")}.`;

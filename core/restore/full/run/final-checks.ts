@@ -1,10 +1,10 @@
 import { AppError } from "#core/kernel/errors.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
 export async function assertQuickChecksPass(
   { preflights }: Pick<RestoreRunDeps, "preflights">,
-  { row, secrets, steps }: Restoring,
+  { row, secrets, steps }: RunningRestore,
 ): Promise<void> {
   await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
     const { snapshotId, clusterId, datacenter, returnOf } = row;

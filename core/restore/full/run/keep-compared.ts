@@ -4,8 +4,8 @@ import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { findRestoredSnapshotAccessor } from "../repairs/previous-token.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
-import type { Compared } from "./sides.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
+import type { ComparedSnapshot } from "./sides.ts";
 
 const notStored = "The snapshot of the restored data could not be stored";
 
@@ -15,8 +15,8 @@ const notStored = "The snapshot of the restored data could not be stored";
  */
 export async function storeComparedSnapshot(
   deps: RestoreRunDeps,
-  restoring: Restoring,
-  compared: Compared,
+  restoring: RunningRestore,
+  compared: ComparedSnapshot,
 ): Promise<void> {
   await storeAndLog(deps, restoring, compared).catch((error: unknown) => {
     deps.log.warn(
@@ -28,7 +28,10 @@ export async function storeComparedSnapshot(
 }
 
 /** Takes a new snapshot with the saved token. @returns whether it is stored. */
-export async function storeRepairedSnapshot(deps: RestoreRunDeps, restoring: Restoring): Promise<boolean> {
+export async function storeRepairedSnapshot(
+  deps: RestoreRunDeps,
+  restoring: RunningRestore,
+): Promise<boolean> {
   const { id, failureText } = await storeSnapshot(deps, restoring, {});
   if (failureText === null) await restoring.steps.log(`The repaired data is saved as snapshot ${id}`);
   return failureText === null;
@@ -36,8 +39,8 @@ export async function storeRepairedSnapshot(deps: RestoreRunDeps, restoring: Res
 
 async function storeAndLog(
   deps: RestoreRunDeps,
-  restoring: Restoring,
-  { snapshot, token }: Compared,
+  restoring: RunningRestore,
+  { snapshot, token }: ComparedSnapshot,
 ): Promise<void> {
   const { row, secrets, steps } = restoring;
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
@@ -62,7 +65,7 @@ async function storeAndLog(
 
 async function storeSnapshot(
   { db, snapshots, audit }: RestoreRunDeps,
-  { row, subject: restoreSubject }: Restoring,
+  { row, subject: restoreSubject }: RunningRestore,
   from: { temporary?: TemporaryToKeep },
   token?: string,
 ): Promise<SnapshotDetail> {

@@ -3,7 +3,7 @@ import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/chan
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
-import { type CheckResult, checkResult } from "../preflight/line.ts";
+import { type PreflightCheckResult, preflightCheckResult } from "../preflight/line.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
 import { findWorkloadImpactInChecks } from "../preflight/workloads-line.ts";
 import type { RestoreRecord } from "../store.ts";
@@ -19,7 +19,7 @@ export async function readLateImpact(
   safetyOutline: ArchiveOutline | undefined,
 ): Promise<LateImpact | undefined> {
   if (safetySnapshotId === null) return undefined;
-  const loadSnapshotIndex = async (id: string) => contents.indexOf(await snapshots.stored(id));
+  const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.stored(id));
   try {
     const safety = safetyOutline ?? (await loadIndexOutline(await loadSnapshotIndex(safetySnapshotId)));
     return await findLateImpact(safety, await loadSnapshotIndex(snapshotId), clock.nowMs());
@@ -31,11 +31,11 @@ export async function readLateImpact(
 
 const stored = defineStoredJson(
   "the comparison after a restore",
-  z.object({ workloads: workloadImpact.optional(), deletedTokens: checkResult.array().optional() }),
+  z.object({ workloads: workloadImpact.optional(), deletedTokens: preflightCheckResult.array().optional() }),
 );
 
 /** The affected workloads and tokens as saved after the restore, or otherwise as the preflight predicted them. */
-export function resolveLateImpact({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) {
+export function resolveLateImpact({ verdictJson }: RestoreRecord, lines: readonly PreflightCheckResult[]) {
   const { workloads, deletedTokens } = stored.readOr(verdictJson, {});
   return {
     workloads: workloads ?? findWorkloadImpactInChecks(lines),

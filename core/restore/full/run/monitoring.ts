@@ -7,8 +7,8 @@ import { formatPreflightDuration } from "../preflight/line.ts";
 import { areOtherServersAnswering } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
-import type { RestoreProgress, RestoreRunDeps, Restoring } from "./deps.ts";
-import { describeSampleState, watch } from "./watch.ts";
+import type { RestoreProgress, RestoreRunDeps, RunningRestore } from "./deps.ts";
+import { describeSampleState, monitorRestoredDatacenter } from "./watch.ts";
 
 type RecordSample = (
   row: RestoreRecord,
@@ -31,15 +31,15 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSampl
     return leader !== null && (await areOtherServersAnswering(deps, row, token)) ? otherServersText : null;
   }
 
-  return async function monitorDatacenter({ row, job, secrets, steps }: Restoring): Promise<void> {
+  return async function monitorDatacenter({ row, job, secrets, steps }: RunningRestore): Promise<void> {
     const { watching } = job.progress;
     // Uses the monotonic clock, so that setting the clock back doesn't extend the monitoring by days.
     const remainingMs = (row.watchUntil?.getTime() ?? 0) - clock.nowMs();
     const forMs = Math.max(0, Math.min(deps.watchMs, remainingMs));
     const endStep = await steps.beginOrResume("watch");
     const count = createCheckCounter(clock);
-    const lastSample = await watch({
-      look: async () => {
+    const lastSample = await monitorRestoredDatacenter({
+      takeSample: async () => {
         const reason = await findOutOfReachReason(row, secrets.tokenAfter);
         if (reason !== null) {
           watching.abort(createConflictError(reason));

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
 import type { RestoreRecord } from "../store.ts";
-import { fromExamination, fromThrown, isProvenBefore } from "./outcome-words.ts";
+import { toComparedOutcome, toFailedRunOutcome, isProvenBefore } from "./outcome-words.ts";
 
 const doubted = { verdictJson: JSON.stringify({ mayServersDiffer: true }) };
 
@@ -30,7 +30,7 @@ it.each([
   ["an error after it", "unknown", true, false],
   ["a stop after it", "unknown", true, true],
 ])("with %s, a restore is %s", (_, state, isSent, isAborted) => {
-  expect(fromThrown(new Error("lost"), isSent, isAborted).state).toBe(state);
+  expect(toFailedRunOutcome(new Error("lost"), isSent, isAborted).state).toBe(state);
 });
 
 it.each([
@@ -48,7 +48,7 @@ it.each([
   const sent = { bytesSent: 10n, bytesTotal: 10n, consulStatus: null, finishedAt: null, verdictJson: null };
   const examination = { snapshot: identityReport({}), safety: null, isMissingOnNewLeader: true };
   const row = { ...sent, ...rowChange } as RestoreRecord;
-  expect(fromExamination(row, { ...examination, verdict: "safety", ...change }).state).toBe(state);
+  expect(toComparedOutcome(row, { ...examination, verdict: "safety", ...change }).state).toBe(state);
 });
 
 it.each([
@@ -64,5 +64,5 @@ it.each([
 ] as const)("with the status %s and %s, a restore is %s", (consulStatus, _, state, verdict, safety) => {
   const row = { consulStatus, safetySnapshotId: safety && "s-1", verdictJson: null } as RestoreRecord;
   const examination = { verdict, snapshot: identityReport(), safety: safety && identityReport(safety) };
-  expect(fromExamination(row, examination).state).toBe(state);
+  expect(toComparedOutcome(row, examination).state).toBe(state);
 });

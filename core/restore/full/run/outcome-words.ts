@@ -6,12 +6,12 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   describeFailedComparison,
   describeRestoreProof,
-  type Examination,
-  isUnchanged,
-  type Proof,
-  type Unexamined,
+  type RestoreComparison,
+  isProvenUnchanged,
+  type RestoreProof,
+  type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
-import type { PreflightName } from "../contract.ts";
+import type { PreflightCheckName } from "../contract.ts";
 import { preflightNames } from "../names.ts";
 import { formatUtcMoment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
@@ -22,19 +22,22 @@ const storedAccepted = defineStoredJson(
   z.array(z.enum(preflightNames)),
 );
 
-export const auditOutcome: Record<SendArchiveOutcome["state"], "ok" | "failed" | "unknown"> = {
+export const auditOutcomesByState: Record<SendArchiveOutcome["state"], "ok" | "failed" | "unknown"> = {
   succeeded: "ok",
   refused: "failed",
   failed: "failed",
   cancelled: "failed",
   unknown: "unknown",
 };
-export function parseAcceptedWarningNames(row: Pick<RestoreRecord, "acceptedJson">): PreflightName[] {
+export function parseAcceptedWarningNames(row: Pick<RestoreRecord, "acceptedJson">): PreflightCheckName[] {
   return storedAccepted.readOr(row.acceptedJson, []);
 }
 
 /** The datacenter could not be compared, so nothing new is known. */
-export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined): SendArchiveOutcome {
+export function createNotComparedOutcome(
+  row: RestoreRecord,
+  failure: FailedRestoreComparison,
+): SendArchiveOutcome {
   const { datacenter, consulStatus, finishedAt, outcomeText } = row;
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
@@ -52,14 +55,14 @@ export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined
   return { state: "unknown", text: `${text}${adviceText}`, consulStatus, reason: failure.reason };
 }
 
-const statesByProof: Record<Proof["end"], SendArchiveOutcome["state"]> = {
+const statesByProof: Record<RestoreProof["end"], SendArchiveOutcome["state"]> = {
   restored: "succeeded",
   unchanged: "failed",
   unproven: "unknown",
 };
 
 /** The outcome according to the comparison. */
-export function fromExamination(row: RestoreRecord, examination: Examination): SendArchiveOutcome {
+export function toComparedOutcome(row: RestoreRecord, examination: RestoreComparison): SendArchiveOutcome {
   const { datacenter, consulStatus, cutBy, safetySnapshotId } = row;
   const hasSafety = safetySnapshotId !== null;
   const { end, text } = describeRestoreProof(examination, {
@@ -75,14 +78,17 @@ export function fromExamination(row: RestoreRecord, examination: Examination): S
 /** Whether an earlier comparison has proven that nothing was replaced. */
 export function isProvenBefore(row: RestoreRecord): boolean {
   const { finishedAt, verdict, consulStatus } = row;
-  return finishedAt !== null && isUnchanged(verdict, consulStatus) && !mayServersDiffer(row);
+  return finishedAt !== null && isProvenUnchanged(verdict, consulStatus) && !mayServersDiffer(row);
 }
 
 /**
  * Whether only some servers may have the restored data. A comparison only sees the leader, so no later one can end this
  * doubt. An election after the proof that nothing was replaced doesn't raise it.
  */
-export function mayServersDiffer(row: RestoreRecord, examination?: Examination | Unexamined): boolean {
+export function mayServersDiffer(
+  row: RestoreRecord,
+  examination?: RestoreComparison | FailedRestoreComparison,
+): boolean {
   if (parseRestoreDoubts(row).mayServersDiffer) return true;
   if (!examination?.isMissingOnNewLeader || row.consulStatus === 200) return false;
   return row.bytesSent >= row.bytesTotal && !isProvenBefore(row);
@@ -106,7 +112,7 @@ export function describeConsulResponse(outcome: SendArchiveOutcome): string {
 }
 
 /** @param isSent whether the first byte was sent. After that, a restore only counts as failed after a comparison. */
-export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean): SendArchiveOutcome {
+export function toFailedRunOutcome(error: unknown, isSent: boolean, isAborted: boolean): SendArchiveOutcome {
   const failure = toAppError(error);
   if (isSent) {
     return {

@@ -6,13 +6,17 @@ import { lossKinds } from "#core/inspect/changes/names.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { isCopy } from "#core/restore/origin/names.ts";
+import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { RemovedRecords } from "../contract.ts";
-import { isEmpty } from "../preflight/empty-target.ts";
-import { countedKinds, describeReplaced, toReplacedCounts } from "../preflight/replaced-counts.ts";
+import { isEmptyDatacenter } from "../preflight/empty-target.ts";
+import {
+  replacedCountKinds,
+  describeReplacedRecords,
+  toReplacedCounts,
+} from "../preflight/replaced-counts.ts";
 import type { RestoreRecord } from "../store.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 
 type Deps = Pick<RestoreRunDeps, "snapshots" | "contents">;
 type Sides = readonly [StoredArchive, StoredArchive];
@@ -35,13 +39,16 @@ const stored = defineStoredJson(
 );
 
 /** The fields that a successful restore saves with its verdict. Without them, the numbers are unknown. */
-export type Counted = ReturnType<typeof stored.read>;
+export type StoredRemovedCounts = ReturnType<typeof stored.read>;
 
 /**
  * Counts what the restore has removed if it was successful. The preflight can't know that, because applications keep
  * writing. A failure only shows in the restore's log.
  */
-export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): Promise<Counted> {
+export async function countRecordsRemovedByRestore(
+  deps: Deps,
+  { row, job, steps }: RunningRestore,
+): Promise<StoredRemovedCounts> {
   const { snapshots } = deps;
   if (row.safetySnapshotId === null) return {};
   try {
@@ -50,7 +57,7 @@ export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): 
       await snapshots.stored(row.snapshotId),
     ] as const;
     const { safetyOutline } = job.progress;
-    const wasEmpty = safetyOutline !== undefined && isEmpty(safetyOutline);
+    const wasEmpty = safetyOutline !== undefined && isEmptyDatacenter(safetyOutline);
     const kinds = await (wasEmpty ? countInIndexes(deps, sides) : countInArchives(sides, job.signal));
     return { replaced: toReplacedCounts(kinds), wasEmpty };
   } catch (error) {
@@ -76,9 +83,9 @@ async function countInArchives([safety, restored]: Sides, signal: AbortSignal) {
 
 /** An empty datacenter has no keys, whose values only the archives have. */
 async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
-  const before = await contents.indexOf(safety);
-  const after = await contents.indexOf(restored);
-  const kinds = countedKinds.filter((kind) => before.count(kind) > 0);
+  const before = await contents.loadIndex(safety);
+  const after = await contents.loadIndex(restored);
+  const kinds = replacedCountKinds.filter((kind) => before.count(kind) > 0);
   return Promise.all(
     kinds.map(async (kind) => {
       // Most added records are of other types, so a count of them would be too low.
@@ -93,6 +100,10 @@ export function summarizeRemovedRecords(
   row: Pick<RestoreRecord, "verdictJson" | "returnOf" | "originJson">,
 ): RemovedRecords | null {
   const { replaced, wasEmpty = false } = stored.readOr(row.verdictJson, {});
-  const action = isCopy(parseRestoreOrigin(row)) ? "copy" : row.returnOf === null ? "restore" : "rollback";
-  return replaced === undefined ? null : { ...describeReplaced(replaced, action), wasEmpty };
+  const action = isCopyOrigin(parseRestoreOrigin(row))
+    ? "copy"
+    : row.returnOf === null
+      ? "restore"
+      : "rollback";
+  return replaced === undefined ? null : { ...describeReplacedRecords(replaced, action), wasEmpty };
 }

@@ -1,5 +1,5 @@
 import type { createConclusion } from "./conclude.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { buildUnsentRestoreEnd, failedInternally, markInterrupted } from "./interruption.ts";
 
 /**
@@ -7,7 +7,7 @@ import { buildUnsentRestoreEnd, failedInternally, markInterrupted } from "./inte
  * write to the datacenter until then, so it shouldn't wait for a restart. It still has the typed tokens.
  */
 export function createResume(deps: RestoreRunDeps, conclusion: ReturnType<typeof createConclusion>) {
-  return async function resume(restoring: Restoring): Promise<void> {
+  return async function resume(restoring: RunningRestore): Promise<void> {
     const { job, steps, subject } = restoring;
     job.signal.throwIfAborted();
     const row = await deps.store.find(restoring.row.id);

@@ -2,35 +2,35 @@ import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { assertSafetyOfSameServers, assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { createConclusion } from "./conclude.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { assertQuickChecksPass, assertSafetySnapshot } from "./final-checks.ts";
-import { fromThrown } from "./outcome-words.ts";
+import { toFailedRunOutcome } from "./outcome-words.ts";
 import { createResume } from "./resume.ts";
-import { takeSafety } from "./safety.ts";
-import { send, verifyArchiveInAdvance } from "./send.ts";
+import { takeRestoreSafetySnapshot } from "./safety.ts";
+import { sendRestoreArchive, verifyArchiveInAdvance } from "./send.ts";
 
 /** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
 export function createRestoreRun(deps: RestoreRunDeps) {
   const { store, clock } = deps;
   const conclusion = createConclusion(deps);
 
-  async function run(restoring: Restoring): Promise<void> {
+  async function run(restoring: RunningRestore): Promise<void> {
     const { row, job, steps } = restoring;
     const outcome = await sendWithSafety(restoring).catch((error: unknown) =>
-      fromThrown(error, job.progress.firstByteSent, job.signal.aborted),
+      toFailedRunOutcome(error, job.progress.firstByteSent, job.signal.aborted),
     );
     if (outcome.state !== "succeeded" && outcome.state !== "unknown")
       return endRestore(deps, restoring, outcome);
     await saveResponse(restoring, outcome);
     await steps.log(outcome.text);
-    if (outcome.state === "succeeded") await steps.done("applied", "");
+    if (outcome.state === "succeeded") await steps.recordDone("applied", "");
     job.progress.phase = "comparing";
     const currentRow = await job.write(() => store.find(row.id));
     await conclusion.conclude({ ...restoring, row: currentRow ?? row });
   }
 
-  async function sendWithSafety(restoring: Restoring): Promise<SendArchiveOutcome> {
+  async function sendWithSafety(restoring: RunningRestore): Promise<SendArchiveOutcome> {
     const { row, job, secrets, steps } = restoring;
     // Asked first, so that another cluster's data doesn't end up in this history as a safety snapshot.
     await assertSameServersAnswer(deps, row, secrets.token);
@@ -43,14 +43,14 @@ export function createRestoreRun(deps: RestoreRunDeps) {
       verifyArchiveInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, abortVerification.signal])),
       // Without a safety snapshot, the raft index must be read as late as possible.
       row.withoutSafetyReason === null ? conclusion.recordSample(row, secrets.token) : null,
-      takeSafety(deps, restoring),
+      takeRestoreSafetySnapshot(deps, restoring),
     ]).finally(() => abortVerification.abort());
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
     if (sample === null) await saveLiveIndex(row.id, await conclusion.recordSample(row, secrets.token));
     await assertSafetySnapshot(deps, row.id);
     await assertSafetyOfSameServers(deps, row);
-    return send(deps, restoring, checkedVersion);
+    return sendRestoreArchive(deps, restoring, checkedVersion);
   }
 
   /** Without a safety snapshot, the servers' own index must show which records were written later. */
@@ -64,7 +64,7 @@ export function createRestoreRun(deps: RestoreRunDeps) {
   }
 
   /** Saves Consul's response before the comparison starts, so that it survives a crash. */
-  async function saveResponse({ row, job }: Restoring, outcome: SendArchiveOutcome): Promise<void> {
+  async function saveResponse({ row, job }: RunningRestore, outcome: SendArchiveOutcome): Promise<void> {
     const isAnswered = outcome.state === "succeeded";
     const now = new Date(clock.nowMs());
     const data = {

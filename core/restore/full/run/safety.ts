@@ -7,7 +7,7 @@ import { formatByteSize } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";
-import type { RestoreRunDeps, Restoring } from "./deps.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { parseAcceptedWarningNames } from "./outcome-words.ts";
 
 /** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
@@ -19,10 +19,10 @@ type SafetyDeps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit">;
  * Takes the safety snapshot: consistent, verified, pinned. Only skipped if a user gave a reason.
  * @throws AppError with the reason if there is none. Nothing may be sent then.
  */
-export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promise<void> {
+export async function takeRestoreSafetySnapshot(deps: SafetyDeps, restoring: RunningRestore): Promise<void> {
   const { row, steps, job } = restoring;
   if (row.withoutSafetyReason !== null)
-    return steps.skipped("safety", `No safety snapshot: ${row.withoutSafetyReason}`);
+    return steps.recordSkipped("safety", `No safety snapshot: ${row.withoutSafetyReason}`);
   job.progress.phase = "safety";
   await deps.store.update(row.id, { phase: "safety" });
   await steps.run("safety", `Taking a consistent snapshot of ${row.datacenter}`, async (setText) => {
@@ -61,7 +61,7 @@ function assertLoadProblemAccepted(row: RestoreRecord, { loadProblem }: Snapshot
  */
 async function startSafetySnapshot(
   deps: SafetyDeps,
-  { row, job, secrets, subject }: Restoring,
+  { row, job, secrets, subject }: RunningRestore,
 ): Promise<string> {
   const reason = `safety snapshot of ${row.id}`;
   const takeSubject: AuditSubject = { ...subject, action: "snapshot.take", reason };
@@ -80,7 +80,7 @@ async function startSafetySnapshot(
 
 function prepareTake(
   { snapshots }: SafetyDeps,
-  { row, secrets, job }: Pick<Restoring, "row" | "secrets" | "job">,
+  { row, secrets, job }: Pick<RunningRestore, "row" | "secrets" | "job">,
   tx: Tx,
 ) {
   const input = {

@@ -7,9 +7,9 @@ import {
 } from "#core/engine/archive/identity/index.ts";
 import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Side } from "#core/restore/verdict/index.ts";
+import type { RestoreComparisonSide } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { assertSameServers, type SameServersDeps } from "../same-servers.ts";
+import { assertRestoreServers, type SameServersDeps } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps } from "./deps.ts";
 
@@ -17,11 +17,11 @@ import type { RestoreRunDeps } from "./deps.ts";
 export function createSnapshotSide(
   { snapshots, contents }: Pick<RestoreRunDeps, "snapshots" | "contents">,
   id: string,
-): Side {
+): RestoreComparisonSide {
   return {
     open: async () => (await snapshots.openArchive(id)).open(),
-    async endsByItself(endsBeforeMs) {
-      const index = await contents.indexOf(await snapshots.stored(id));
+    async listExpiringRecords(endsBeforeMs) {
+      const index = await contents.loadIndex(await snapshots.stored(id));
       const recordIds: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
         for await (const record of readIndexRecords(index, kind))
@@ -34,7 +34,10 @@ export function createSnapshotSide(
 }
 
 /** The snapshot of the last comparison. `token` undefined is the cluster's saved one. */
-export type Compared = { snapshot: Omit<TemporaryToKeep, "previousAccessorId">; token: string | undefined };
+export type ComparedSnapshot = {
+  snapshot: Omit<TemporaryToKeep, "previousAccessorId">;
+  token: string | undefined;
+};
 export type FreshSnapshots = ReturnType<typeof createFreshSnapshots>;
 
 /** Snapshots of a restore's target, in a store of their own. The last one stays until `discard`. */
@@ -44,7 +47,7 @@ export function createFreshSnapshots(
 ) {
   const { clusters, snapshots, checks, log } = deps;
   const id = `check-${row.id}`;
-  let last: Compared | null = null;
+  let last: ComparedSnapshot | null = null;
 
   async function discard(): Promise<void> {
     last = null;
@@ -68,10 +71,10 @@ export function createFreshSnapshots(
         onBytes: () => undefined,
       });
       last = { snapshot: { ...taken, ...file }, token };
-      await assertSameServers(deps, row, extractServers(taken.report.meta));
+      await assertRestoreServers(deps, row, extractServers(taken.report.meta));
     },
     open: () => checks.open(id),
-    last: () => last,
+    getLast: () => last,
     discard,
   };
 }

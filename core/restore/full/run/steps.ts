@@ -3,11 +3,16 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { RestoreStep } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
 
-export type Steps = ReturnType<typeof createSteps>;
+export type RestoreStepRecorder = ReturnType<typeof createRestoreStepRecorder>;
 type EndState = "done" | "failed" | "skipped";
 
 /** Records the steps of a restore while they happen, so that they survive a crash. */
-export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logger; restoreId: string }) {
+export function createRestoreStepRecorder(deps: {
+  store: RestoreStore;
+  clock: Clock;
+  log: Logger;
+  restoreId: string;
+}) {
   const { store, clock, restoreId } = deps;
   const write = createEventWriter(deps.log);
 
@@ -50,18 +55,18 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
     log: (text: string): Promise<void> => addEvent({ kind: "log", text }),
 
     /** A skipped step with its reason. */
-    skipped: (step: RestoreStep, text: string): Promise<void> =>
+    recordSkipped: (step: RestoreStep, text: string): Promise<void> =>
       addEvent({ kind: "step", step, state: "skipped", text }),
 
     /** A step without a duration. */
-    done: (step: RestoreStep, text: string): Promise<void> =>
+    recordDone: (step: RestoreStep, text: string): Promise<void> =>
       addEvent({ kind: "step", step, state: "done", text }),
-    failed: (step: RestoreStep, text: string): Promise<void> =>
+    recordFailed: (step: RestoreStep, text: string): Promise<void> =>
       addEvent({ kind: "step", step, state: "failed", text }),
 
     /** Starts a step, or continues that of an earlier process. @returns a function that ends it. */
     async beginOrResume(step: RestoreStep): Promise<(state: EndState, text: string) => Promise<void>> {
-      const events = await store.steps(restoreId).catch((error: unknown) => {
+      const events = await store.listSteps(restoreId).catch((error: unknown) => {
         deps.log.warn({ err: error, restoreId }, "steps of a restore could not be read");
         return [];
       });

@@ -1,15 +1,15 @@
 import { type ConsulClient, readTokenSelf } from "#core/engine/consul/index.ts";
 import { shortenAccessorId } from "#core/kernel/consul-token.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { ExaminationResult, Unexamined } from "#core/restore/verdict/index.ts";
+import type { RestoreVerification, FailedRestoreComparison } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
-import type { Secrets } from "./deps.ts";
+import type { RestoreSecrets } from "./deps.ts";
 import { parseAcceptedWarningNames } from "./outcome-words.ts";
-import type { Steps } from "./steps.ts";
+import type { RestoreStepRecorder } from "./steps.ts";
 
 export type TokensTried = {
   row: RestoreRecord;
-  secrets: Secrets;
+  secrets: RestoreSecrets;
   tokens: readonly (string | undefined)[];
   /** The token that took the snapshot, if the comparison had to use it. */
   previousToken: string | null;
@@ -20,15 +20,15 @@ export type TokensTried = {
  * Without one, there is no such step.
  */
 export async function recordTokenStep(
-  deps: { store: RestoreStore; client: () => Promise<ConsulClient>; steps: Steps },
+  deps: { store: RestoreStore; client: () => Promise<ConsulClient>; steps: RestoreStepRecorder },
   { row, secrets, tokens, previousToken }: TokensTried,
-  result: ExaminationResult | Unexamined,
+  result: RestoreVerification | FailedRestoreComparison,
 ): Promise<void> {
   const { steps, store } = deps;
   if (!parseAcceptedWarningNames(row).includes("token")) return;
   if ("problem" in result) {
     if (result.code === "consul_denied")
-      await steps.failed("token", `Consul rejects every token that Snapkeep has: ${result.problem}`);
+      await steps.recordFailed("token", `Consul rejects every token that Snapkeep has: ${result.problem}`);
     return;
   }
   if (result.verdict !== "snapshot" && result.verdict !== "both") return;
@@ -42,7 +42,7 @@ export async function recordTokenStep(
     const typedTokenText = usedToken === undefined ? "the saved token" : "the token entered for this restore";
     const usedTokenText = previousToken === null ? typedTokenText : "the token that took the snapshot";
     if (usedAccessor !== null && usedAccessor !== "denied")
-      await steps.done(
+      await steps.recordDone(
         "token",
         `${nameOfOldToken} no longer exists. Snapkeep used ${usedTokenText}: accessor ${shortenAccessorId(usedAccessor)}.`,
       );
@@ -51,7 +51,7 @@ export async function recordTokenStep(
   // In a later comparison or after a restart, it is unknown whether another token was typed for the restore itself.
   const isOwn = row.finishedAt === null && secrets.areLost !== true;
   if (oldAccessor !== null && isOwn)
-    await steps.skipped("token", `Accessor ${shortenAccessorId(oldAccessor)} still works.`);
+    await steps.recordSkipped("token", `Accessor ${shortenAccessorId(oldAccessor)} still works.`);
 }
 
 /** The accessor of a token. null: ACLs are disabled or Consul can't tell. */

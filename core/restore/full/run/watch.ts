@@ -56,9 +56,9 @@ export async function fetchDatacenterSample(
   };
 }
 
-export type WatchOptions = {
+export type MonitoringOptions = {
   /** Checks the datacenter and saves the result. null ends the monitoring. */
-  look: () => Promise<NamedSample | null>;
+  takeSample: () => Promise<NamedSample | null>;
   /** An error of Snapkeep itself says nothing about the datacenter, and the next check may succeed. */
   onFailure: (error: unknown) => void;
   log: (text: string) => Promise<void>;
@@ -71,14 +71,14 @@ export type WatchOptions = {
  * Checks the datacenter every few seconds until the time is over or it is aborted. Logs every change.
  * @returns the last result, or null.
  */
-export async function watch(options: WatchOptions): Promise<NamedSample | null> {
+export async function monitorRestoredDatacenter(options: MonitoringOptions): Promise<NamedSample | null> {
   const { clock, signal, onFailure } = options;
   const untilMs = clock.monotonicMs() + options.forMs;
   let before: NamedSample | null = null;
   let index: number | null = null;
   while (clock.monotonicMs() < untilMs && !signal.aborted) {
     try {
-      const sample: NamedSample | null = await options.look();
+      const sample: NamedSample | null = await options.takeSample();
       if (sample === null) break;
       for (const line of [describeSampleChange(before, sample), describeIndexDrop(index, sample)])
         if (line !== null) await options.log(line);

@@ -17,22 +17,25 @@ export const getAclName = ({ fields }: { fields: PlainFields }): string => getPl
 export function toAclSet(records: readonly WantedRecord[]) {
   const localRecords = records.filter((record) => findRecordOwner(record) !== "elsewhere");
   const byKind = groupBy(localRecords, ({ kind }) => kind);
-  const of = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
-  const linkable = [...of("acl-policy"), ...of("acl-role")];
+  const listByKind = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
+  const linkable = [...listByKind("acl-policy"), ...listByKind("acl-role")];
   const byId = new Map(localRecords.map((record) => [`${record.kind}:${record.identity}`, record]));
   const byName = new Map(
-    [...linkable, ...of("acl-auth-method")].map((record) => [`${record.kind}:${getAclName(record)}`, record]),
+    [...linkable, ...listByKind("acl-auth-method")].map((record) => [
+      `${record.kind}:${getAclName(record)}`,
+      record,
+    ]),
   );
   return {
-    of,
+    listByKind,
     /** The records that can have links. */
-    holders: [...of("acl-role"), ...of("acl-token")],
+    holders: [...listByKind("acl-role"), ...listByKind("acl-token")],
     /** The names of policies and roles by their ID. */
     names: new Map(linkable.map((record) => [record.identity, getAclName(record)])),
     get: (kind: RestorableKind, identity: string) => byId.get(`${kind}:${identity}`),
-    named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
+    findByName: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
     /** Finds the same record in this set, given its version from another snapshot: by ID, and then by name. */
-    same: ({ kind, identity, fields }: WantedRecord) =>
+    findSame: ({ kind, identity, fields }: WantedRecord) =>
       byId.get(`${kind}:${identity}`) ?? byName.get(`${kind}:${toRecordName(kind, fields)}`),
   };
 }

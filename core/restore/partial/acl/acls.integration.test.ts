@@ -12,7 +12,7 @@ import {
   partialRestoreWords,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import { type RestorableKind, type Selection, selectionsMax } from "../contract.ts";
+import { type RestorableKind, type PartialRestoreSelection, selectionsMax } from "../contract.ts";
 
 // Each result is judged by requests with the applications' own tokens.
 
@@ -24,8 +24,8 @@ beforeAll(async () => {
 });
 afterAll(() => fixture?.close());
 
-const one = (kind: RestorableKind, identity: string): Selection => ({ kind, identity });
-const missing = (kind: RestorableKind): Selection => ({ kind, onlyMissing: true });
+const one = (kind: RestorableKind, identity: string): PartialRestoreSelection => ({ kind, identity });
+const missing = (kind: RestorableKind): PartialRestoreSelection => ({ kind, onlyMissing: true });
 const removeTokens = async (...tokens: AppToken[]) => {
   for (const { AccessorID } of tokens) await acl.remove(`token/${AccessorID}`);
 };
@@ -35,7 +35,7 @@ async function take() {
   return {
     ...words,
     /** Plans and applies, and expects that every write succeeds. */
-    async restore(...selections: Selection[]) {
+    async restore(...selections: PartialRestoreSelection[]) {
       const { id } = await words.plan(selections);
       const applied = await words.apply(id);
       expect([applied.state, applied.outcomeText]).toEqual(["applied", expect.any(String)]);
@@ -44,7 +44,7 @@ async function take() {
     async expectUndone(id: string) {
       expect(await words.undo(id)).toMatchObject({ state: "undone" });
     },
-    async expectNoChange(...selections: Selection[]) {
+    async expectNoChange(...selections: PartialRestoreSelection[]) {
       expect((await words.plan(selections)).counts).toMatchObject({ create: 0, update: 0 });
     },
   };

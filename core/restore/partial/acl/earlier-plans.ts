@@ -3,7 +3,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { valuesKeptDays } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
-import { loadResults } from "../plan-files/results.ts";
+import { loadPlanResults } from "../plan-files/results.ts";
 import { parseSelections } from "../rows.ts";
 import { hasAclSelection } from "../selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
@@ -27,8 +27,8 @@ export async function readEarlierPlans(
   const earlier: EarlierPlans = { oldIds: new Map(), erased: new Map() };
   const rows = await store.listApplied(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));
   for (const { id } of rows.filter((row) => hasAclSelection(parseSelections(row)))) {
-    const results = await loadResults(files, id);
-    for await (const { text } of files.lines(id, "items")) {
+    const results = await loadPlanResults(files, id);
+    for await (const { text } of files.readLines(id, "items")) {
       const { n, kind, action, deadLinks, id: oldId } = parsePlanItem(text);
       const { index = 0, ref = oldId } = results.byItem.get(n) ?? {};
       if (action === "create" && ref !== oldId && (kind === "acl-policy" || kind === "acl-role"))

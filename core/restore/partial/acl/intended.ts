@@ -1,6 +1,6 @@
-import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
+import type { SelectedSnapshotData, WantedRecord } from "../planning/plan-archive.ts";
 import { getKindEndpoint } from "../records/index.ts";
-import type { Choice } from "../selection/selection.ts";
+import type { PlanChoice } from "../selection/selection.ts";
 import { toAclSet } from "./acl-set.ts";
 import type { LiveAcls } from "./live-acls.ts";
 import { findAclDependencies } from "./needs.ts";
@@ -9,8 +9,12 @@ import { findAclDependencies } from "./needs.ts";
  * Takes the policies and roles whose deletion was marked as intended out of a snapshot, unless they are selected or exist
  * again. A link to them is then like any other link to a deleted record, and isn't restored.
  */
-export function withoutIntended({ acls, records }: Wanted, choice: Choice, live: LiveAcls | null) {
-  const withOldIds = (id: string): string[] => live?.withOldIds(id) ?? [id];
+export function excludeIntendedAcls(
+  { acls, records }: SelectedSnapshotData,
+  choice: PlanChoice,
+  live: LiveAcls | null,
+) {
+  const withOldIds = (id: string): string[] => live?.listIdHistory(id) ?? [id];
   const intendedIds = new Set(choice.intendedAclIds.flatMap(withOldIds));
   for (const id of [...(live?.names.keys() ?? [])].flatMap(withOldIds)) intendedIds.delete(id);
   for (const { identity } of records) intendedIds.delete(identity);
@@ -23,6 +27,6 @@ export function withoutIntended({ acls, records }: Wanted, choice: Choice, live:
     findIntendedDependencies: ({ kind, fields }: WantedRecord): string[] =>
       findAclDependencies(kind, getKindEndpoint(kind).toBody(fields, allAcls.names), allAcls)
         .filter(isIntended)
-        .map((dependency) => getKindEndpoint(dependency.kind).label(dependency.fields)),
+        .map((dependency) => getKindEndpoint(dependency.kind).formatLabel(dependency.fields)),
   };
 }

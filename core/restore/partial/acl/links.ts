@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
-import type { Compared } from "../planning/plan-record.ts";
+import type { ComparedPlanRecord } from "../planning/plan-record.ts";
 import { getAclLinkIds, getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
 import { parseTokenExpiryMs } from "../records/acl-token.ts";
 import { getModifyIndex } from "../records/ask.ts";
@@ -15,12 +15,13 @@ type Linking = {
   /** The policies and roles of the plan that exist after it, by their ID in the snapshot and by earlier ones. */
   targets: ReadonlyMap<string, WantedRecord>;
 };
-export type Link = Compared & { holder: WantedRecord };
+export type PlannedAclLink = ComparedPlanRecord & { holder: WantedRecord };
 
 const getLinkField = ({ kind }: WantedRecord) => (kind === "acl-role" ? "Roles" : "Policies");
 const toRequestBody = ({ kind, fields }: WantedRecord, acls: AclSet) =>
   getKindEndpoint(kind).toBody(fields, acls.names);
-const formatHolderLabel = (holder: WantedRecord): string => getKindEndpoint(holder.kind).label(holder.fields);
+const formatHolderLabel = (holder: WantedRecord): string =>
+  getKindEndpoint(holder.kind).formatLabel(holder.fields);
 const hasLink = (body: PlainFields, target: WantedRecord): boolean =>
   getAclLinkNames(body, getLinkField(target)).includes(getAclName(target));
 
@@ -39,8 +40,12 @@ function findLostTargets(holder: WantedRecord, { live, targets }: Linking): Want
  * One change for each live token and role that still points to a deleted target, with all its links. The live links
  * include tokens that are newer than the snapshot, and not those whose access was revoked.
  */
-export function planLinks(holders: readonly WantedRecord[], linking: Linking, nowMs: number): Link[] {
-  return holders.flatMap((holder): Link[] => {
+export function planAclLinks(
+  holders: readonly WantedRecord[],
+  linking: Linking,
+  nowMs: number,
+): PlannedAclLink[] {
+  return holders.flatMap((holder): PlannedAclLink[] => {
     const { kind, identity, fields } = holder;
     const lostTargets = findLostTargets(holder, linking);
     if (lostTargets.length === 0 || (parseTokenExpiryMs(fields) ?? nowMs) < nowMs) return [];
@@ -82,7 +87,7 @@ export function describeUnlinkedHolders(
   linking: Linking,
 ): string[] {
   const unlinked = holders.flatMap((holder) => {
-    return getAclLinkIds(snapshot.same(holder)?.fields ?? {})
+    return getAclLinkIds(snapshot.findSame(holder)?.fields ?? {})
       .map((id) => linking.targets.get(id))
       .filter((target) => target !== undefined)
       .filter(

@@ -2,7 +2,7 @@ import { createArchiveVerifier, type OtherRecord } from "#core/engine/archive/in
 import { createTransfer } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import { toWantedRecord, type WantedRecord } from "../planning/plan-archive.ts";
 import { getAclLinkIds } from "../records/acl.ts";
 import { getModifyIndex } from "../records/ask.ts";
@@ -18,10 +18,14 @@ export type LiveAcls = Awaited<ReturnType<typeof readLiveAcls>>;
  * in each token and role, but its API hides it.
  * @throws AppError with Consul's words.
  */
-export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts, earlier: EarlierPlans) {
+export async function readLiveAcls(
+  reading: PlanConnection,
+  timeouts: SnapshotTimeouts,
+  earlier: EarlierPlans,
+) {
   const acls = toAclSet(await fetchLiveAclRecords(reading, timeouts));
-  const tokens = acls.of("acl-token");
-  const withOldIds = (id: string): string[] => {
+  const tokens = acls.listByKind("acl-token");
+  const listIdHistory = (id: string): string[] => {
     const ids = new Set([id]);
     for (const knownId of ids) ids.add(earlier.oldIds.get(knownId) ?? knownId);
     return [...ids];
@@ -29,25 +33,28 @@ export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts,
   return {
     ...acls,
     /** An ID, and those that its policy or role had before Snapkeep restored it. */
-    withOldIds,
+    listIdHistory,
     /** The AccessorID of the token with each secret. */
     accessors: new Map(tokens.map(({ identity, fields }) => [getPlainText(fields, "SecretID"), identity])),
 
     /** Its links to deleted policies and roles. Each has its ID, and those that it had before Snapkeep restored it. */
     findDeadLinks({ identity, fields }: WantedRecord): string[][] {
-      const currentLinks = getAclLinkIds(fields).map(withOldIds);
+      const currentLinks = getAclLinkIds(fields).map(listIdHistory);
       const erased = earlier.erased.get(identity);
       const erasedIds = erased?.index === getModifyIndex(fields) ? erased.ids : [];
       const links = [
         ...currentLinks,
-        ...erasedIds.filter((id) => !currentLinks.flat().includes(id)).map(withOldIds),
+        ...erasedIds.filter((id) => !currentLinks.flat().includes(id)).map(listIdHistory),
       ];
       return links.filter(([id = ""]) => !acls.names.has(id));
     },
   };
 }
 
-async function fetchLiveAclRecords(reading: Reading, timeouts: SnapshotTimeouts): Promise<WantedRecord[]> {
+async function fetchLiveAclRecords(
+  reading: PlanConnection,
+  timeouts: SnapshotTimeouts,
+): Promise<WantedRecord[]> {
   const { client, datacenter, token, signal } = reading;
   const records: WantedRecord[] = [];
   const collectAcl = (record: OtherRecord): void => {

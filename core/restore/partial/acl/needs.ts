@@ -12,7 +12,7 @@ export function findAclDependencies(
   snapshot: AclSet,
 ): WantedRecord[] {
   const findByNames = (recordKind: RestorableKind, names: readonly string[]) =>
-    names.map((name) => snapshot.named(recordKind, name)).filter((record) => record !== undefined);
+    names.map((name) => snapshot.findByName(recordKind, name)).filter((record) => record !== undefined);
   switch (kind) {
     case "acl-token":
     case "acl-role":
@@ -21,7 +21,7 @@ export function findAclDependencies(
         ...findByNames("acl-role", getAclLinkNames(body, "Roles")),
       ];
     case "acl-auth-method":
-      return snapshot.of("acl-binding-rule").filter(({ fields }) => fields.AuthMethod === body.Name);
+      return snapshot.listByKind("acl-binding-rule").filter(({ fields }) => fields.AuthMethod === body.Name);
     case "acl-binding-rule": {
       // A name with a placeholder is only known at the login, and matches none.
       const getBoundNames = (type: string) =>
@@ -43,7 +43,7 @@ export function findLostPolicies(
   snapshot: AclSet,
   live: LiveAcls | null,
 ): WantedRecord[] {
-  const liveRole = role.kind === "acl-role" ? live?.same(role) : undefined;
+  const liveRole = role.kind === "acl-role" ? live?.findSame(role) : undefined;
   const deadLinkIds = liveRole === undefined ? [] : (live?.findDeadLinks(liveRole).flat() ?? []);
   return getAclLinkIds(role.fields)
     .filter((id) => deadLinkIds.includes(id))

@@ -3,22 +3,27 @@ import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { isAclKind } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import type { NewItem } from "../plan-files/plan-item.ts";
-import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
-import { type Compared, isWritten, type LeftOut, toLeftOut } from "../planning/plan-record.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import type { NewPlanItem } from "../plan-files/plan-item.ts";
+import type { SelectedSnapshotData, WantedRecord } from "../planning/plan-archive.ts";
+import {
+  type ComparedPlanRecord,
+  needsRecordWrite,
+  type LeftOutRecord,
+  toLeftOutRecord,
+} from "../planning/plan-record.ts";
 import { getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
 import { parseTokenExpiryMs } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { describeMissingLocalAgent, findLocalAgent } from "../records/local-agent.ts";
-import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
+import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
 import { type AclSet, getAclName } from "./acl-set.ts";
-import { withoutIntended } from "./intended.ts";
-import { describeUnlinkedHolders, findHoldersLosingLinks, planLinks } from "./links.ts";
+import { excludeIntendedAcls } from "./intended.ts";
+import { describeUnlinkedHolders, findHoldersLosingLinks, planAclLinks } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
-import { describeTokenPermissions, findTokenSkipReason, isManagement } from "./tokens.ts";
+import { describeTokenPermissions, findTokenSkipReason, isManagementToken } from "./tokens.ts";
 
-export type AclSources = { reading: Reading; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
+export type AclSources = { reading: PlanConnection; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
 export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
 
 const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
@@ -29,7 +34,11 @@ const sameRuleReason = "another binding rule in the snapshot has the same effect
 const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 
 /** Plans what depends on several ACL records at once: links, renames, and which tokens can be written. */
-export async function createAclPlanner(sources: AclSources, choice: Choice, wanted: Wanted) {
+export async function createAclPlanner(
+  sources: AclSources,
+  choice: PlanChoice,
+  wanted: SelectedSnapshotData,
+) {
   const { reading, nowMs } = sources;
   // A token that can only read may create the plan, so the rest is planned without the live records.
   const liveAclsOrProblem = wanted.records.some(
@@ -41,7 +50,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       })
     : null;
   const live = typeof liveAclsOrProblem === "string" ? null : liveAclsOrProblem;
-  const { snapshot, intendedIds, findIntendedDependencies } = withoutIntended(wanted, choice, live);
+  const { snapshot, intendedIds, findIntendedDependencies } = excludeIntendedAcls(wanted, choice, live);
   const sets = live === null ? [snapshot] : [snapshot, live];
   const { names, liveNames, renameLinks } = findRenames(snapshot, live, choice);
   const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await findLocalAgent(reading)) !== null;
@@ -49,7 +58,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
 
   function findSkipReason(record: WantedRecord, body: PlainFields): string | null {
     const { kind, identity } = record;
-    const recordWithName = snapshot.get(kind, live?.same(record)?.identity ?? identity);
+    const recordWithName = snapshot.get(kind, live?.findSame(record)?.identity ?? identity);
     if (recordWithName !== undefined && recordWithName.identity !== identity)
       return `${getAclName(recordWithName)} was renamed and now has its name. Restore that record first`;
     if (isLinkable(record) && names.get(identity) !== getAclName(record))
@@ -62,7 +71,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     const isSelected = choice.records.has(toKindAndIdentity(kind, identity));
     return (
       findTokenSkipReason(record, live, nowMs) ??
-      (isSelected || !isManagement(body, sets) ? null : managementReason)
+      (isSelected || !isManagementToken(body, sets) ? null : managementReason)
     );
   }
 
@@ -78,27 +87,33 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
     exists(record: WantedRecord): boolean | null {
       if (live === null || (record.kind !== "acl-token" && !isLinkable(record))) return null;
-      return live.same(record) !== undefined;
+      return live.findSame(record) !== undefined;
     },
 
-    leftOut(record: WantedRecord, body: PlainFields): LeftOut | null {
+    findLeftOutReason(record: WantedRecord, body: PlainFields): LeftOutRecord | null {
       const reason = findSkipReason(record, body);
       const hasExpired = (parseTokenExpiryMs(record.fields) ?? nowMs) < nowMs;
       const isNamed = choice.records.has(toKindAndIdentity(record.kind, record.identity));
       if (reason === null) return null;
       const isNeedless = reason === sameRuleReason || (hasExpired && !isNamed);
-      return { ...toLeftOut(reason, isNeedless), mayBeRevoked: reason === managementReason };
+      return { ...toLeftOutRecord(reason, isNeedless), mayBeRevoked: reason === managementReason };
     },
 
     /** The parts of an item that only ACL records have. */
-    describe({ kind, wanted: { body }, live: liveRecord }: Compared): Pick<NewItem, "detail" | "deadLinks"> {
+    describe({
+      kind,
+      wanted: { body },
+      live: liveRecord,
+    }: ComparedPlanRecord): Pick<NewPlanItem, "detail" | "deadLinks"> {
       const holder = liveRecord === null ? undefined : live?.get(kind, liveRecord.ref);
       const ids =
         holder === undefined
           ? []
           : (live?.findDeadLinks(holder) ?? []).flatMap((idHistory) => idHistory.slice(0, 1));
       return {
-        ...(kind === "acl-token" ? { detail: describeTokenPermissions(body, isManagement(body, sets)) } : {}),
+        ...(kind === "acl-token"
+          ? { detail: describeTokenPermissions(body, isManagementToken(body, sets)) }
+          : {}),
         ...(holder === undefined || ids.length === 0 ? {} : { deadLinks: { of: holder.identity, ids } }),
       };
     },
@@ -107,9 +122,13 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
      * @param records all that were selected or added, also if they exist or belong to the primary datacenter.
      * @param isSecondary only its local tokens can be changed.
      */
-    async links(records: readonly WantedRecord[], compared: readonly Compared[], isSecondary: boolean) {
+    async planLinks(
+      records: readonly WantedRecord[],
+      compared: readonly ComparedPlanRecord[],
+      isSecondary: boolean,
+    ) {
       if (live === null) return { links: [], losing: [], unlinked: [], notes: [] };
-      const written = compared.filter(isWritten);
+      const written = compared.filter(needsRecordWrite);
       const created = new Set(
         written
           .filter((record) => record.live === null && isLinkable(record))
@@ -119,13 +138,15 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
         (record) =>
           isLinkable(record) &&
           findRecordOwner(record) !== "elsewhere" &&
-          (created.has(record.identity) || live.named(record.kind, getAclName(record)) !== undefined),
+          (created.has(record.identity) || live.findByName(record.kind, getAclName(record)) !== undefined),
       );
       const linking = {
         live: { ...live, names: liveNames },
         // A snapshot from after a restore has the new ID, while the links that an undo has erased have the old one.
         targets: new Map([
-          ...targets.flatMap((target) => live.withOldIds(target.identity).map((id) => [id, target] as const)),
+          ...targets.flatMap((target) =>
+            live.listIdHistory(target.identity).map((id) => [id, target] as const),
+          ),
           ...targets.map((target) => [target.identity, target] as const),
         ]),
       };
@@ -138,7 +159,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       const holders = live.holders.filter(
         (record) => !resetHolders.has(record) && (!isSecondary || isLocal(record)),
       );
-      const neededLinks = planLinks(holders, linking, nowMs);
+      const neededLinks = planAclLinks(holders, linking, nowMs);
       const links = neededLinks.filter(({ holder }) => hasAgent || !isLocal(holder));
       const leftOut = pluralize(
         neededLinks.length - links.length,
@@ -167,7 +188,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
   };
 }
 
-async function fetchOtherDatacenterNotes({ client, datacenter }: Reading): Promise<string[]> {
+async function fetchOtherDatacenterNotes({ client, datacenter }: PlanConnection): Promise<string[]> {
   const otherDatacenters = ((await readDatacenters(client).catch(nullIfExpected)) ?? []).filter(
     (name) => name !== datacenter,
   );
@@ -184,14 +205,14 @@ const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
  * policy or role only gets its old name back if it is selected. Tokens and roles are written after their policies and
  * undone before them, so their links need these names in both directions.
  */
-function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choice) {
+function findRenames(snapshot: AclSet, live: AclSet | null, choice: PlanChoice) {
   const names = new Map(snapshot.names);
   const liveNames = new Map(live?.names);
-  for (const record of Object.values(linkedKinds).flatMap(snapshot.of)) {
+  for (const record of Object.values(linkedKinds).flatMap(snapshot.listByKind)) {
     const { kind, identity } = record;
     const liveName = liveNames.get(identity);
     if (liveName === undefined) continue;
-    const isNameFree = live?.named(kind, getAclName(record)) === undefined;
+    const isNameFree = live?.findByName(kind, getAclName(record)) === undefined;
     if (isNameFree && choice.mayChangeRecord(kind, identity)) liveNames.set(identity, getAclName(record));
     else names.set(identity, liveName);
   }
@@ -203,7 +224,7 @@ function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choice) {
     renameLinks(body: PlainFields): PlainFields {
       const renamed = { ...body };
       for (const field of linkFields.filter((name) => name in body)) {
-        const findLiveId = (name: string) => live?.named(linkedKinds[field], name)?.identity ?? "";
+        const findLiveId = (name: string) => live?.findByName(linkedKinds[field], name)?.identity ?? "";
         renamed[field] = toLinks(
           getAclLinkNames(body, field).map((name) => liveNames.get(findLiveId(name)) ?? name),
         );

@@ -12,7 +12,7 @@ import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isNameRefused } from "./keys.ts";
 
-export type ChangeOutcome = {
+export type KeyChangeOutcome = {
   change: KeyChange;
   /** `matched`: it is stale, because someone else has made the same change. */
   kind: "done" | "matched" | "stale" | "refused" | "unknown";
@@ -21,8 +21,8 @@ export type ChangeOutcome = {
   text: string;
 };
 /** The result of one request: the outcome of every change, or an error of Consul or the network. */
-export type Answer =
-  | { kind: "answered"; outcomes: ChangeOutcome[] }
+export type KeyWriteAnswer =
+  | { kind: "answered"; outcomes: KeyChangeOutcome[] }
   /** Nothing was written, and all further requests would fail in the same way. */
   | { kind: "refused"; text: string }
   /** The changes may have been written. */
@@ -32,16 +32,16 @@ export type Answer =
   /** Nothing was written because of the total size or a single name. Each change may succeed alone. */
   | { kind: "apart"; text: string };
 
-export function toOutcome(
+export function toKeyChangeOutcome(
   change: KeyChange,
-  kind: ChangeOutcome["kind"],
+  kind: KeyChangeOutcome["kind"],
   text: string,
   index = 0,
-): ChangeOutcome {
+): KeyChangeOutcome {
   return { change, kind, index, text };
 }
 
-export function toLost(error: unknown): Answer {
+export function toConnectionFailureAnswer(error: unknown): KeyWriteAnswer {
   const text = isAppError(error)
     ? error.userMessage
     : `Consul's response was interrupted: ${describeNetworkFault(error)}.`;
@@ -50,7 +50,7 @@ export function toLost(error: unknown): Answer {
 }
 
 /** Interprets all statuses except 200 and 409. */
-export function toOtherAnswer({ status, text }: { status: number; text: string }): Answer {
+export function toErrorStatusAnswer({ status, text }: { status: number; text: string }): KeyWriteAnswer {
   const message = cleanText(text) || `Consul responded with ${status} and no message`;
   if (status === 413 || isNameRefused(message)) return { kind: "apart", text: message };
   const isRefusal =

@@ -1,15 +1,23 @@
 import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { type Answer, toLost, toOtherAnswer, toOutcome } from "./answers.ts";
+import {
+  type KeyWriteAnswer,
+  toConnectionFailureAnswer,
+  toErrorStatusAnswer,
+  toKeyChangeOutcome,
+} from "./answers.ts";
 import { needsOwnRequest } from "./chunks.ts";
-import { type KeyChange, settle } from "./key-changes.ts";
+import { type KeyChange, settleKeyChange } from "./key-changes.ts";
 import { isPathKey, toKeyPath } from "./keys.ts";
 import { formatCasOperation, parseTransaction } from "./kv-json.ts";
-import { type Reading, readKeys } from "./read-keys.ts";
+import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
 
 /** Sends changes once, as a single transaction, and interprets the response. */
-export async function sendKeysOnce(reading: Reading, chunk: readonly KeyChange[]): Promise<Answer> {
+export async function sendKeysOnce(
+  reading: PlanConnection,
+  chunk: readonly KeyChange[],
+): Promise<KeyWriteAnswer> {
   const [first] = chunk;
   if (first !== undefined && chunk.length === 1 && needsOwnRequest(first)) return sendByPath(reading, first);
   const { client, datacenter, token } = reading;
@@ -22,20 +30,20 @@ export async function sendKeysOnce(reading: Reading, chunk: readonly KeyChange[]
     // Some Consul versions refuse a name in transactions but not by path.
     return isRefusedAlone && isPathKey(first.key) ? sendByPath(reading, first) : answer;
   } catch (error) {
-    return toLost(error);
+    return toConnectionFailureAnswer(error);
   }
 }
 
-function toAnswer(chunk: readonly KeyChange[], response: { status: number; text: string }): Answer {
+function toAnswer(chunk: readonly KeyChange[], response: { status: number; text: string }): KeyWriteAnswer {
   const answer = response.status === 200 || response.status === 409 ? parseTransaction(response.text) : null;
   if (answer === null)
-    return toOtherAnswer(response.status === 200 ? { ...response, status: 502 } : response);
+    return toErrorStatusAnswer(response.status === 200 ? { ...response, status: 502 } : response);
   if (response.status === 409) {
     const outcomes = answer.errors.flatMap(({ at, what }) => {
       const change = chunk[at];
       if (change === undefined) return [];
       const isStale = hasConsulErrorText("indexStale", what);
-      return [toOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what))];
+      return [toKeyChangeOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what))];
     });
     return outcomes.length > 0
       ? { kind: "answered", outcomes }
@@ -45,7 +53,7 @@ function toAnswer(chunk: readonly KeyChange[], response: { status: number; text:
   const index = answer.results[0]?.live.index ?? 0;
   return {
     kind: "answered",
-    outcomes: chunk.map((change) => toOutcome(change, "done", "", change.to === null ? 0 : index)),
+    outcomes: chunk.map((change) => toKeyChangeOutcome(change, "done", "", change.to === null ? 0 : index)),
   };
 }
 
@@ -54,7 +62,7 @@ function toAnswer(chunk: readonly KeyChange[], response: { status: number; text:
  * represent. Consul responds with true or false and no index, so the key is read back. If someone else writes the same
  * value in between, the two writes can't be distinguished.
  */
-async function sendByPath(reading: Reading, change: KeyChange): Promise<Answer> {
+async function sendByPath(reading: PlanConnection, change: KeyChange): Promise<KeyWriteAnswer> {
   const { client, datacenter, token } = reading;
   const { key, index, to } = change;
   const query = `dc=${encodeURIComponent(datacenter)}&cas=${index}`;
@@ -72,20 +80,20 @@ async function sendByPath(reading: Reading, change: KeyChange): Promise<Answer> 
     if (response.status === 400 || hasConsulErrorText("denied", response.text))
       return { kind: "apart", text: cleanText(stripForwardingPrefix(response.text)) || pathText };
     if (response.status !== 200 || (responseText !== "true" && responseText !== "false"))
-      return toOtherAnswer(response);
+      return toErrorStatusAnswer(response);
     if (responseText === "false")
       return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
     const writeIndex = await fetchIndexAfterWrite(reading, change);
     return { kind: "answered", outcomes: [{ change, kind: "done", index: writeIndex, text: "" }] };
   } catch (error) {
-    return toLost(error);
+    return toConnectionFailureAnswer(error);
   }
 }
 
 const pathText = "Consul doesn't accept this name";
 
-async function fetchIndexAfterWrite(reading: Reading, change: KeyChange): Promise<number> {
-  const [liveKey = "hidden"] = (await readKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
-  const settled = settle(change, liveKey);
+async function fetchIndexAfterWrite(reading: PlanConnection, change: KeyChange): Promise<number> {
+  const [liveKey = "hidden"] = (await readLiveKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
+  const settled = settleKeyChange(change, liveKey);
   return settled.kind === "done" ? settled.index : 0;
 }

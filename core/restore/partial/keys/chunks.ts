@@ -6,7 +6,7 @@ import { isTransactionKey, transactionValueBytesMax } from "./keys.ts";
 const transactionBytesMax = 480 * 1024;
 
 /** Groups changes within Consul's limits: at most 64 operations, and a maximum body size. */
-export function createChunks() {
+export function createKeyChunker() {
   let pendingChanges: KeyChange[] = [];
   let bytes = 0;
   return {
@@ -20,12 +20,12 @@ export function createChunks() {
         (needsOwnChunk ||
           pendingChanges.length === transactionOpsMax ||
           bytes + changeBytes > transactionBytesMax);
-      const fullChunk = isFull || pendingChanges.some(needsOwnRequest) ? this.rest() : [];
+      const fullChunk = isFull || pendingChanges.some(needsOwnRequest) ? this.takeRest() : [];
       pendingChanges.push(change);
       bytes += changeBytes;
       return fullChunk;
     },
-    rest(): KeyChange[] {
+    takeRest(): KeyChange[] {
       const fullChunk = pendingChanges;
       pendingChanges = [];
       bytes = 0;

@@ -1,8 +1,8 @@
-import type { ValueReader } from "../plan-files/files.ts";
-import { needsWrite, type PlanItem, type StoredValue } from "../plan-files/plan-item.ts";
+import type { PlanValueReader } from "../plan-files/files.ts";
+import { needsWrite, type PlanItem, type StoredPlanValue } from "../plan-files/plan-item.ts";
 import type { ItemResult } from "../plan-files/results.ts";
-import type { KeyState, LiveKey } from "./kv-json.ts";
-import type { KeyReading } from "./read-keys.ts";
+import type { KeyState, LiveKvEntry } from "./kv-json.ts";
+import type { LiveKeyResult } from "./read-keys.ts";
 
 /** A check-and-set: if the key still has this `index` (0: doesn't exist), it becomes `to` (null: deleted). */
 export type KeyChange = { n: number; key: Buffer; index: number; to: KeyState | null };
@@ -11,18 +11,18 @@ export type KeyChange = { n: number; key: Buffer; index: number; to: KeyState | 
  * The state of a key after a lost response. `done`: the change was written. `untouched`: the key is unchanged. `moved`:
  * someone else has written it.
  */
-export type Settled =
+export type SettledKeyState =
   /** `index` 0: the value is there, but its writer is unknown. */
   { kind: "done"; index: number } | { kind: "untouched" | "moved" | "hidden" };
 
 const decodeItemKey = (item: PlanItem): Buffer => Buffer.from(item.id, "base64url");
 
-async function readKeyState(values: ValueReader, stored: StoredValue): Promise<KeyState> {
+async function readKeyState(values: PlanValueReader, stored: StoredPlanValue): Promise<KeyState> {
   return { value: await values.read(stored.at), flags: stored.flags };
 }
 
 /** Returns null if the item needs no change. */
-export async function toApplyChange(item: PlanItem, values: ValueReader): Promise<KeyChange | null> {
+export async function toApplyChange(item: PlanItem, values: PlanValueReader): Promise<KeyChange | null> {
   if (!needsWrite(item)) return null;
   const to = item.want === null ? null : await readKeyState(values, item.want);
   return { n: item.n, key: decodeItemKey(item), index: item.index, to };
@@ -32,13 +32,13 @@ export async function toApplyChange(item: PlanItem, values: ValueReader): Promis
 export async function toUndoChange(
   item: PlanItem,
   applied: ItemResult,
-  values: ValueReader,
+  values: PlanValueReader,
 ): Promise<KeyChange> {
   const to = item.before === null ? null : await readKeyState(values, item.before);
   return { n: item.n, key: decodeItemKey(item), index: applied.index, to };
 }
 
-export function settle(change: KeyChange, liveKey: KeyReading): Settled {
+export function settleKeyChange(change: KeyChange, liveKey: LiveKeyResult): SettledKeyState {
   if (liveKey === "hidden" || liveKey === "refused") return { kind: "hidden" };
   if (liveKey === "absent") {
     if (change.to === null) return { kind: "done", index: 0 };
@@ -55,14 +55,17 @@ export function settle(change: KeyChange, liveKey: KeyReading): Settled {
  * at least two keys, and all readable ones, have the wanted values with the same index, the write was ours. Otherwise,
  * equal values may be from someone else and must not be undone, so their index stays unknown.
  */
-export function settleTogether(changes: readonly KeyChange[], liveKeys: readonly KeyReading[]): Settled[] {
-  const results = changes.map((change, at) => settle(change, liveKeys[at] ?? "hidden"));
+export function settleTransaction(
+  changes: readonly KeyChange[],
+  liveKeys: readonly LiveKeyResult[],
+): SettledKeyState[] {
+  const results = changes.map((change, at) => settleKeyChange(change, liveKeys[at] ?? "hidden"));
   const readable = results.filter((result, at) => result.kind !== "hidden" && changes[at]?.to !== null);
   const indexes = new Set(readable.map((result) => (result.kind === "done" ? result.index : null)));
   const isOurs = readable.length > 1 && indexes.size === 1;
   return results.map((result) => (result.kind === "done" && !isOurs ? { kind: "done", index: 0 } : result));
 }
 
-function isSame(liveKey: LiveKey, wanted: KeyState): boolean {
+function isSame(liveKey: LiveKvEntry, wanted: KeyState): boolean {
   return liveKey.flags === wanted.flags && liveKey.value.equals(wanted.value);
 }

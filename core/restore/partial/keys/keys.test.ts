@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toChoice } from "../selection/selection.ts";
+import { toPlanChoice } from "../selection/selection.ts";
 import { isPathKey, isTransactionKey, shortenKeyPrefix, toKeyPath, toListPath } from "./keys.ts";
 
 const bytes = (text: string) => Buffer.from(text);
@@ -49,7 +49,7 @@ it("shortens a prefix that Consul rejects, up to all keys", () => {
 
 it("contains every selected key once", () => {
   const key = (text: string) => ({ keyId: bytes(text).toString("base64url") });
-  const choice = toChoice([
+  const choice = toPlanChoice([
     { prefix: "a/" },
     { prefix: "a/b" },
     { prefix: "a/" },
@@ -60,5 +60,5 @@ it("contains every selected key once", () => {
   expect(choice.prefixes).toEqual(["a/"]);
   expect([...choice.keys]).toEqual(["b"]);
   expect(["a/x", "b", "bc", "a"].map(choice.wantsKey)).toEqual([true, true, false, false]);
-  expect(() => toChoice([{ keyId: "a=" }])).toThrow("Invalid key ID.");
+  expect(() => toPlanChoice([{ keyId: "a=" }])).toThrow("Invalid key ID.");
 });

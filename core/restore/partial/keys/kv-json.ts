@@ -1,7 +1,7 @@
 import { z } from "zod";
 
 /** The current state of a key in a datacenter. */
-export type LiveKey = {
+export type LiveKvEntry = {
   index: number;
   flags: string;
   value: Buffer;
@@ -24,17 +24,17 @@ const entry = z.object({
 /** Flags have 64 bits, which JSON.parse would round, so they are read as text. Quotes inside of strings are escaped. */
 const quoteFlags = (text: string): string => text.replace(/"Flags":\s*(\d+)/g, '"Flags":"$1"');
 
-export function parseKey(text: string): { key: string; live: LiveKey } {
+export function parseKvEntry(text: string): { key: string; live: LiveKvEntry } {
   return toLive(entry.parse(JSON.parse(quoteFlags(text))));
 }
 
-function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKey } {
+function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKvEntry } {
   const value = Buffer.from(kv.Value ?? "", "base64");
   const { ModifyIndex: index, Flags: flags, LockIndex: lockIndex } = kv;
   return { key: kv.Key, live: { index, flags, value, session: kv.Session ?? "", lockIndex } };
 }
 
-export function parseKeyList(text: string): LiveKey | null {
+export function parseFirstKvEntry(text: string): LiveKvEntry | null {
   const [kv] = z.array(entry).parse(JSON.parse(quoteFlags(text)));
   return kv === undefined ? null : toLive(kv).live;
 }
@@ -44,7 +44,7 @@ const answer = z.object({
   Errors: z.array(z.object({ OpIndex: z.number(), What: z.string() })).nullish(),
 });
 export type TransactionAnswer = {
-  results: { key: string; live: LiveKey }[];
+  results: { key: string; live: LiveKvEntry }[];
   errors: { at: number; what: string }[];
 };
 
@@ -75,6 +75,6 @@ export function formatCasOperation(key: Buffer, index: number, to: KeyState | nu
   return `{"KV":{"Verb":"cas","Key":${name},"Value":"${value}","Flags":${BigInt(to.flags)},"Index":${index}}}`;
 }
 
-export function getOp(key: Buffer): string {
+export function formatGetOperation(key: Buffer): string {
   return `{"KV":{"Verb":"get","Key":${JSON.stringify(key.toString("utf8"))}}}`;
 }

@@ -14,7 +14,7 @@ import {
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
-import type { Selection } from "../contract.ts";
+import type { PartialRestoreSelection } from "../contract.ts";
 
 let fixture: PartialRestoreFixture;
 /** Consul 2.0 and later checks the names of keys in transactions, too. */
@@ -38,7 +38,7 @@ async function snapshotOf(names: readonly string[], snapkeep = fixture.snapkeep(
   return partialRestoreWords(() => snapkeep, id);
 }
 
-async function cleanUpAfterCrash(names: readonly string[], selections: Selection[]) {
+async function cleanUpAfterCrash(names: readonly string[], selections: PartialRestoreSelection[]) {
   const words = await snapshotOf(names);
   const plan = await words.plan(selections);
   expect(plan.state).toBe("planned");

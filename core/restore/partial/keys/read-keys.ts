@@ -7,26 +7,29 @@ import {
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";
 import { isNameRefused, isPathKey, isTransactionKey, toKeyPath } from "./keys.ts";
-import { getOp, type LiveKey, parseKeyList, parseTransaction } from "./kv-json.ts";
+import { formatGetOperation, type LiveKvEntry, parseFirstKvEntry, parseTransaction } from "./kv-json.ts";
 
 /** The size of 64 values of Consul's default maximum in base64. */
 const answerBytesMax = 64 * 1024 * 1024;
 
-export type Reading = {
+export type PlanConnection = {
   client: ConsulClient;
   datacenter: string;
   token: string | undefined;
   signal: AbortSignal;
 };
 /** `hidden`: the token can't read it. `refused`: Consul rejects its name in both ways. */
-export type KeyReading = LiveKey | "absent" | "hidden" | "refused";
+export type LiveKeyResult = LiveKvEntry | "absent" | "hidden" | "refused";
 
 /**
  * Reads single keys from the leader. The results have the order of the keys.
  * @throws AppError if there was no useful response.
  */
-export async function readKeys(reading: Reading, keys: readonly Buffer[]): Promise<KeyReading[]> {
-  const readings = new Map<string, KeyReading>();
+export async function readLiveKeys(
+  reading: PlanConnection,
+  keys: readonly Buffer[],
+): Promise<LiveKeyResult[]> {
+  const readings = new Map<string, LiveKeyResult>();
   const inTransactions = keys.filter(isTransactionKey);
   for (let from = 0; from < inTransactions.length; from += transactionOpsMax)
     await readBatch(reading, inTransactions.slice(from, from + transactionOpsMax), readings);
@@ -43,14 +46,14 @@ export async function readKeys(reading: Reading, keys: readonly Buffer[]): Promi
  * reading by path.
  */
 async function readBatch(
-  reading: Reading,
+  reading: PlanConnection,
   keys: readonly Buffer[],
-  readings: Map<string, KeyReading>,
+  readings: Map<string, LiveKeyResult>,
 ): Promise<void> {
   const { client, datacenter, token, signal } = reading;
   let remaining = keys;
   while (remaining.length > 0) {
-    const body = `[${remaining.map(getOp).join(",")}]`;
+    const body = `[${remaining.map(formatGetOperation).join(",")}]`;
     const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}&consistent=`;
     const response = await client.change(path, {
       method: "PUT",
@@ -88,15 +91,18 @@ async function readBatch(
   }
 }
 
-async function readByPath({ client, datacenter, token, signal }: Reading, key: Buffer): Promise<KeyReading> {
+async function readByPath(
+  { client, datacenter, token, signal }: PlanConnection,
+  key: Buffer,
+): Promise<LiveKeyResult> {
   const path = `${toKeyPath(key)}?dc=${encodeURIComponent(datacenter)}&consistent=`;
   const times = { firstByteTimeoutMs: 10_000, idleTimeoutMs: 10_000 };
   try {
     const items = client.getItems(path, { token, signal, itemBytesMax: answerBytesMax, ...times });
-    for await (const text of items) return parseKeyList(`[${text}]`) ?? "absent";
+    for await (const text of items) return parseFirstKvEntry(`[${text}]`) ?? "absent";
     return "absent";
   } catch (error) {
-    if (isHidden(error)) return "hidden";
+    if (isPermissionDenied(error)) return "hidden";
     if (isPathRefused(error)) return "refused";
     throw error;
   }
@@ -107,7 +113,7 @@ export const isPathRefused = (error: unknown): boolean =>
   hasConsulErrorText("keyNameInvalid", error) || isBareStatus(error, 400);
 
 /** Whether Consul knows the token but denies the permission. */
-export function isHidden(error: unknown): boolean {
+export function isPermissionDenied(error: unknown): boolean {
   return isAppError(error) && error.code === "consul_denied" && hasConsulErrorText("denied", error);
 }
 

@@ -1,20 +1,20 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { type ChangeOutcome, toOutcome } from "./answers.ts";
+import { type KeyChangeOutcome, toKeyChangeOutcome } from "./answers.ts";
 import { sendKeysOnce } from "./ask-keys.ts";
-import { type KeyChange, settleTogether } from "./key-changes.ts";
-import { type Reading, readKeys } from "./read-keys.ts";
+import { type KeyChange, settleTransaction } from "./key-changes.ts";
+import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
 
 /** The pauses before each retry. Consul elects a new leader within seconds. */
 const waitsMs = [500, 1_000, 2_000, 4_000];
 
-export type Sender = {
-  reading: Reading;
+export type KeySender = {
+  reading: PlanConnection;
   /** Snapkeep is stopping: wait for responses, but don't retry. */
   isStopping: () => boolean;
-  sent: (ns: readonly number[]) => Promise<void>;
-  onOutcomes: (outcomes: readonly ChangeOutcome[]) => Promise<void>;
+  recordSent: (ns: readonly number[]) => Promise<void>;
+  onOutcomes: (outcomes: readonly KeyChangeOutcome[]) => Promise<void>;
 };
 
 /**
@@ -23,11 +23,11 @@ export type Sender = {
  * which is safe with check-and-set.
  * @returns null, or why there is no point in continuing.
  */
-export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Promise<string | null> {
+export async function sendChunk(sender: KeySender, chunk: readonly KeyChange[]): Promise<string | null> {
   let remaining = chunk;
   let wasResponseLost = false;
   for (let attempt = 0; remaining.length > 0; ) {
-    await sender.sent(remaining.map((change) => change.n));
+    await sender.recordSent(remaining.map((change) => change.n));
     const answer = await sendKeysOnce(sender.reading, remaining);
     switch (answer.kind) {
       case "answered": {
@@ -44,11 +44,15 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
             (await sendChunk(sender, remaining.slice(0, half))) ??
             (await sendChunk(sender, remaining.slice(half)))
           );
-        await sender.onOutcomes(remaining.map((change) => toOutcome(change, "refused", answer.text)));
+        await sender.onOutcomes(
+          remaining.map((change) => toKeyChangeOutcome(change, "refused", answer.text)),
+        );
         return null;
       }
       case "refused":
-        await sender.onOutcomes(remaining.map((change) => toOutcome(change, "refused", answer.text)));
+        await sender.onOutcomes(
+          remaining.map((change) => toKeyChangeOutcome(change, "refused", answer.text)),
+        );
         return answer.text;
       case "lost":
       case "unsent": {
@@ -57,7 +61,7 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
         attempt += 1;
         const isLast = waitMs === undefined || sender.isStopping();
         if (answer.kind === "unsent" && isLast && !wasResponseLost) {
-          await sender.sent([]);
+          await sender.recordSent([]);
           return answer.text;
         }
         if (wasResponseLost)
@@ -75,17 +79,17 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
 
 /** A stale key can have the wanted value: from someone else, or after a lost response from our own write. */
 async function resolveStaleKeys(
-  reading: Reading,
-  outcomes: ChangeOutcome[],
+  reading: PlanConnection,
+  outcomes: KeyChangeOutcome[],
   wasLost: boolean,
-): Promise<ChangeOutcome[]> {
+): Promise<KeyChangeOutcome[]> {
   const stale = outcomes.filter(({ kind }) => kind === "stale");
   if (stale.length === 0) return outcomes;
-  const liveKeys = await readKeys(
+  const liveKeys = await readLiveKeys(
     reading,
     stale.map(({ change }) => change.key),
   ).catch(nullIfExpected);
-  const settled = settleTogether(
+  const settled = settleTransaction(
     stale.map(({ change }) => change),
     liveKeys ?? [],
   );
@@ -93,10 +97,10 @@ async function resolveStaleKeys(
     const at = stale.indexOf(outcome);
     if (at < 0) return outcome;
     if (liveKeys === null && wasLost)
-      return toOutcome(outcome.change, "unknown", `Consul's response was lost. ${unreadable}`);
+      return toKeyChangeOutcome(outcome.change, "unknown", `Consul's response was lost. ${unreadable}`);
     const result = settled[at];
     if (result?.kind !== "done") return outcome;
-    return toOutcome(outcome.change, wasLost ? "done" : "matched", "", result.index);
+    return toKeyChangeOutcome(outcome.change, wasLost ? "done" : "matched", "", result.index);
   });
 }
 
@@ -108,27 +112,27 @@ const unreadable = "The key could not be read afterwards.";
  * @returns the changes to send again.
  */
 async function resolveLostResponse(
-  { reading, onOutcomes }: Sender,
+  { reading, onOutcomes }: KeySender,
   remaining: readonly KeyChange[],
   finalErrorText: string | null,
 ): Promise<readonly KeyChange[]> {
-  const liveKeys = await readKeys(
+  const liveKeys = await readLiveKeys(
     reading,
     remaining.map((change) => change.key),
   ).catch(nullIfExpected);
-  const settled = liveKeys === null ? null : settleTogether(remaining, liveKeys);
+  const settled = liveKeys === null ? null : settleTransaction(remaining, liveKeys);
   const changesToResend: KeyChange[] = [];
-  const outcomes: ChangeOutcome[] = [];
+  const outcomes: KeyChangeOutcome[] = [];
   for (const [at, change] of remaining.entries()) {
     const result = settled?.[at];
-    if (result?.kind === "done") outcomes.push(toOutcome(change, "done", "", result.index));
-    else if (result?.kind === "moved") outcomes.push(toOutcome(change, "stale", ""));
+    if (result?.kind === "done") outcomes.push(toKeyChangeOutcome(change, "done", "", result.index));
+    else if (result?.kind === "moved") outcomes.push(toKeyChangeOutcome(change, "stale", ""));
     else {
       changesToResend.push(change);
       if (finalErrorText === null) continue;
       const stateText =
         result?.kind === "untouched" ? "The key was unchanged when Snapkeep checked it." : unreadable;
-      outcomes.push(toOutcome(change, "unknown", `${ensureFullStop(finalErrorText)} ${stateText}`));
+      outcomes.push(toKeyChangeOutcome(change, "unknown", `${ensureFullStop(finalErrorText)} ${stateText}`));
     }
   }
   await onOutcomes(outcomes);

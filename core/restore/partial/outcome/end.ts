@@ -5,21 +5,30 @@ import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { writeSourceEntry } from "#core/restore/origin/index.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
-import { loadResults } from "../plan-files/results.ts";
-import { type Facts, parseSelections, toFactsJson } from "../rows.ts";
+import { loadPlanResults } from "../plan-files/results.ts";
+import { type StoredPlanFacts, parseSelections, toFactsJson } from "../rows.ts";
 import { findNamesMissingFromLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
-import type { Outcome } from "./outcome.ts";
+import type { PartialRestoreOutcome } from "./outcome.ts";
 
-export type EndDeps = { store: PartialRestoreStore; files: PartialRestoreFiles; audit: AuditService };
-type Ended = { row: PartialRestoreRecord; outcome: Outcome; facts: Facts; subject: AuditSubject };
+export type PartialRestoreEndDeps = {
+  store: PartialRestoreStore;
+  files: PartialRestoreFiles;
+  audit: AuditService;
+};
+type Ended = {
+  row: PartialRestoreRecord;
+  outcome: PartialRestoreOutcome;
+  facts: StoredPlanFacts;
+  subject: AuditSubject;
+};
 
 /** The audit log cuts longer texts. */
 const entryCharsMax = 2_000;
 
 /** Writes the outcome of an operation. */
 export async function buildPartialRestoreEnd(
-  { store, files, audit }: EndDeps,
+  { store, files, audit }: PartialRestoreEndDeps,
   ended: Ended,
 ): Promise<JobEnd> {
   const { row, outcome, facts, subject } = ended;
@@ -71,8 +80,8 @@ async function readAuditNames(
     (name) => `Selected: ${name}`,
   );
   if (!selections.some((selection) => "kind" in selection)) return names;
-  const { byItem, open } = await loadResults(files, row.id);
-  for await (const { text } of files.lines(row.id, "items")) {
+  const { byItem, open } = await loadPlanResults(files, row.id);
+  for await (const { text } of files.readLines(row.id, "items")) {
     const { n, kind, label } = parsePlanItem(text);
     const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
     if (kind !== "kv" && result === (isUndo ? "undone" : "applied")) names.push(label);
@@ -98,12 +107,12 @@ const nameCharsMax = 300;
 /** The end of the audit entry of a plan that writes few keys, so that a search for one of them finds it. */
 async function readKeyNamesText(
   files: PartialRestoreFiles,
-  { id, facts, isUndo }: { id: string; facts: Facts; isUndo: boolean },
+  { id, facts, isUndo }: { id: string; facts: StoredPlanFacts; isUndo: boolean },
 ): Promise<string> {
   if ((facts.keys?.written ?? 0) > namedKeysMax) return "";
-  const { byItem, open } = await loadResults(files, id);
+  const { byItem, open } = await loadPlanResults(files, id);
   const names: string[] = [];
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const { n, kind, label, action } = parsePlanItem(text);
     const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
     if (kind !== "kv" || (result !== "unknown" && result !== (isUndo ? "undone" : "applied"))) continue;

@@ -2,35 +2,38 @@ import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
-import { type PartialRestoreProgress, parseFacts, parseSelections } from "../rows.ts";
+import { type PartialRestoreProgress, parseStoredPlanFacts, parseSelections } from "../rows.ts";
 import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
-import { settleOpen } from "../writing/settle-open.ts";
-import { buildPartialRestoreEnd, type EndDeps } from "./end.ts";
-import { withLeftToDo } from "./left-to-do.ts";
+import { settleUnansweredWrites } from "../writing/settle-open.ts";
+import { buildPartialRestoreEnd, type PartialRestoreEndDeps } from "./end.ts";
+import { addRemainingWork } from "./left-to-do.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 
 /** The token and signals of a plan's requests, and where they report waiting for a rate limit. */
-type ReadingOptions = Pick<Reading, "token" | "signal"> & {
+type ReadingOptions = Pick<PlanConnection, "token" | "signal"> & {
   /** Replaces the cluster's usual client. */
-  client?: Reading["client"];
+  client?: PlanConnection["client"];
   stopping: AbortSignal;
   progress?: PartialRestoreProgress;
 };
 
-export type ReadingFor = (row: PartialRestoreRecord, options: ReadingOptions) => Promise<Reading>;
+export type OpenPlanConnection = (
+  row: PartialRestoreRecord,
+  options: ReadingOptions,
+) => Promise<PlanConnection>;
 
 /** Short, because the console must also start if Consul doesn't respond. */
 const askForMs = 5_000;
 
-export const activeStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
+export const activePartialRestoreStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
-type Deps = EndDeps & {
+type Deps = PartialRestoreEndDeps & {
   planCleanup: PlanCleanup;
-  readingFor: ReadingFor;
+  openConnection: OpenPlanConnection;
   log: Logger;
 };
 type InterruptedAction = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
@@ -45,7 +48,7 @@ export async function resolveInterruptedPartialRestore(
   { isStop, stopping }: { isStop: boolean; stopping: AbortSignal },
 ): Promise<JobEnd> {
   const { files } = deps;
-  const facts = parseFacts(row);
+  const facts = parseStoredPlanFacts(row);
   if (row.state === "planning") {
     await files.remove(row.id);
     const causeText = isStop ? "Snapkeep stopped" : internalErrorText;
@@ -58,7 +61,7 @@ export async function resolveInterruptedPartialRestore(
     });
   }
   await readTransactionResult(deps, { row, token }, stopping);
-  const counts = await deps.planCleanup.count(row.id, facts.counts);
+  const counts = await deps.planCleanup.countStoredResults(row.id, facts.counts);
   const runEnd = {
     stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.",
     stopped: isStop,
@@ -70,7 +73,7 @@ export async function resolveInterruptedPartialRestore(
   // An unreadable plan can be the reason for the interruption.
   const finalFacts = isUndo
     ? facts
-    : await withLeftToDo(files, row.id, facts).catch((error: unknown) => {
+    : await addRemainingWork(files, row.id, facts).catch((error: unknown) => {
         deps.log.warn(
           { err: error, recoveryId: row.id },
           "plan of an interrupted partial restore could not be read",
@@ -84,13 +87,13 @@ const internalErrorText = "Snapkeep had an internal error";
 
 /** Changes that can't be read or saved stay open and count as unknown. */
 export async function readTransactionResult(
-  { files, readingFor, log }: Pick<Deps, "files" | "readingFor" | "log">,
+  { files, openConnection, log }: Pick<Deps, "files" | "openConnection" | "log">,
   { row, token }: Pick<InterruptedAction, "row" | "token">,
   stopping: AbortSignal,
 ): Promise<void> {
   try {
-    const reading = await readingFor(row, { token, signal: AbortSignal.timeout(askForMs), stopping });
-    await settleOpen({ files, id: row.id, reading });
+    const reading = await openConnection(row, { token, signal: AbortSignal.timeout(askForMs), stopping });
+    await settleUnansweredWrites({ files, id: row.id, reading });
   } catch (error) {
     log.error({ err: toAppError(error), recoveryId: row.id }, "result of a partial restore is unknown");
   }

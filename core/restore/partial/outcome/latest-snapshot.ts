@@ -5,7 +5,7 @@ import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { LatestSnapshotCheck } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { loadResults } from "../plan-files/results.ts";
+import { loadPlanResults } from "../plan-files/results.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 
 type Deps = { snapshots: SnapshotService; contents: ContentsService; files: PartialRestoreFiles };
@@ -45,10 +45,10 @@ export async function checkLatestSnapshot(
 
 /** The items that replaced a value come first. */
 async function listWrittenItems(files: PartialRestoreFiles, id: string): Promise<PlanItem[]> {
-  const results = await loadResults(files, id);
+  const results = await loadPlanResults(files, id);
   const replacedItems: PlanItem[] = [];
   const createdItems: PlanItem[] = [];
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
     const items = item.before === null ? createdItems : replacedItems;
     if (results.byItem.get(item.n)?.result === "applied" && items.length < checkedItemsMax) items.push(item);

@@ -2,22 +2,26 @@ import type { NextStepName } from "#core/restore/verdict/index.ts";
 import { isAclKind } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { loadResults } from "../plan-files/results.ts";
-import type { Facts } from "../rows.ts";
-import { withMissing } from "./missing.ts";
+import { loadPlanResults } from "../plan-files/results.ts";
+import type { StoredPlanFacts } from "../rows.ts";
+import { addUnrestoredItems } from "./missing.ts";
 
 /** After a plan was applied: adds the items that weren't written, and the steps that the written ones may need. */
-export async function withLeftToDo(files: PartialRestoreFiles, id: string, facts: Facts): Promise<Facts> {
-  const results = await loadResults(files, id);
+export async function addRemainingWork(
+  files: PartialRestoreFiles,
+  id: string,
+  facts: StoredPlanFacts,
+): Promise<StoredPlanFacts> {
+  const results = await loadPlanResults(files, id);
   const steps = new Set<NextStepName>();
   let { missing } = facts;
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
     if (!needsWrite(item)) continue;
     const result = results.byItem.get(item.n)?.result;
     if (result !== "applied" && result !== "matched") {
       const cause = result === "conflict" || result === "refused" ? result : "unwritten";
-      missing = withMissing(missing, cause, [item.label]);
+      missing = addUnrestoredItems(missing, cause, [item.label]);
     } else if (isAclKind(item.kind)) steps.add("cachedAcls");
     else if (isIntention(item)) steps.add("cachedIntentions");
   }

@@ -7,7 +7,7 @@ import {
   openPartialRestoreFixture,
   type PartialRestoreFixture,
 } from "#testing/fixtures/partial-restore-fixture.ts";
-import type { Selection } from "../contract.ts";
+import type { PartialRestoreSelection } from "../contract.ts";
 
 let fixture: PartialRestoreFixture;
 const Subsets = { v1: { OnlyPassing: true } };
@@ -18,11 +18,11 @@ const resolvers = [
   { Name: "c", Subsets, Failover: { "*": to("b") } },
   { Name: "a", Redirect: to("c") },
 ];
-const resolver = (name: string): Selection => ({
+const resolver = (name: string): PartialRestoreSelection => ({
   kind: "config-entry",
   identity: `service-resolver/${name}`,
 });
-const restore = async (selections: Selection[], token?: string) =>
+const restore = async (selections: PartialRestoreSelection[], token?: string) =>
   fixture.apply((await fixture.plan(selections, token)).id);
 const liveResolvers = () => callConsul(fixture.target, "GET", "/v1/config/service-resolver");
 const lostServer = { kind: "answer-at-once", status: 500, text: "rpc error making call: EOF" } as const;

@@ -1,4 +1,4 @@
-import type { Missing } from "../contract.ts";
+import type { UnrestoredItems } from "../contract.ts";
 
 /** What to do about a selected key or record that isn't restored, by the cause. */
 const todos = {
@@ -15,13 +15,17 @@ const todos = {
   refused: "Fix the error that Consul reported, then create a new plan.",
   unwritten: "Create a new plan to restore the rest.",
 };
-export type Cause = keyof typeof todos;
+export type UnrestoredCause = keyof typeof todos;
 
 const namesMax = 10;
-export const nothingMissing: Missing = { count: 0, names: [], todos: [] };
+export const noUnrestoredItems: UnrestoredItems = { count: 0, names: [], todos: [] };
 
 /** Adds the names of keys or records. Only the first are kept, because a plan can have 200,000. */
-export function withMissing(missing: Missing, cause: Cause, names: readonly string[]): Missing {
+export function addUnrestoredItems(
+  missing: UnrestoredItems,
+  cause: UnrestoredCause,
+  names: readonly string[],
+): UnrestoredItems {
   if (names.length === 0) return missing;
   return {
     count: missing.count + names.length,
@@ -30,5 +34,7 @@ export function withMissing(missing: Missing, cause: Cause, names: readonly stri
   };
 }
 
-export const toMissing = (groups: readonly (readonly [Cause, readonly string[]])[]): Missing =>
-  groups.reduce((missing, [cause, names]) => withMissing(missing, cause, names), nothingMissing);
+export const toUnrestoredItems = (
+  groups: readonly (readonly [UnrestoredCause, readonly string[]])[],
+): UnrestoredItems =>
+  groups.reduce((missing, [cause, names]) => addUnrestoredItems(missing, cause, names), noUnrestoredItems);

@@ -2,11 +2,15 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { PartialRestoreCounts, PartialRestoreState } from "../contract.ts";
 import { countWrites } from "../names.ts";
-import type { Ended } from "../writing/run.ts";
+import type { PlanWriteEnd } from "../writing/run.ts";
 
-export type Outcome = { state: PartialRestoreState; text: string; audit: "ok" | "failed" | "unknown" };
+export type PartialRestoreOutcome = {
+  state: PartialRestoreState;
+  text: string;
+  audit: "ok" | "failed" | "unknown";
+};
 /** `stopped`: Snapkeep was stopped or killed. `firstRefusal`: Consul's reason for the first rejected item. */
-export type RunEnd = Ended & { stopped: boolean; firstRefusal?: string | null };
+export type PlanRunEnd = PlanWriteEnd & { stopped: boolean; firstRefusal?: string | null };
 
 const stoppedText = "Interrupted because Snapkeep stopped.";
 
@@ -14,7 +18,11 @@ const stoppedText = "Interrupted because Snapkeep stopped.";
  * Describes the result of applying a plan: what was written and what wasn't.
  * @param leftOutCount how many of the selected keys and records the plan doesn't have.
  */
-export function toApplyOutcome(counts: PartialRestoreCounts, runEnd: RunEnd, leftOutCount: number): Outcome {
+export function toApplyOutcome(
+  counts: PartialRestoreCounts,
+  runEnd: PlanRunEnd,
+  leftOutCount: number,
+): PartialRestoreOutcome {
   const { stoppedBy, stopped } = runEnd;
   const total = countWrites(counts) + leftOutCount;
   const sentences = [
@@ -42,7 +50,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, runEnd: RunEnd, lef
   return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
 }
 
-function describeRejectedItems(count: number, { stoppedBy, firstRefusal = null }: RunEnd): string {
+function describeRejectedItems(count: number, { stoppedBy, firstRefusal = null }: PlanRunEnd): string {
   const refused = `${formatCount(count)} rejected by Consul`;
   // A refusal that ended the run follows later.
   if (firstRefusal === null || stoppedBy !== null) return `${refused}.`;
@@ -50,7 +58,10 @@ function describeRejectedItems(count: number, { stoppedBy, firstRefusal = null }
 }
 
 /** Describes the result of undoing. Items that are still `applied` were not undone. */
-export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped }: RunEnd): Outcome {
+export function toUndoOutcome(
+  counts: PartialRestoreCounts,
+  { stoppedBy, stopped }: PlanRunEnd,
+): PartialRestoreOutcome {
   const sentences = [
     `${formatCount(counts.undone)} undone.`,
     counts.undoConflict > 0 ? `${formatCount(counts.undoConflict)} skipped because of later changes.` : "",

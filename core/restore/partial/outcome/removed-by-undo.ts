@@ -1,4 +1,4 @@
-import { parseFacts, parseSelections } from "../rows.ts";
+import { parseStoredPlanFacts, parseSelections } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 
 /**
@@ -6,7 +6,7 @@ import type { PartialRestoreRecord } from "../store.ts";
  * created.
  */
 export function estimateRemovedByUndo(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">) {
-  const { counts, created } = parseFacts(row);
+  const { counts, created } = parseStoredPlanFacts(row);
   const removedMax = Math.min(counts.create, counts.undone);
   // Plans of older versions have one record per selection.
   const countSelections = (...kinds: string[]) =>

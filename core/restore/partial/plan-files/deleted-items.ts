@@ -1,11 +1,11 @@
 import type { PartialRestoreFiles } from "./files.ts";
 import { type PlanItem, parsePlanItem } from "./plan-item.ts";
-import { loadResults } from "./results.ts";
+import { loadPlanResults } from "./results.ts";
 
 /** What a partial restore has deleted or is deleting right now, without what it has skipped or undone. */
 export async function* readDeletedItems(files: PartialRestoreFiles, id: string): AsyncGenerator<PlanItem> {
-  const { byItem, open } = await loadResults(files, id);
-  for await (const { text } of files.lines(id, "items")) {
+  const { byItem, open } = await loadPlanResults(files, id);
+  for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
     if (item.action === "delete" && (byItem.get(item.n)?.result === "applied" || open.includes(item.n)))
       yield item;

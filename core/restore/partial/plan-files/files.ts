@@ -4,9 +4,9 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import { type ByteRange, parseStoredRecord, type StoredRecord } from "./plan-item.ts";
+import { type PlanFileRange, parseStoredRecord, type StoredRecord } from "./plan-item.ts";
 
-export type Line = { text: string; at: number; next: number };
+export type PlanFileLine = { text: string; at: number; next: number };
 
 /**
  * - `items`: one line per item of the plan in the order of applying, without values.
@@ -19,22 +19,22 @@ const fileKinds: readonly PartialRestoreFile[] = ["items", "plan", "results"];
 const flushBytes = 1024 * 1024;
 
 export type PartialRestoreFiles = ReturnType<typeof createPartialRestoreFiles>;
-export type Appender = Awaited<ReturnType<PartialRestoreFiles["append"]>>;
-export type ValueSink = Pick<Appender, "add" | "isFull" | "flush">;
-export type ValueReader = Awaited<ReturnType<PartialRestoreFiles["openValues"]>>;
+export type PlanFileAppender = Awaited<ReturnType<PartialRestoreFiles["append"]>>;
+export type PlanValueSink = Pick<PlanFileAppender, "add" | "isFull" | "flush">;
+export type PlanValueReader = Awaited<ReturnType<PartialRestoreFiles["openValues"]>>;
 
 /** The files of partial restores, in a folder that only Snapkeep can read. */
 export function createPartialRestoreFiles(folder: string, box: SecretBox) {
   const toEncryptionContext = (id: string) => `recovery:${id}:record`;
   const buildFilePath = (id: string, fileKind: PartialRestoreFile) => path.join(folder, `${id}.${fileKind}`);
-  const has = (id: string, fileKind: PartialRestoreFile) =>
+  const exists = (id: string, fileKind: PartialRestoreFile) =>
     stat(buildFilePath(id, fileKind)).then(
       () => true,
       () => false,
     );
 
   return {
-    has,
+    exists,
 
     /** Opens a file for adding at its end. `sync` returns once everything added is on the disk. */
     async append(id: string, fileKind: PartialRestoreFile) {
@@ -47,7 +47,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
         },
       );
       const appender = createAppender(handle, size);
-      const addRecord = (record: StoredRecord): ByteRange =>
+      const addRecord = (record: StoredRecord): PlanFileRange =>
         appender.add(Buffer.from(box.encrypt(JSON.stringify(record), toEncryptionContext(id))));
       return { ...appender, addRecord };
     },
@@ -61,8 +61,8 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     },
 
     /** Yields the lines from a position on. An incomplete last line comes from a crash. */
-    async *lines(id: string, fileKind: PartialRestoreFile, from = 0): AsyncGenerator<Line> {
-      if (!(await has(id, fileKind))) return;
+    async *readLines(id: string, fileKind: PartialRestoreFile, from = 0): AsyncGenerator<PlanFileLine> {
+      if (!(await exists(id, fileKind))) return;
       let at = from;
       let rest: Buffer = Buffer.alloc(0);
       const source = createReadStream(buildFilePath(id, fileKind), {
@@ -90,7 +90,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
           code: "not_found",
           userMessage: "The saved values of this partial restore have expired.",
         });
-      const read = async ([offset, bytes]: ByteRange): Promise<Buffer> => {
+      const read = async ([offset, bytes]: PlanFileRange): Promise<Buffer> => {
         const buffer = Buffer.alloc(bytes);
         const { bytesRead } = await handle.read(buffer, 0, bytes, offset);
         if (bytesRead !== bytes) throw new Error(`The plan of ${id} ends early.`);
@@ -98,7 +98,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
       };
       return {
         read,
-        async readRecord(range: ByteRange): Promise<StoredRecord> {
+        async readRecord(range: PlanFileRange): Promise<StoredRecord> {
           const text = (await read(range)).toString("utf8");
           // Older versions didn't encrypt them.
           return parseStoredRecord(text.startsWith("{") ? text : box.decrypt(text, toEncryptionContext(id)));
@@ -108,7 +108,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     },
 
     /** The ids whose values are kept. */
-    async withValues(): Promise<string[]> {
+    async listIdsWithValues(): Promise<string[]> {
       const names = (await readdir(folder).catch(ignoreMissingFile)) ?? [];
       return names.filter((name) => name.endsWith(".plan")).map((name) => name.slice(0, -".plan".length));
     },
@@ -140,8 +140,8 @@ function createAppender(handle: FileHandle, startBytes: number) {
     pendingBytes = 0;
     for (let done = 0; done < bytes.length; ) done += (await handle.write(bytes, done)).bytesWritten;
   };
-  const add = (bytes: Buffer): ByteRange => {
-    const range: ByteRange = [offset, bytes.length];
+  const add = (bytes: Buffer): PlanFileRange => {
+    const range: PlanFileRange = [offset, bytes.length];
     pendingChunks.push(bytes);
     pendingBytes += bytes.length;
     offset += bytes.length;
@@ -150,7 +150,7 @@ function createAppender(handle: FileHandle, startBytes: number) {
   return {
     /** Keeps the bytes until the next flush. Don't change them afterwards. */
     add,
-    addLine: (value: unknown): ByteRange => add(Buffer.from(`${JSON.stringify(value)}\n`)),
+    addLine: (value: unknown): PlanFileRange => add(Buffer.from(`${JSON.stringify(value)}\n`)),
     isFull: () => pendingBytes >= flushBytes,
     flush,
     sync: async () => {

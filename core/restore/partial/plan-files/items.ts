@@ -11,19 +11,19 @@ import {
 } from "../contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { type PlanItem, parsePlanItem } from "./plan-item.ts";
-import { type ItemResult, loadResults } from "./results.ts";
+import { type ItemResult, loadPlanResults } from "./results.ts";
 
 /** Reads one page of a plan from its file. The cursor is the position of the next line. */
-export async function readItems(
+export async function readPlanItemsPage(
   files: PartialRestoreFiles,
   input: z.output<typeof partialRestoreItemsInput>,
 ): Promise<PartialRestoreItemsPage> {
   const from = toOffset(input.cursor, await files.readFileSize(input.id, "items"));
   const show = parseItemFilters(input.show);
-  const results = await loadResults(files, input.id);
+  const results = await loadPlanResults(files, input.id);
   const rows: PartialRestoreItem[] = [];
   let nameBytes = 0;
-  for await (const { text, at } of files.lines(input.id, "items", from)) {
+  for await (const { text, at } of files.readLines(input.id, "items", from)) {
     const item = parsePlanItem(text);
     const result = results.byItem.get(item.n);
     if (show !== null && !show.has(item.action) && !(result !== undefined && show.has(result.result)))
@@ -36,14 +36,14 @@ export async function readItems(
 }
 
 /** Finds an item by the `key` of its row. */
-export async function findItem(
+export async function findPlanItem(
   files: PartialRestoreFiles,
   id: string,
   key: string,
 ): Promise<PlanItem | null> {
   // Parsing 200,000 lines would take seconds. Only the start is compared, because rows shorten long names.
   const idStart = JSON.stringify(key.slice(key.indexOf(":") + 1)).slice(0, 1_000);
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const item = text.includes(idStart) ? parsePlanItem(text) : null;
     if (item !== null && toRow(item, undefined).key === key) return item;
   }
@@ -53,7 +53,7 @@ export async function findItem(
 /** The labels of the ACL records that a plan creates, by their identity in the snapshot. */
 export async function readCreatedAcls(files: PartialRestoreFiles, id: string): Promise<Map<string, string>> {
   const labels = new Map<string, string>();
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
     if (item.action === "create" && isAclKind(item.kind)) labels.set(item.id, item.label);
   }

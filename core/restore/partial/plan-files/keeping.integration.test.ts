@@ -18,8 +18,8 @@ import {
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { userWith } from "#testing/runtime.ts";
 import { planKeptDays, plannedKeysMax, valuesKeptDays } from "../contract.ts";
-import { readWanted } from "../planning/plan-archive.ts";
-import { toChoice } from "../selection/selection.ts";
+import { readSelectedSnapshotData } from "../planning/plan-archive.ts";
+import { toPlanChoice } from "../selection/selection.ts";
 import { createPartialRestoreFiles } from "./files.ts";
 
 const secret = "a-value-that-nobody-may-read";
@@ -263,12 +263,16 @@ it("refuses a plan of more keys than it may have", async () => {
   const plan = await createPartialRestoreFiles(folder, createSecretBox("a key")).append("v-many", "plan");
   const archive = { id: "s-many", store, stateSha256: "" };
   const signal = new AbortController().signal;
-  await expect(readWanted(archive, toChoice([{ prefix: "many/" }]), plan, signal)).rejects.toMatchObject({
+  await expect(
+    readSelectedSnapshotData(archive, toPlanChoice([{ prefix: "many/" }]), plan, signal),
+  ).rejects.toMatchObject({
     code: "too_large",
     userMessage: "The selection exceeds 200,000 keys or 512 MB. Select less, or restore the whole snapshot.",
   });
   // This selection is small enough, but the archive has another checksum.
-  await expect(readWanted(archive, toChoice([{ prefix: "many/77" }]), plan, signal)).rejects.toMatchObject({
+  await expect(
+    readSelectedSnapshotData(archive, toPlanChoice([{ prefix: "many/77" }]), plan, signal),
+  ).rejects.toMatchObject({
     code: "archive_invalid",
   });
   await plan.abandon();

@@ -6,7 +6,7 @@ import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreStore } from "../store.ts";
 import { countResults } from "../writing/run.ts";
 import type { PartialRestoreFiles } from "./files.ts";
-import { loadResults, type ResultName } from "./results.ts";
+import { loadPlanResults, type ItemResultName } from "./results.ts";
 
 const sweepEveryMs = 3_600_000;
 
@@ -20,7 +20,7 @@ export function createPlanCleanup(deps: {
   const { store, files, clock, log } = deps;
 
   async function sweep(): Promise<void> {
-    const rows = await store.findAll(await files.withValues());
+    const rows = await store.findAll(await files.listIdsWithValues());
     const expiredRows = rows.filter(
       (row) =>
         computeValuesExpiryMs(row) <= clock.nowMs() && row.state !== "applying" && row.state !== "undoing",
@@ -40,9 +40,9 @@ export function createPlanCleanup(deps: {
 
   return {
     /** Counts the results on disk. A sent request without a result is unknown. */
-    async count(id: string, planned: PartialRestoreCounts): Promise<PartialRestoreCounts> {
-      const { byItem, open } = await loadResults(files, id);
-      const results = new Map<number, { result: ResultName }>(byItem);
+    async countStoredResults(id: string, planned: PartialRestoreCounts): Promise<PartialRestoreCounts> {
+      const { byItem, open } = await loadPlanResults(files, id);
+      const results = new Map<number, { result: ItemResultName }>(byItem);
       for (const n of open) results.set(n, { result: "unknown" });
       return countResults(planned, results.values());
     },

@@ -5,12 +5,12 @@ import { partialRestoreItem } from "../contract.ts";
 import type { PlainFields } from "../records/kind.ts";
 
 /** A range in a file: its first byte and its length. */
-export const byteRange = z.tuple([z.number(), z.number()]).readonly();
-export type ByteRange = z.infer<typeof byteRange>;
+export const planFileRange = z.tuple([z.number(), z.number()]).readonly();
+export type PlanFileRange = z.infer<typeof planFileRange>;
 
 /** A value in the plan's file. `flags` is decimal: beyond 2^53 a number would lose digits. */
-const storedValue = z.object({ at: byteRange, flags: z.string() });
-export type StoredValue = z.infer<typeof storedValue>;
+const storedValue = z.object({ at: planFileRange, flags: z.string() });
+export type StoredPlanValue = z.infer<typeof storedValue>;
 
 /** The fields are Consul's, and go back to it unchanged. */
 const fields = z.custom<PlainFields>(isRecord);
@@ -69,7 +69,7 @@ const planItem = z.object({
   deadLinks: z.object({ of: z.string(), ids: z.array(z.string()) }).exactOptional(),
 });
 export type PlanItem = z.infer<typeof planItem>;
-export type NewItem = Omit<PlanItem, "n">;
+export type NewPlanItem = Omit<PlanItem, "n">;
 
 export const needsWrite = ({ want, action }: PlanItem): boolean => want !== null || action === "delete";
 

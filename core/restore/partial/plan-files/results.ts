@@ -3,7 +3,7 @@ import { defineStoredJson, parseIfJson } from "#core/kernel/stored-json.ts";
 import { partialRestoreResults } from "../contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 
-export type ResultName = (typeof partialRestoreResults)[number];
+export type ItemResultName = (typeof partialRestoreResults)[number];
 const itemResult = z.object({
   result: z.enum(partialRestoreResults),
   /** The ModifyIndex of our write. 0: unknown, so it can't be undone. */
@@ -17,7 +17,7 @@ export const storedResult = defineStoredJson(
   "the results of a partial restore",
   z.union([itemResult.extend({ n: z.number() }), z.object({ sent: z.array(z.number()), undo: z.boolean() })]),
 );
-export type Results = {
+export type PlanResults = {
   /** By the number of the item. */
   byItem: Map<number, ItemResult>;
   /** Sent requests without a result at the end of the file: at most one transaction or one record. */
@@ -29,10 +29,10 @@ export type Results = {
 const parseLine = (text: string) =>
   parseIfJson(text) === undefined ? null : storedResult.readOr(text, null);
 
-export async function loadResults(files: PartialRestoreFiles, id: string): Promise<Results> {
-  const results: Results = { byItem: new Map(), open: [], openIsUndo: false };
+export async function loadPlanResults(files: PartialRestoreFiles, id: string): Promise<PlanResults> {
+  const results: PlanResults = { byItem: new Map(), open: [], openIsUndo: false };
   let open = new Set<number>();
-  for await (const { text } of files.lines(id, "results")) {
+  for await (const { text } of files.readLines(id, "results")) {
     const line = parseLine(text);
     if (line === null) continue;
     if ("sent" in line) {
@@ -49,27 +49,27 @@ export async function loadResults(files: PartialRestoreFiles, id: string): Promi
 }
 
 /** Consul's reason for the first rejected item, or null. */
-export function findFirstRefusal({ byItem }: Results): string | null {
+export function findFirstRefusal({ byItem }: PlanResults): string | null {
   const refused = [...byItem].filter(([, { result }]) => result === "refused").sort(([a], [b]) => a - b);
   return refused[0]?.[1].text ?? null;
 }
 
-export type Journal = Awaited<ReturnType<typeof openJournal>>;
+export type PlanJournal = Awaited<ReturnType<typeof openPlanJournal>>;
 
 /** Each result is saved to disk before the next request is sent to Consul. */
-export async function openJournal(files: PartialRestoreFiles, id: string, isUndo: boolean) {
-  const results = await loadResults(files, id);
+export async function openPlanJournal(files: PartialRestoreFiles, id: string, isUndo: boolean) {
+  const results = await loadPlanResults(files, id);
   const file = await files.append(id, "results");
   // The last line may be incomplete after a crash.
   if ((await files.readFileSize(id, "results")) > 0) file.add(Buffer.from("\n"));
   return {
     results,
     /** Call it before sending. An empty list means that the previous request was never sent. */
-    async sent(itemNumbers: readonly number[]): Promise<void> {
+    async recordSent(itemNumbers: readonly number[]): Promise<void> {
       file.addLine({ sent: itemNumbers, undo: isUndo });
       await file.sync();
     },
-    async result(newResults: readonly (ItemResult & { n: number })[]): Promise<void> {
+    async recordResults(newResults: readonly (ItemResult & { n: number })[]): Promise<void> {
       for (const line of newResults) {
         file.addLine(line);
         const { n, ...result } = line;

@@ -1,6 +1,6 @@
 import type { PartialRestoreFiles } from "./files.ts";
 import { type PlanItem, parsePlanItem } from "./plan-item.ts";
-import { loadResults } from "./results.ts";
+import { loadPlanResults } from "./results.ts";
 
 export type WrittenItem = Pick<PlanItem, "id" | "kind">;
 
@@ -9,8 +9,8 @@ export type WrittenItem = Pick<PlanItem, "id" | "kind">;
  * did.
  */
 export async function* readWrittenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
-  const results = await loadResults(files, id);
-  for await (const { text } of files.lines(id, "items")) {
+  const results = await loadPlanResults(files, id);
+  for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
     const result = results.byItem.get(item.n)?.result;
     if (item.want !== null && (result === "applied" || result === "matched")) yield item;

@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from "vitest";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
 import { createListCheck } from "./as-listed.ts";
 import { planDeletions } from "./plan-deletions.ts";
@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 
 /** Plans to delete the key and the config entry. */
-async function plan(reading: Reading, listedIndexes = new Map<string, number>()) {
+async function plan(reading: PlanConnection, listedIndexes = new Map<string, number>()) {
   const box = createSecretBox("a key for tests, and for nothing else");
   const values = await createPartialRestoreFiles(folderWith({}), box).append("p", "plan");
   const deleted: string[] = [];

@@ -8,9 +8,9 @@ import { connectTo } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
-import { toChoice } from "../selection/selection.ts";
+import { toPlanChoice } from "../selection/selection.ts";
 import { createListCheck } from "./as-listed.ts";
-import type { Wanted } from "./plan-archive.ts";
+import type { SelectedSnapshotData } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { planRecords } from "./plan-records.ts";
 
@@ -19,7 +19,7 @@ type Name = "primary" | "secondary" | "independent" | "unfederated";
 const entry = { Kind: "service-defaults", Name: "web", Protocol: "http" };
 const listCheck = createListCheck({ listedIndexes: new Map() });
 const selection = { kind: "config-entry", identity: "service-defaults/web" } as const;
-const wanted: Wanted = {
+const wanted: SelectedSnapshotData = {
   records: [{ ...selection, fields: { Kind: entry.Kind, Entry: { ...entry, Protocol: "grpc" } } }],
   keys: new Map(),
   below: new Map(),
@@ -61,7 +61,7 @@ async function openPlans(datacenter: Name, address: string) {
   return {
     async overwrite(): Promise<number> {
       const sources = { reading, listCheck, nowMs: 0, readLiveAcls: () => expect.unreachable() };
-      return (await planRecords(sources, toChoice([selection]), wanted, values)).items.length;
+      return (await planRecords(sources, toPlanChoice([selection]), wanted, values)).items.length;
     },
     async delete(): Promise<number> {
       let writes = 0;

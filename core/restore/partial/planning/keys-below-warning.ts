@@ -3,15 +3,15 @@ import { isUtf8 } from "node:buffer";
 import { pluralize } from "#core/kernel/words.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
 import { ensureTrailingSlash } from "../keys/keys.ts";
-import { type Reading, readKeys } from "../keys/read-keys.ts";
+import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import { formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
-import type { Words } from "./overwrite-warnings.ts";
-import { listKeys } from "./plan-live.ts";
+import type { PlanWarningTexts } from "./overwrite-warnings.ts";
+import { streamLiveKeys } from "./plan-live.ts";
 import { formatQuotedNames } from "./plan-notes.ts";
 
 /** @param below only for the keys that are in the plan. */
-export async function checkKeysBelow(reading: Reading, below: KeysBelow): Promise<Words> {
+export async function checkKeysBelow(reading: PlanConnection, below: KeysBelow): Promise<PlanWarningTexts> {
   const { missing, unreadable } = await findMissingKeysBelow(reading, below);
   const parents = [...below]
     .filter(
@@ -47,17 +47,18 @@ export async function checkKeysBelow(reading: Reading, below: KeysBelow): Promis
 }
 
 /** A list is quicker for a large folder, but silently leaves out what the token can't read. So the rest is read by name. */
-async function findMissingKeysBelow(reading: Reading, below: KeysBelow) {
+async function findMissingKeysBelow(reading: PlanConnection, below: KeysBelow) {
   const unlistedNames = new Set([...below.values()].flatMap(({ names }) => names));
   for (const [parent, { names }] of below)
     if (names.length > transactionOpsMax)
-      for await (const { name } of listKeys(reading, ensureTrailingSlash(parent))) unlistedNames.delete(name);
+      for await (const { name } of streamLiveKeys(reading, ensureTrailingSlash(parent)))
+        unlistedNames.delete(name);
   const missing = new Set<string>();
   const unreadable = new Set<string>();
   const names = [...unlistedNames];
   for (let from = 0; from < names.length; from += transactionOpsMax) {
     const batch = names.slice(from, from + transactionOpsMax);
-    const answers = await readKeys(reading, batch.map(latin1ToKey));
+    const answers = await readLiveKeys(reading, batch.map(latin1ToKey));
     for (const [at, name] of batch.entries())
       if (typeof answers[at] !== "object") (answers[at] === "absent" ? missing : unreadable).add(name);
   }

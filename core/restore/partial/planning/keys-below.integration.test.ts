@@ -9,7 +9,7 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId } from "#testing/runtime.ts";
-import type { Selection } from "../contract.ts";
+import type { PartialRestoreSelection } from "../contract.ts";
 
 const chunks = Array.from({ length: 70 }, (_, at) => `tf/net/good/${at}`);
 // "tf/net-old" sorts between the key and its folder.
@@ -17,7 +17,7 @@ const keys = ["tf/dün", "tf/dün/0", "tf/net", "tf/net-old", "tf/network", ...c
   key,
   value: "good",
 }));
-const named = (key: string): Selection => ({ keyId: Buffer.from(key).toString("base64url") });
+const named = (key: string): PartialRestoreSelection => ({ keyId: Buffer.from(key).toString("base64url") });
 
 let fixture: PartialRestoreFixture;
 beforeAll(async () => {

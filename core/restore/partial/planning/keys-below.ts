@@ -7,14 +7,14 @@ import { isLock } from "../keys/locks.ts";
 export type KeysBelow = Map<string, { names: string[]; count: number }>;
 
 /** Takes the keys of an archive in Consul's order, in which all names that start with a key directly follow it. */
-export function createKeysBelow() {
+export function createKeysBelowCollector() {
   const below: KeysBelow = new Map();
   /** The selected keys that the current name starts with. */
   const selectedPrefixes: string[] = [];
   let nameCount = 0;
   return {
     below,
-    take(name: string, record: KvRecord, isSelected: boolean): void {
+    addKey(name: string, record: KvRecord, isSelected: boolean): void {
       while (!name.startsWith(selectedPrefixes.at(-1) ?? "")) selectedPrefixes.pop();
       if (isSelected) selectedPrefixes.push(name);
       if (isSelected || selectedPrefixes.length === 0 || isLock({ ...record, flags: String(record.flags) }))

@@ -1,19 +1,19 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import type { Selection } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import type { PartialRestoreFiles, ValueSink } from "../plan-files/files.ts";
+import type { PartialRestoreSelection } from "../contract.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import type { PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
-import type { Facts } from "../rows.ts";
-import { type Choice, keyToLatin1, toChoice } from "../selection/selection.ts";
-import { isLockIn } from "./plan.ts";
-import { readWanted } from "./plan-archive.ts";
-import { readLive } from "./plan-live.ts";
+import type { StoredPlanFacts } from "../rows.ts";
+import { type PlanChoice, keyToLatin1, toPlanChoice } from "../selection/selection.ts";
+import { isLockOnEitherSide } from "./plan.ts";
+import { readSelectedSnapshotData } from "./plan-archive.ts";
+import { readSelectedLiveKeys } from "./plan-live.ts";
 import { describeLeftOutLocks } from "./plan-notes.ts";
 
 type Deps = {
   files: PartialRestoreFiles;
   id: string;
-  reading: Reading;
+  reading: PlanConnection;
   archive: () => Promise<StoredArchive>;
 };
 
@@ -27,14 +27,18 @@ const linksNote =
  * already held at the time of the plan, and only the archive knows those of the snapshot.
  * @throws AppError if the archive or the keys can't be read.
  */
-export async function updateOlderPlan(deps: Deps, selections: readonly Selection[], facts: Facts) {
+export async function updateOlderPlan(
+  deps: Deps,
+  selections: readonly PartialRestoreSelection[],
+  facts: StoredPlanFacts,
+) {
   const { files, id } = deps;
-  const choice = toChoice(selections);
+  const choice = toPlanChoice(selections);
   const isLeftOut = choice.prefixes.length === 0 ? () => false : await readLocks(deps, choice);
   const counts = { ...facts.counts };
   const remainingLines: string[] = [];
   const lockLabels: string[] = [];
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const { kind, id: keyId, label, action } = parsePlanItem(text);
     if (kind === "kv" && isLeftOut(keyToLatin1(Buffer.from(keyId, "base64url")))) {
       counts[action] -= 1;
@@ -49,9 +53,13 @@ export async function updateOlderPlan(deps: Deps, selections: readonly Selection
   return { ...facts, counts, notes: choice.hasAcls ? [linksNote, ...notes] : notes };
 }
 
-async function readLocks({ archive, reading }: Deps, choice: Choice): Promise<(name: string) => boolean> {
-  const discardingSink: ValueSink = { add: () => [0, 0], isFull: () => false, flush: async () => undefined };
-  const wanted = await readWanted(await archive(), choice, discardingSink, reading.signal);
-  const live = await readLive(reading, choice, wanted, discardingSink);
-  return (name) => isLockIn(name, wanted, live) && !choice.isNamed(name);
+async function readLocks({ archive, reading }: Deps, choice: PlanChoice): Promise<(name: string) => boolean> {
+  const discardingSink: PlanValueSink = {
+    add: () => [0, 0],
+    isFull: () => false,
+    flush: async () => undefined,
+  };
+  const wanted = await readSelectedSnapshotData(await archive(), choice, discardingSink, reading.signal);
+  const live = await readSelectedLiveKeys(reading, choice, wanted, discardingSink);
+  return (name) => isLockOnEitherSide(name, wanted, live) && !choice.isNamed(name);
 }

@@ -5,12 +5,12 @@ import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
 import { findDeletedItemNames } from "../records/entry-items.ts";
 import { extractIntentions, isDeny } from "../records/wildcards.ts";
 import type { PlannedRecords } from "./plan-records.ts";
-import type { Change } from "./surroundings.ts";
+import type { SurroundingsChange } from "./surroundings.ts";
 
 type Planned = { records: PlannedRecords };
-export type Words = Omit<PlanWarning, "name"> | null;
+export type PlanWarningTexts = Omit<PlanWarning, "name"> | null;
 
-export function checkChangedAcls({ records }: Planned): Words {
+export function checkChangedAcls({ records }: Planned): PlanWarningTexts {
   const changed = records.restored.filter(({ kind, live }) => isAclKind(kind) && live !== null);
   if (changed.length === 0) return null;
   const names = changed.map(({ label, parts }) => `${label} (${parts.join(", ")})`);
@@ -22,7 +22,7 @@ export function checkChangedAcls({ records }: Planned): Words {
   };
 }
 
-export function checkDroppedFields({ records }: Planned): Words {
+export function checkDroppedFields({ records }: Planned): PlanWarningTexts {
   const unwritten = checkUnwrittenFields(records);
   const changed = checkChangedSettings(records);
   if (unwritten === null || changed === null) return unwritten ?? changed;
@@ -34,7 +34,7 @@ export function checkDroppedFields({ records }: Planned): Words {
   };
 }
 
-function checkChangedSettings(records: PlannedRecords): Words {
+function checkChangedSettings(records: PlannedRecords): PlanWarningTexts {
   const names = [...groupChangesByItem(records, "setting")].map(([item, fields]) => `${item} (${fields})`);
   if (names.length === 0) return null;
   return {
@@ -45,7 +45,7 @@ function checkChangedSettings(records: PlannedRecords): Words {
   };
 }
 
-function checkUnwrittenFields({ dropped }: PlannedRecords): Words {
+function checkUnwrittenFields({ dropped }: PlannedRecords): PlanWarningTexts {
   if (dropped.length === 0) return null;
   const remainingCount = dropped.length - warnedNamesMax;
   return {
@@ -59,7 +59,7 @@ function checkUnwrittenFields({ dropped }: PlannedRecords): Words {
   };
 }
 
-export function checkDeletedEntryItems({ records }: Planned): Words {
+export function checkDeletedEntryItems({ records }: Planned): PlanWarningTexts {
   const names = records.restored.flatMap(({ wanted, live }) =>
     findDeletedItemNames(wanted.body, live?.body ?? {}),
   );
@@ -72,7 +72,7 @@ export function checkDeletedEntryItems({ records }: Planned): Words {
   };
 }
 
-export function checkLiftedDenies({ records }: Planned): Words {
+export function checkLiftedDenies({ records }: Planned): PlanWarningTexts {
   const overwritten = records.restored.flatMap(({ wanted, live }) => {
     const denied = new Set(
       extractIntentions(live?.body ?? {})
@@ -98,7 +98,10 @@ export function checkLiftedDenies({ records }: Planned): Words {
 }
 
 /** For each intention or service, the names of the wildcard denies or settings that have changed. */
-function groupChangesByItem({ restored }: PlannedRecords, type: Change["type"]): Map<string, string> {
+function groupChangesByItem(
+  { restored }: PlannedRecords,
+  type: SurroundingsChange["type"],
+): Map<string, string> {
   const changes = restored
     .flatMap(({ wanted }) => wanted.surroundings?.changes ?? [])
     .filter((change) => change.type === type);

@@ -17,15 +17,15 @@ import {
   restorableKinds,
 } from "../contract.ts";
 import { isLock } from "../keys/locks.ts";
-import type { ValueSink } from "../plan-files/files.ts";
-import type { StoredValue } from "../plan-files/plan-item.ts";
+import type { PlanValueSink } from "../plan-files/files.ts";
+import type { StoredPlanValue } from "../plan-files/plan-item.ts";
 import { unwrapSnapshotEntry } from "../records/config-entry.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { extractIntentions, hasWildcard, type Intention } from "../records/wildcards.ts";
-import { type Choice, keyToLatin1, toListedKeyName } from "../selection/selection.ts";
-import { createKeysBelow, type KeysBelow } from "./keys-below.ts";
+import { type PlanChoice, keyToLatin1, toListedKeyName } from "../selection/selection.ts";
+import { createKeysBelowCollector, type KeysBelow } from "./keys-below.ts";
 
-export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
+export type SnapshotKeyToRestore = { value: StoredPlanValue; bytes: number; digest: string; isLock: boolean };
 /** `isEntryItem`: it is one source or service of a config entry. */
 export type WantedRecord = {
   kind: RestorableKind;
@@ -33,8 +33,8 @@ export type WantedRecord = {
   fields: PlainFields;
   isEntryItem?: true;
 };
-export type Wanted = {
-  keys: Map<string, WantedKey>;
+export type SelectedSnapshotData = {
+  keys: Map<string, SnapshotKeyToRestore>;
   /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
   allKeys: number;
   /** The selected prefixes and single keys of which the snapshot has nothing, and how many keys of the losses it lacks. */
@@ -64,12 +64,12 @@ export const hashPlanValue = (value: Uint8Array): string =>
  * only holds a few fields per key.
  * @throws AppError `archive_invalid`, `too_large`.
  */
-export async function readWanted(
+export async function readSelectedSnapshotData(
   archive: StoredArchive,
-  choice: Choice,
-  plan: ValueSink,
+  choice: PlanChoice,
+  plan: PlanValueSink,
   signal: AbortSignal,
-): Promise<Wanted> {
+): Promise<SelectedSnapshotData> {
   const elsewhere = new Set<string>();
   const ambiguous = new Set<string>();
   const absent = {
@@ -77,8 +77,8 @@ export async function readWanted(
     keys: new Set(choice.keys),
     lostKeys: choice.keysToFind.reduce((sum, { count }) => sum + count, 0),
   };
-  const keysBelow = createKeysBelow();
-  const wanted: Wanted = {
+  const keysBelow = createKeysBelowCollector();
+  const wanted: SelectedSnapshotData = {
     keys: new Map(),
     allKeys: 0,
     absent,
@@ -102,7 +102,7 @@ export async function readWanted(
     for (const { has } of choice.keysToFind)
       if (isInDefaultNamespace && has(record.key)) absent.lostKeys -= 1;
     const isSelected = choice.wantsKey(name);
-    if (isInDefaultNamespace) keysBelow.take(name, record, isSelected);
+    if (isInDefaultNamespace) keysBelow.addKey(name, record, isSelected);
     if (!isSelected) return;
     if (isInDefaultNamespace ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
     if (!isInDefaultNamespace) {
@@ -163,7 +163,7 @@ type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) =
 async function visitArchive(
   archive: StoredArchive,
   visitor: Visitor,
-  plan: ValueSink,
+  plan: PlanValueSink,
   signal: AbortSignal,
 ): Promise<void> {
   // A plan never uses the catalog, which takes the longest to decode. The checksum below proves that these are the

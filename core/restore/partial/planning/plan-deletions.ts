@@ -5,16 +5,21 @@ import { formatShortList } from "#core/kernel/words.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isPathKey, transactionValueBytesMax } from "../keys/keys.ts";
 import { isLock } from "../keys/locks.ts";
-import { isHidden, type KeyReading, type Reading, readKeys } from "../keys/read-keys.ts";
-import type { Appender } from "../plan-files/files.ts";
-import type { NewItem } from "../plan-files/plan-item.ts";
+import {
+  isPermissionDenied,
+  type LiveKeyResult,
+  type PlanConnection,
+  readLiveKeys,
+} from "../keys/read-keys.ts";
+import type { PlanFileAppender } from "../plan-files/files.ts";
+import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import { getKindEndpoint, getLiveRecordVersion } from "../records/index.ts";
 import type { Deletions } from "../selection/selection.ts";
 import type { ListCheck } from "./as-listed.ts";
 import { findForwarding } from "./forwarding.ts";
 import { createSelectionTooLargeError } from "./plan-archive.ts";
 
-type Sources = { reading: Reading; listCheck: ListCheck };
+type Sources = { reading: PlanConnection; listCheck: ListCheck };
 type KeptItem = { label: string; why: string };
 
 const deletion = { action: "delete", snapshotBytes: null, want: null } as const;
@@ -27,8 +32,8 @@ const unreadable = "the token can't read it";
 export async function planDeletions(
   sources: Sources,
   { keys, configEntries }: Deletions,
-  plan: Appender,
-  add: (item: NewItem) => Promise<void>,
+  plan: PlanFileAppender,
+  add: (item: NewPlanItem) => Promise<void>,
 ) {
   const keptItems: KeptItem[] = [];
   let savedBytes = 0;
@@ -54,7 +59,7 @@ export async function planDeletions(
 }
 
 /** Returns null if the key can be deleted. */
-export function findKeyDeletionObstacle(key: Buffer, live: Exclude<KeyReading, "absent">): string | null {
+export function findKeyDeletionObstacle(key: Buffer, live: Exclude<LiveKeyResult, "absent">): string | null {
   if (live === "hidden") return unreadable;
   if (live === "refused") return "Consul rejects its name";
   if (isLock(live)) return "it is a lock";
@@ -64,11 +69,11 @@ export function findKeyDeletionObstacle(key: Buffer, live: Exclude<KeyReading, "
 async function* planKeyDeletions(
   { reading, listCheck }: Sources,
   keys: readonly Buffer[],
-  plan: Appender,
-): AsyncGenerator<NewItem | KeptItem> {
+  plan: PlanFileAppender,
+): AsyncGenerator<NewPlanItem | KeptItem> {
   for (let from = 0; from < keys.length; from += transactionOpsMax) {
     const batch = keys.slice(from, from + transactionOpsMax);
-    const answers = await readKeys(reading, batch);
+    const answers = await readLiveKeys(reading, batch);
     for (const [at, key] of batch.entries()) {
       const live = answers[at] ?? "hidden";
       if (live === "absent") continue;
@@ -76,7 +81,10 @@ async function* planKeyDeletions(
       const label = toShortName(id).text;
       const obstacle = findKeyDeletionObstacle(key, live);
       if (obstacle !== null) yield { label, why: obstacle };
-      else if (typeof live === "object" && !listCheck.skips({ kind: "kv", id, label, index: live.index }))
+      else if (
+        typeof live === "object" &&
+        !listCheck.shouldSkip({ kind: "kv", id, label, index: live.index })
+      )
         yield {
           ...deletion,
           kind: "kv",
@@ -95,22 +103,22 @@ async function* planKeyDeletions(
 async function* planEntryDeletions(
   { reading, listCheck }: Sources,
   identities: readonly string[],
-  plan: Appender,
-): AsyncGenerator<NewItem | KeptItem> {
+  plan: PlanFileAppender,
+): AsyncGenerator<NewPlanItem | KeptItem> {
   const endpoint = getKindEndpoint("config-entry");
   const forwarding = identities.length === 0 ? null : await findForwarding(reading);
   for (const id of identities) {
     const slash = id.indexOf("/");
     const name = { Kind: id.slice(0, slash), Name: id.slice(slash + 1) };
-    const label = endpoint.label(name);
+    const label = endpoint.formatLabel(name);
     const live = await endpoint.find(reading, name, "").catch((error: unknown) => {
-      if (isHidden(error)) return "hidden" as const;
+      if (isPermissionDenied(error)) return "hidden" as const;
       throw error;
     });
     if (live === null) continue;
     if (forwarding !== null) yield { label, why: `Consul would delete it in ${forwarding.datacenter}` };
     else if (live === "hidden") yield { label, why: unreadable };
-    else if (!listCheck.skips({ kind: endpoint.kind, id, label, index: live.index })) {
+    else if (!listCheck.shouldSkip({ kind: endpoint.kind, id, label, index: live.index })) {
       const record = { body: live.body, ref: live.ref };
       yield {
         ...deletion,

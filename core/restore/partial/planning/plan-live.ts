@@ -1,12 +1,17 @@
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isClearInLists, shortenKeyPrefix, toListPath } from "../keys/keys.ts";
-import { type LiveKey, parseKey } from "../keys/kv-json.ts";
+import { type LiveKvEntry, parseKvEntry } from "../keys/kv-json.ts";
 import { isLock } from "../keys/locks.ts";
-import { isHidden, isPathRefused, type Reading, readKeys } from "../keys/read-keys.ts";
-import type { ValueSink } from "../plan-files/files.ts";
-import type { StoredValue } from "../plan-files/plan-item.ts";
-import { type Choice, keyToLatin1, latin1ToKey } from "../selection/selection.ts";
-import { createSelectionTooLargeError, hashPlanValue, type Wanted, type WantedKey } from "./plan-archive.ts";
+import { isPermissionDenied, isPathRefused, type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
+import type { PlanValueSink } from "../plan-files/files.ts";
+import type { StoredPlanValue } from "../plan-files/plan-item.ts";
+import { type PlanChoice, keyToLatin1, latin1ToKey } from "../selection/selection.ts";
+import {
+  createSelectionTooLargeError,
+  hashPlanValue,
+  type SelectedSnapshotData,
+  type SnapshotKeyToRestore,
+} from "./plan-archive.ts";
 
 /** The current state of a wanted key in the datacenter. */
 export type LiveMatch = {
@@ -15,7 +20,7 @@ export type LiveMatch = {
   parts: string[];
   isLock: boolean;
   /** null if nothing differs. */
-  before: StoredValue | null;
+  before: StoredPlanValue | null;
 };
 export type LiveKeys = {
   matches: Map<string, LiveMatch>;
@@ -41,11 +46,11 @@ const listing = {
  * silently leaves out keys that the token can't read, and those don't count as new. If a value would change, its
  * previous value goes into the plan's file.
  */
-export async function readLive(
-  reading: Reading,
-  choice: Choice,
-  wanted: Wanted,
-  plan: ValueSink,
+export async function readSelectedLiveKeys(
+  reading: PlanConnection,
+  choice: PlanChoice,
+  wanted: SelectedSnapshotData,
+  plan: PlanValueSink,
 ): Promise<LiveKeys> {
   const liveKeys: LiveKeys = {
     matches: new Map(),
@@ -55,7 +60,7 @@ export async function readLive(
     liveOnly: 0,
   };
   let plannedBytes = 0;
-  const compareKey = (name: string, snapshotKey: WantedKey, live: LiveKey): void => {
+  const compareKey = (name: string, snapshotKey: SnapshotKeyToRestore, live: LiveKvEntry): void => {
     if (!choice.mayChange(name)) {
       liveKeys.left.add(name);
       return;
@@ -78,7 +83,7 @@ export async function readLive(
 
   const deleted = new Set(choice.deletions.keys.map(keyToLatin1));
   for (const prefix of choice.prefixes) {
-    for await (const { name, live } of listKeys(reading, prefix)) {
+    for await (const { name, live } of streamLiveKeys(reading, prefix)) {
       const snapshotKey = wanted.keys.get(name);
       if (snapshotKey !== undefined) compareKey(name, snapshotKey, live);
       else if (choice.wantsKey(name) && !deleted.has(name)) liveKeys.liveOnly += 1;
@@ -90,7 +95,7 @@ export async function readLive(
   );
   for (let from = 0; from < unlistedNames.length; from += transactionOpsMax) {
     const names = unlistedNames.slice(from, from + transactionOpsMax);
-    const answers = await readKeys(reading, names.map(latin1ToKey));
+    const answers = await readLiveKeys(reading, names.map(latin1ToKey));
     for (const [at, name] of names.entries()) {
       const live = answers[at] ?? "hidden";
       const snapshotKey = wanted.keys.get(name);
@@ -103,20 +108,20 @@ export async function readLive(
   return liveKeys;
 }
 
-export async function* listKeys(reading: Reading, prefix: string) {
+export async function* streamLiveKeys(reading: PlanConnection, prefix: string) {
   const { client, datacenter, token, signal } = reading;
   for (let head = latin1ToKey(prefix); ; head = shortenKeyPrefix(head)) {
     const path = `${toListPath(head)}?recurse=&dc=${encodeURIComponent(datacenter)}&consistent=`;
     try {
       for await (const text of client.getItems(path, { token, signal, ...listing })) {
-        const { key, live } = parseKey(text);
+        const { key, live } = parseKvEntry(text);
         const name = keyToLatin1(Buffer.from(key));
         if (isClearInLists(key) && name.startsWith(prefix)) yield { name, live };
       }
       return;
     } catch (error) {
       // With `acl.enable_key_list_policy`, a token can have the permission to read keys but not to list them.
-      if (isHidden(error)) return;
+      if (isPermissionDenied(error)) return;
       if (!isPathRefused(error) || head.length === 0) throw error;
     }
   }

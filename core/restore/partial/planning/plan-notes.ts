@@ -47,7 +47,7 @@ export const describeLeftOutLocks = (locks: readonly string[]): string =>
   `${describeLeftOutKeys(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is a released lock or a semaphore of Consul. To restore a lock anyway, select it by its full name.`;
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
-export function toNotes(notes: PlanNotes): string[] {
+export function formatPlanNotes(notes: PlanNotes): string[] {
   const { locks, liveOnly, left: existingCount, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
   const { ambiguous, hidden, refused, unreachable, absentLostKeys } = notes;
   const lines: [number, string][] = [

@@ -1,8 +1,8 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import type { Appender } from "../plan-files/files.ts";
-import type { NewItem, StoredRecord } from "../plan-files/plan-item.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import type { PlanFileAppender } from "../plan-files/files.ts";
+import type { NewPlanItem, StoredRecord } from "../plan-files/plan-item.ts";
 import { describeItemChanges } from "../records/entry-items.ts";
 import {
   adaptToConsulVersion,
@@ -12,14 +12,14 @@ import {
   type LiveRecord,
 } from "../records/index.ts";
 import { describeIntentionEffect } from "../records/intention.ts";
-import { getPlainText, type PlainFields, without } from "../records/kind.ts";
+import { getPlainText, type PlainFields, omitFields } from "../records/kind.ts";
 import { findUnwrittenFields } from "../records/unknown-fields.ts";
-import { withMissingRules } from "./missing-rules.ts";
-import type { Wanted, WantedRecord } from "./plan-archive.ts";
+import { appendMissingAclRules } from "./missing-rules.ts";
+import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";
 import { compareSurroundings } from "./surroundings.ts";
 
 /** A record as it should be and as it is. */
-export type Compared = Omit<WantedRecord, "fields"> & {
+export type ComparedPlanRecord = Omit<WantedRecord, "fields"> & {
   label: string;
   wanted: StoredRecord;
   live: LiveRecord | null;
@@ -28,7 +28,7 @@ export type Compared = Omit<WantedRecord, "fields"> & {
   /** Sentences about the stored fields that it loses. */
   dropped: string[];
 };
-export type LeftOut = {
+export type LeftOutRecord = {
   /** The rest of the sentence "… is not included". */
   why: string;
   /** Leaving the record out does no harm, so it doesn't count as missing. */
@@ -42,30 +42,33 @@ type CompareRecordOptions = {
   /** The record is already known to be missing, so Consul isn't asked. */
   isMissing: boolean;
   renameLinks: (body: PlainFields) => PlainFields;
-  wildcards: Wanted["wildcards"];
+  wildcards: SelectedSnapshotData["wildcards"];
 };
 
-export const toLeftOut = (reason: string, isNeedless = false): LeftOut => ({
+export const toLeftOutRecord = (reason: string, isNeedless = false): LeftOutRecord => ({
   why: `, because ${ensureFullStop(reason)}`,
   isNeedless,
 });
-export const isWritten = ({ live, parts }: Compared): boolean => live === null || parts.length > 0;
+export const needsRecordWrite = ({ live, parts }: ComparedPlanRecord): boolean =>
+  live === null || parts.length > 0;
 
 /**
  * Compares a record of the snapshot with the current one. null: it exists, and was only wanted in case it is missing.
  */
 export async function compareRecord(
-  reading: Reading,
+  reading: PlanConnection,
   selected: WantedRecord,
   fullBody: PlainFields,
   options: CompareRecordOptions,
-): Promise<Compared | LeftOut | null> {
+): Promise<ComparedPlanRecord | LeftOutRecord | null> {
   const { fields, ...record } = selected;
   const endpoint = getKindEndpoint(record.kind, record.isEntryItem);
   const ref = getPlainText(fields, "ID");
-  async function explainUnreadableRecord(error: unknown): Promise<LeftOut> {
+  async function explainUnreadableRecord(error: unknown): Promise<LeftOutRecord> {
     if (!isAppError(error) || (error.code !== "consul_denied" && error.code !== "consul_error")) throw error;
-    return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(fullBody))}` };
+    return {
+      why: `: ${await appendMissingAclRules(reading, error.userMessage, endpoint.listWriteRights(fullBody))}`,
+    };
   }
   let live = options.isMissing
     ? null
@@ -73,8 +76,8 @@ export async function compareRecord(
   if (live !== null && "why" in live) return live;
   if (live !== null && !options.mayChange) return null;
   live &&= { ...live, body: options.renameLinks(live.body) };
-  const label = endpoint.label(fullBody);
-  const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
+  const label = endpoint.formatLabel(fullBody);
+  const atCreation = (live === null && endpoint.getCreationFields?.(fields)) || {};
   const unwritten = findUnwrittenFields(fields, fullBody, live?.unknown ?? {});
   const dropped = unwritten.map(
     (name) => `${label} doesn't get its ${name} back, because Snapkeep doesn't know this field.`,
@@ -88,16 +91,16 @@ export async function compareRecord(
     dropped,
   };
   if (live !== null && findDifferingFields(fullBody, live.body).length === 0) return unchangedRecord;
-  const obstacle = await endpoint.whyUnwritable?.(reading);
-  if (obstacle) return toLeftOut(obstacle);
-  const writable = await endpoint.writable?.(reading, { ...fullBody, ...atCreation }, live);
+  const obstacle = await endpoint.findWriteObstacle?.(reading);
+  if (obstacle) return toLeftOutRecord(obstacle);
+  const writable = await endpoint.toWritable?.(reading, { ...fullBody, ...atCreation }, live);
   const adapted = await adaptToConsulVersion(
     endpoint,
     reading,
     writable?.body ?? { ...fullBody, ...atCreation },
   );
-  if ("refusal" in adapted) return toLeftOut(adapted.refusal);
-  const body = without(adapted.body, new Set(Object.keys(atCreation)));
+  if ("refusal" in adapted) return toLeftOutRecord(adapted.refusal);
+  const body = omitFields(adapted.body, new Set(Object.keys(atCreation)));
   const parts = live === null ? [] : findDifferingFields(body, live.body);
   const surroundings = await compareSurroundings(reading, selected, body, options.wildcards).catch(
     explainUnreadableRecord,
@@ -119,14 +122,14 @@ function toEntryItemFacts({
   isEntryItem,
   wanted,
   live,
-}: Compared): Pick<NewItem, "isEntryItem" | "detail"> {
+}: ComparedPlanRecord): Pick<NewPlanItem, "isEntryItem" | "detail"> {
   const effect = kind === "intention" ? { detail: describeIntentionEffect(wanted.body) } : {};
   if (isEntryItem) return { isEntryItem, ...effect };
   return kind === "config-entry" ? { detail: describeItemChanges(wanted.body, live?.body ?? {}) } : effect;
 }
 
 /** Saves the values in the plan's file. */
-export function toRecordItem(compared: Compared, plan: Appender): NewItem {
+export function toRecordItem(compared: ComparedPlanRecord, plan: PlanFileAppender): NewPlanItem {
   const { kind, identity: id, label, wanted, live, parts } = compared;
   const storeRecord = (record: StoredRecord) => ({ at: plan.addRecord(record), flags: "0" });
   const common = {

@@ -11,24 +11,24 @@ import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { findAclDependencies, findLostPolicies } from "../acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
 import { isAclKind } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import type { Appender } from "../plan-files/files.ts";
-import type { NewItem } from "../plan-files/plan-item.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import type { PlanFileAppender } from "../plan-files/files.ts";
+import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import { unwrapSnapshotEntry } from "../records/config-entry.ts";
 import { toEntryItem } from "../records/entry-item.ts";
-import { filterItems } from "../records/entry-items.ts";
+import { filterEntryItemsByName } from "../records/entry-items.ts";
 import { findDifferingFields, getKindEndpoint, getWriteOrder } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
-import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
+import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
 import type { ListCheck } from "./as-listed.ts";
 import { describeForwardingReason, findForwarding } from "./forwarding.ts";
-import type { Wanted, WantedRecord } from "./plan-archive.ts";
+import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";
 import {
-  type Compared,
+  type ComparedPlanRecord,
   compareRecord,
-  isWritten,
-  type LeftOut,
-  toLeftOut,
+  needsRecordWrite,
+  type LeftOutRecord,
+  toLeftOutRecord,
   toRecordItem,
 } from "./plan-record.ts";
 import { withoutWarnedItems } from "./unattended.ts";
@@ -36,8 +36,8 @@ import { withoutWarnedItems } from "./unattended.ts";
 export type RecordSources = AclSources;
 export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
 type Planning = {
-  reading: Reading;
-  choice: Choice;
+  reading: PlanConnection;
+  choice: PlanChoice;
   acls: AclPlanner;
   forwarding: WriteTarget | null;
   listCheck: ListCheck;
@@ -48,9 +48,9 @@ type Remark = { label: string; why: string };
 /** Compares the selected records other than keys with the current ones, and adds what they need to work. */
 export async function planRecords(
   sources: RecordSources & Pick<Planning, "listCheck">,
-  choice: Choice,
-  wanted: Wanted,
-  plan: Appender,
+  choice: PlanChoice,
+  wanted: SelectedSnapshotData,
+  plan: PlanFileAppender,
 ) {
   const { reading, listCheck } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
@@ -63,12 +63,12 @@ export async function planRecords(
     withheld,
     existing: existingCount,
   } = await compareAll({ reading, choice, acls, forwarding, listCheck }, wanted);
-  const { links, losing, unlinked, notes } = await acls.links(records, compared, forwarding !== null);
+  const { links, losing, unlinked, notes } = await acls.planLinks(records, compared, forwarding !== null);
   const linked = new Set(links.map(({ kind, identity }) => toKindAndIdentity(kind, identity)));
   const withoutLinked = compared.filter(
     ({ kind, live }) => !linked.has(toKindAndIdentity(kind, live?.ref ?? "")),
   );
-  const items: NewItem[] = [];
+  const items: NewPlanItem[] = [];
   for (const change of [...withoutLinked, ...links]) {
     items.push({ ...toRecordItem(change, plan), ...acls.describe(change) });
     if (plan.isFull()) await plan.flush();
@@ -84,7 +84,7 @@ export async function planRecords(
   return {
     items,
     /** The records that are written as they are in the snapshot. */
-    restored: withoutLinked.filter(isWritten),
+    restored: withoutLinked.filter(needsRecordWrite),
     dropped: withoutLinked.flatMap(({ dropped }) => dropped),
     acls,
     losingLinks: losing,
@@ -103,13 +103,13 @@ export async function planRecords(
   };
 }
 
-async function compareAll(planning: Planning, wanted: Wanted) {
+async function compareAll(planning: Planning, wanted: SelectedSnapshotData) {
   const { acls, choice, reading, listCheck } = planning;
-  const compared: Compared[] = [];
+  const compared: ComparedPlanRecord[] = [];
   const remarks: Remark[] = [];
   const leftOut: string[] = [];
   const withheld: string[] = [];
-  function leaveOut(label: string, { why, isNeedless, mayBeRevoked }: LeftOut): void {
+  function leaveOut(label: string, { why, isNeedless, mayBeRevoked }: LeftOutRecord): void {
     remarks.push({ label, why: ` is not included${why}` });
     if (!isNeedless) (mayBeRevoked ? withheld : leftOut).push(label);
   }
@@ -123,7 +123,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     reading.signal.throwIfAborted();
     const endpoint = getKindEndpoint(record.kind, record.isEntryItem);
     const body = endpoint.toBody(record.fields, acls.names);
-    const label = endpoint.label(body);
+    const label = endpoint.formatLabel(body);
     const result = await compareSelectedRecord(planning, record, body, wanted.wildcards);
     if (result === null) {
       const items = toLostItemRecords(record, choice);
@@ -135,8 +135,8 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     } else if ("why" in result) {
       leaveOut(label, result);
     } else if (
-      isWritten(result) &&
-      listCheck.skips({ kind: record.kind, id: record.identity, label, index: result.live?.index ?? 0 })
+      needsRecordWrite(result) &&
+      listCheck.shouldSkip({ kind: record.kind, id: record.identity, label, index: result.live?.index ?? 0 })
     ) {
       // It gets no links either.
       queue.delete(record);
@@ -148,7 +148,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       if (remainingRecord !== null) compared.push(remainingRecord);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
-      for (const intended of isWritten(result) ? acls.findIntendedDependencies(record) : [])
+      for (const intended of needsRecordWrite(result) ? acls.findIntendedDependencies(record) : [])
         remarks.push({
           label,
           why: ` is restored without ${intended}, whose deletion was marked as intended.`,
@@ -180,45 +180,45 @@ const toSelectionKeys = (record: WantedRecord): string[] => [
   ...listEntryItemNames(record.fields).map((name) => toKindAndIdentity(toEntryItemKind(record.fields), name)),
 ];
 
-const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, choice: Choice): boolean =>
+const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, choice: PlanChoice): boolean =>
   isEntryItem
     ? choice.isUnattended("config-entry", toRecordName("config-entry", fields))
     : choice.isUnattended(kind, identity);
 
 /** Restores a lost config entry without the sources and services that were deleted separately from that loss. */
-function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
+function withWantedItems(record: WantedRecord, choice: PlanChoice): WantedRecord {
   if (!isEntry(record)) return record;
   const names = choice.getWantedItems(record);
-  const Entry = filterItems(unwrapSnapshotEntry(record.fields), (name) => names.has(name));
+  const Entry = filterEntryItemsByName(unwrapSnapshotEntry(record.fields), (name) => names.has(name));
   return { ...record, fields: { ...record.fields, Entry } };
 }
 
-const toLostItemRecords = (record: WantedRecord, choice: Choice): WantedRecord[] =>
+const toLostItemRecords = (record: WantedRecord, choice: PlanChoice): WantedRecord[] =>
   isEntry(record) ? [...choice.getLostItems(record)].map((name) => toEntryItem(record, name)) : [];
 
 async function compareSelectedRecord(
   { reading, choice, acls, forwarding }: Planning,
   record: WantedRecord,
   body: PlainFields,
-  wildcards: Wanted["wildcards"],
-): Promise<Compared | LeftOut | null> {
+  wildcards: SelectedSnapshotData["wildcards"],
+): Promise<ComparedPlanRecord | LeftOutRecord | null> {
   const { kind, identity } = record;
   const mayChange = choice.mayChangeRecord(kind, identity);
   const exists = acls.exists(record);
   const owner = findRecordOwner(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))
-    return toLeftOut(describeForwardingReason(forwarding), await isEqualToLive(reading, record, body));
-  if (owner === "consul") return toLeftOut("Consul creates it automatically", true);
-  if (owner === "elsewhere") return toLeftOut("it is in an Enterprise namespace or partition");
+    return toLeftOutRecord(describeForwardingReason(forwarding), await isEqualToLive(reading, record, body));
+  if (owner === "consul") return toLeftOutRecord("Consul creates it automatically", true);
+  if (owner === "elsewhere") return toLeftOutRecord("it is in an Enterprise namespace or partition");
   if (owner === "issuer" && choice.isOnlyLost(kind, identity))
     return {
-      ...toLeftOut(
+      ...toLeftOutRecord(
         "it was issued to a workload, and may have been revoked. Restart the workload to get a new token",
       ),
       mayBeRevoked: true,
     };
-  const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
+  const leftOut = isAclKind(kind) ? acls.findLeftOutReason(record, body) : null;
   return (
     leftOut ??
     compareRecord(reading, record, body, {
@@ -235,7 +235,7 @@ async function compareSelectedRecord(
  * to link local tokens to it, so it doesn't count as missing.
  */
 async function isEqualToLive(
-  reading: Reading,
+  reading: PlanConnection,
   { kind, identity }: WantedRecord,
   body: PlainFields,
 ): Promise<boolean> {

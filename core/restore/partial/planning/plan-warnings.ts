@@ -5,15 +5,18 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { createArchived, createDatacenterNameWarning } from "#core/restore/new-servers/index.ts";
-import { createOriginWarning, type Route } from "#core/restore/origin/index.ts";
+import {
+  createArchivedFactsCollector,
+  createDatacenterNameWarning,
+} from "#core/restore/new-servers/index.ts";
+import { createOriginWarning, type OriginContext } from "#core/restore/origin/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import { getAclLinkIds } from "../records/acl.ts";
-import { getOne } from "../records/ask.ts";
+import { fetchRecord } from "../records/ask.ts";
 import { getOrCreateAuthRoute } from "../records/auth-writes.ts";
 import { getPlainText } from "../records/kind.ts";
-import type { Choice } from "../selection/selection.ts";
+import type { PlanChoice } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
 import { checkKeysBelow } from "./keys-below-warning.ts";
 import {
@@ -21,9 +24,9 @@ import {
   checkDeletedEntryItems,
   checkDroppedFields,
   checkLiftedDenies,
-  type Words,
+  type PlanWarningTexts,
 } from "./overwrite-warnings.ts";
-import type { Wanted } from "./plan-archive.ts";
+import type { SelectedSnapshotData } from "./plan-archive.ts";
 import { formatQuotedNames } from "./plan-notes.ts";
 import type { PlannedRecords } from "./plan-records.ts";
 
@@ -41,10 +44,10 @@ const mountTables = [
 
 /** The warning of a plan that writes into the storage of one or more Vaults. */
 async function checkVaultWrites(facts: {
-  reading: Reading;
-  wanted: Wanted;
+  reading: PlanConnection;
+  wanted: SelectedSnapshotData;
   keys: PlannedKeys;
-}): Promise<Words> {
+}): Promise<PlanWarningTexts> {
   const { reading, wanted, keys } = facts;
   const paths = wanted.vaults.filter((path) => hasWritesInFolder(path, keys));
   const warnings: ReturnType<typeof createVaultWarning>[] = [];
@@ -80,11 +83,11 @@ function describeTables(path: string, keys: PlannedKeys): string[] {
 }
 
 type PlanFacts = {
-  reading: Reading;
-  route: Route;
+  reading: PlanConnection;
+  route: OriginContext;
   snapshotVersion: string | null;
-  choice: Choice;
-  wanted: Wanted;
+  choice: PlanChoice;
+  wanted: SelectedSnapshotData;
   keys: {
     written: readonly string[];
     unchanged: readonly string[];
@@ -95,7 +98,10 @@ type PlanFacts = {
 };
 
 /** The checks of a full restore that concern what the plan writes, and those of ACL records. */
-const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Words | Promise<Words>])[] = [
+const checks: readonly (readonly [
+  PlanWarning["name"],
+  (facts: PlanFacts) => PlanWarningTexts | Promise<PlanWarningTexts>,
+])[] = [
   ["vault", checkVaultWrites],
   ["sessions", checkWrittenLocks],
   ["same_cluster", (facts) => checkOtherOrigin("same_cluster", facts)],
@@ -113,7 +119,7 @@ const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Wor
   ["keys_below", ({ reading, keys }) => checkKeysBelow(reading, keys.below)],
 ];
 
-export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
+export async function findPlanWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
   const warnings: PlanWarning[] = [];
   for (const [name, check] of checks) {
     const texts = await check(facts);
@@ -122,7 +128,7 @@ export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
   return warnings;
 }
 
-function checkWrittenLocks({ keys: { writtenLocks } }: PlanFacts): Words {
+function checkWrittenLocks({ keys: { writtenLocks } }: PlanFacts): PlanWarningTexts {
   if (writtenLocks.length === 0) return null;
   return {
     title: `${pluralize(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
@@ -132,7 +138,7 @@ function checkWrittenLocks({ keys: { writtenLocks } }: PlanFacts): Words {
   };
 }
 
-function checkOtherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFacts): Words {
+function checkOtherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFacts): PlanWarningTexts {
   const texts = createOriginWarning(route);
   if (texts?.name !== name || keys.written.length + records.restored.length === 0) return null;
   return {
@@ -143,12 +149,12 @@ function checkOtherOrigin(name: PlanWarning["name"], { route, keys, records }: P
   };
 }
 
-function checkDatacenterName({ route, reading: { datacenter: to }, records }: PlanFacts): Words {
+function checkDatacenterName({ route, reading: { datacenter: to }, records }: PlanFacts): PlanWarningTexts {
   const from = route.origin.source?.datacenter ?? null;
-  const archived = createArchived();
+  const archived = createArchivedFactsCollector();
   for (const { kind, identity, wanted } of records.restored)
-    archived.take(kind, { identity, fields: wanted.body });
-  const texts = createDatacenterNameWarning(archived.result().bound, { from, to });
+    archived.addRecord(kind, { identity, fields: wanted.body });
+  const texts = createDatacenterNameWarning(archived.getFacts().bound, { from, to });
   if (texts === null) return null;
   return {
     ...texts,
@@ -157,15 +163,19 @@ function checkDatacenterName({ route, reading: { datacenter: to }, records }: Pl
   };
 }
 
-function checkLackingAuthMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts): Words {
+function checkLackingAuthMethods({
+  snapshotVersion,
+  choice,
+  records: { acls },
+}: PlanFacts): PlanWarningTexts {
   const { snapshot } = acls;
   const isWanted = (method: string) =>
     choice.wantsRecord({ kind: "acl-auth-method", identity: method, fields: {} });
   const rulesWithoutMethod = snapshot
-    .of("acl-binding-rule")
+    .listByKind("acl-binding-rule")
     .map((rule) => ({ rule, method: getPlainText(rule.fields, "AuthMethod") }))
     .filter(({ rule, method }) => isWanted(method) || choice.wantsRecord(rule))
-    .filter(({ method }) => snapshot.named("acl-auth-method", method) === undefined);
+    .filter(({ method }) => snapshot.findByName("acl-auth-method", method) === undefined);
   if (rulesWithoutMethod.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion)))
     return null;
   return {
@@ -176,7 +186,7 @@ function checkLackingAuthMethods({ snapshotVersion, choice, records: { acls } }:
   };
 }
 
-async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<Words> {
+async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<PlanWarningTexts> {
   const isRouted = records.restored.some(
     ({ kind }) => kind === "acl-auth-method" || kind === "acl-binding-rule",
   );
@@ -188,12 +198,12 @@ async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<Words
   };
 }
 
-async function checkOwnToken({ reading, records: { restored, acls } }: PlanFacts): Promise<Words> {
+async function checkOwnToken({ reading, records: { restored, acls } }: PlanFacts): Promise<PlanWarningTexts> {
   const changed = restored.filter(
     ({ kind, live }) => live !== null && acls.live?.get(kind, live.ref) !== undefined,
   );
   const self =
-    changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(nullIfExpected);
+    changed.length === 0 ? null : await fetchRecord(reading, "/v1/acl/token/self").catch(nullIfExpected);
   if (self === null) return null;
   const rolePolicyIds = getAclLinkIds(self).flatMap((id) =>
     getAclLinkIds(acls.live?.get("acl-role", id)?.fields ?? {}),
@@ -209,7 +219,7 @@ async function checkOwnToken({ reading, records: { restored, acls } }: PlanFacts
   };
 }
 
-function checkRevivedTokens({ records }: PlanFacts): Words {
+function checkRevivedTokens({ records }: PlanFacts): PlanWarningTexts {
   const tokens = records.restored
     .filter(({ kind, live }) => kind === "acl-token" && live === null)
     .map(({ identity, wanted }) => ({
@@ -228,7 +238,7 @@ function checkRevivedTokens({ records }: PlanFacts): Words {
   };
 }
 
-function checkAclLinks({ records: { acls, items, losingLinks } }: PlanFacts): Words {
+function checkAclLinks({ records: { acls, items, losingLinks } }: PlanFacts): PlanWarningTexts {
   if (acls.problem !== null && items.some(({ kind }) => kind === "acl-policy" || kind === "acl-role"))
     return {
       title: "Links aren't restored",

@@ -2,38 +2,38 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import type { Route } from "#core/restore/origin/index.ts";
+import type { OriginContext } from "#core/restore/origin/index.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "../keys/keys.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import { type Cause, toMissing } from "../outcome/missing.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import { type UnrestoredCause, toUnrestoredItems } from "../outcome/missing.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import type { NewItem } from "../plan-files/plan-item.ts";
-import type { Facts } from "../rows.ts";
+import type { NewPlanItem } from "../plan-files/plan-item.ts";
+import type { StoredPlanFacts } from "../rows.ts";
 import { toListedBytes } from "../selection/listed-choice.ts";
-import { type Choice, formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
+import { type PlanChoice, formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
 import { createListCheck, type ListCheck } from "./as-listed.ts";
 import type { KeysBelow } from "./keys-below.ts";
-import { readWanted, type Wanted } from "./plan-archive.ts";
+import { readSelectedSnapshotData, type SelectedSnapshotData } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
-import { type LiveKeys, readLive } from "./plan-live.ts";
-import { type PlanNotes, toNotes } from "./plan-notes.ts";
+import { type LiveKeys, readSelectedLiveKeys } from "./plan-live.ts";
+import { type PlanNotes, formatPlanNotes } from "./plan-notes.ts";
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
-import { findWarnings } from "./plan-warnings.ts";
+import { findPlanWarnings } from "./plan-warnings.ts";
 
-type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created" | "listedAt"> & {
-  counts: Record<NewItem["action"], number>;
+type Planned = Pick<StoredPlanFacts, "notes" | "missing" | "keys" | "created" | "listedAt"> & {
+  counts: Record<NewPlanItem["action"], number>;
   warnings: PlanWarning[];
 };
 type KeyNotes = Omit<PlanNotes, "withoutCas" | "records">;
-type KeySources = { choice: Choice; wanted: Wanted; live: LiveKeys; listCheck: ListCheck };
+type KeySources = { choice: PlanChoice; wanted: SelectedSnapshotData; live: LiveKeys; listCheck: ListCheck };
 type PlanDeps = RecordSources & {
   files: PartialRestoreFiles;
   id: string;
   archive: StoredArchive;
-  route: Route;
+  route: OriginContext;
   snapshotVersion: string | null;
-  reading: Reading;
+  reading: PlanConnection;
 };
 
 /**
@@ -41,7 +41,7 @@ type PlanDeps = RecordSources & {
  * separate file. Writes nothing to Consul.
  * @throws AppError with the reason. There is no plan then.
  */
-export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
+export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Planned> {
   const { files, id, archive, reading, nowMs, readLiveAcls, route, snapshotVersion } = deps;
   const plan = await files.append(id, "plan");
   const items = await files.append(id, "items").catch(async (error: unknown) => {
@@ -49,20 +49,28 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
     throw error;
   });
   const counts = { create: 0, update: 0, delete: 0, unchanged: 0 };
-  const addItem = async (item: NewItem): Promise<void> => {
+  const addItem = async (item: NewPlanItem): Promise<void> => {
     items.addLine({ n: countWrites(counts) + counts.unchanged, ...item });
     counts[item.action] += 1;
     if (items.isFull()) await items.flush();
   };
   try {
-    const wanted = await readWanted(archive, choice, plan, reading.signal);
+    const wanted = await readSelectedSnapshotData(archive, choice, plan, reading.signal);
     const listCheck = createListCheck(choice);
-    const live = await readLive(reading, choice, wanted, plan);
+    const live = await readSelectedLiveKeys(reading, choice, wanted, plan);
     const keys = await planKeys({ choice, wanted, live, listCheck }, addItem);
     const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, addItem);
     const records = await planRecords({ reading, nowMs, readLiveAcls, listCheck }, choice, wanted, plan);
     for (const item of records.items) await addItem(item);
-    const warnings = await findWarnings({ reading, route, snapshotVersion, choice, wanted, keys, records });
+    const warnings = await findPlanWarnings({
+      reading,
+      route,
+      snapshotVersion,
+      choice,
+      wanted,
+      keys,
+      records,
+    });
     const listedChoiceBytes = warnings.some(({ folders }) => folders !== undefined)
       ? toListedBytes(choice)
       : null;
@@ -80,10 +88,14 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
       counts,
       notes: [
         ...choice.notes,
-        ...listCheck.notes(),
-        ...toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...keptDeletions.notes] }),
+        ...listCheck.buildNotes(),
+        ...formatPlanNotes({
+          ...keys.notes,
+          withoutCas,
+          records: [...records.notes, ...keptDeletions.notes],
+        }),
       ],
-      missing: toMissing([
+      missing: toUnrestoredItems([
         ["changedSinceList", listCheck.skippedLabels],
         ...groupMissingByCause(keys.notes, records, wanted),
         ["leftOut", keptDeletions.labels],
@@ -107,8 +119,8 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
 function groupMissingByCause(
   keys: KeyNotes,
   records: PlannedRecords,
-  { elsewhere }: Wanted,
-): [Cause, string[]][] {
+  { elsewhere }: SelectedSnapshotData,
+): [UnrestoredCause, string[]][] {
   const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
   const lostKeys = keys.absentLostKeys > 0 ? [`${pluralize(keys.absentLostKeys, "key")} of the loss`] : [];
   return [
@@ -126,7 +138,7 @@ function groupMissingByCause(
  */
 async function planKeys(
   { choice, wanted, live, listCheck }: KeySources,
-  addItem: (item: NewItem) => Promise<void>,
+  addItem: (item: NewPlanItem) => Promise<void>,
 ) {
   const written: string[] = [];
   const unchanged: string[] = [];
@@ -137,12 +149,12 @@ async function planKeys(
   const unreachable: string[] = [];
   for (const name of [...wanted.keys.keys()].sort(compareByBytes)) {
     if (live.hidden.has(name) || live.left.has(name)) continue;
-    const isLock = isLockIn(name, wanted, live);
+    const isLock = isLockOnEitherSide(name, wanted, live);
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
     if (isLock && !choice.isNamed(name)) locks.push(formatLatin1KeyLabel(name));
     else if (item === null)
       (isPathKey(latin1ToKey(name)) ? refused : unreachable).push(formatLatin1KeyLabel(name));
-    else if (item.want === null || !listCheck.skips(item)) {
+    else if (item.want === null || !listCheck.shouldSkip(item)) {
       await addItem(item);
       const keysBelow = wanted.below.get(name);
       if (keysBelow !== undefined) below.set(name, keysBelow);
@@ -166,11 +178,11 @@ async function planKeys(
   return { written, unchanged, writtenLocks, below, notes };
 }
 
-export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>
+export const isLockOnEitherSide = (name: string, wanted: SelectedSnapshotData, live: LiveKeys): boolean =>
   wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
 
 /** Returns null for a key that can be written neither in a transaction nor by path. */
-function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
+function toKeyItem(name: string, wanted: SelectedSnapshotData, live: LiveKeys): NewPlanItem | null {
   const snapshotKey = wanted.keys.get(name);
   const key = latin1ToKey(name);
   if (snapshotKey === undefined) return null;

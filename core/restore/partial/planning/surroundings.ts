@@ -1,11 +1,11 @@
 // What an intention, or a service of a gateway, does also depends on what surrounds it: the other fields of its config
 // entry, and the wildcard intentions. If those have changed, it comes back with another effect than it had.
 import { listEntryItemNames } from "#core/engine/archive/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import type { StoredRecord, Surroundings } from "../plan-files/plan-item.ts";
 import { configEntry } from "../records/config-entry.ts";
 import { findDifferingFields } from "../records/differences.ts";
-import { getPlainList, type PlainFields, without } from "../records/kind.ts";
+import { getPlainList, type PlainFields, omitFields } from "../records/kind.ts";
 import {
   extractIntentions,
   findNewerDenies,
@@ -16,16 +16,19 @@ import {
 } from "../records/wildcards.ts";
 import type { WantedRecord } from "./plan-archive.ts";
 
-export type Change = Surroundings["changes"][number];
+export type SurroundingsChange = Surroundings["changes"][number];
 
 /** The items, and the fields that have no effect on them. */
 const notSettings = new Set(["Sources", "Services", "Listeners", "Meta", "Namespace", "Partition"]);
 
 const findDifferingSettings = (older: PlainFields, live: PlainFields): string[] =>
-  findDifferingFields(without(older, notSettings), without(live, notSettings));
+  findDifferingFields(omitFields(older, notSettings), omitFields(live, notSettings));
 
 /** @param entry of the snapshot, with only this item. A listener that is gone comes back with its settings. */
-async function fetchChangedSettings(reading: Reading, entry: PlainFields): Promise<Change[]> {
+async function fetchChangedSettings(
+  reading: PlanConnection,
+  entry: PlainFields,
+): Promise<SurroundingsChange[]> {
   const live = (await configEntry.find(reading, entry, ""))?.body ?? entry;
   const listenerFields = getPlainList(entry, "Listeners").flatMap((listener) => {
     const liveListener =
@@ -41,10 +44,10 @@ async function fetchChangedSettings(reading: Reading, entry: PlainFields): Promi
 }
 
 async function findChanges(
-  reading: Reading,
+  reading: PlanConnection,
   body: PlainFields,
   { entry, wildcards }: Omit<Surroundings, "changes">,
-): Promise<Change[]> {
+): Promise<SurroundingsChange[]> {
   const allowingIntentions = extractIntentions(body).filter((intention) => !isDeny(intention));
   const live =
     allowingIntentions[0] === undefined
@@ -52,7 +55,7 @@ async function findChanges(
       : await readIntentionsTo(reading, allowingIntentions[0].destination);
   const denies = allowingIntentions.flatMap((intention) =>
     findNewerDenies(intention, live, wildcards).map(
-      ({ name }): Change => ({ item: intention.name, type: "deny", name }),
+      ({ name }): SurroundingsChange => ({ item: intention.name, type: "deny", name }),
     ),
   );
   return entry === null ? denies : [...denies, ...(await fetchChangedSettings(reading, entry))];
@@ -64,7 +67,7 @@ async function findChanges(
  * @returns null for a record that has none.
  */
 export async function compareSurroundings(
-  reading: Reading,
+  reading: PlanConnection,
   { fields, isEntryItem }: WantedRecord,
   body: PlainFields,
   olderWildcards: readonly Intention[],
@@ -82,11 +85,11 @@ export async function compareSurroundings(
 
 /** Whether the record's surroundings have changed in a way that the plan didn't warn about. A plan can be a day old. */
 export async function hasNewSurroundings(
-  reading: Reading,
+  reading: PlanConnection,
   { body, surroundings }: StoredRecord,
 ): Promise<boolean> {
   if (surroundings === undefined) return false;
-  const toChangeKey = ({ item, type, name }: Change): string => `${item}\n${type}\n${name}`;
+  const toChangeKey = ({ item, type, name }: SurroundingsChange): string => `${item}\n${type}\n${name}`;
   const warnedKeys = new Set(surroundings.changes.map(toChangeKey));
   return (await findChanges(reading, body, surroundings)).some(
     (change) => !warnedKeys.has(toChangeKey(change)),

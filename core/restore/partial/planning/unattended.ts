@@ -3,34 +3,34 @@
 import { listEntryItemNames } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatAndList } from "#core/kernel/words.ts";
-import { filterItems } from "../records/entry-items.ts";
-import { type Compared, toLeftOut } from "./plan-record.ts";
-import type { Change } from "./surroundings.ts";
+import { filterEntryItemsByName } from "../records/entry-items.ts";
+import { type ComparedPlanRecord, toLeftOutRecord } from "./plan-record.ts";
+import type { SurroundingsChange } from "./surroundings.ts";
 
-const changeTexts: Record<Change["type"], (names: string) => string> = {
+const changeTexts: Record<SurroundingsChange["type"], (names: string) => string> = {
   deny: (names) => `it would allow what ${names} has denied since the snapshot`,
   setting: (names) => `its config entry has changed since the snapshot (${names})`,
 };
 
-function describeLeftOutReason(changes: readonly Change[]): string {
+function describeLeftOutReason(changes: readonly SurroundingsChange[]): string {
   const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
     changeTexts[type](formatAndList(changesOfType.map(({ name }) => name))),
   );
-  return toLeftOut(
+  return toLeftOutRecord(
     `${reasons.join(", and ")}. To restore it anyway, use the datacenter's page, or set onlyMissing to false`,
   ).why;
 }
 
 /** @returns `rest`: what is written. For a whole config entry, that is the entry with its other intentions. */
-export function withoutWarnedItems(compared: Compared) {
+export function withoutWarnedItems(compared: ComparedPlanRecord) {
   const { kind, label, isEntryItem, wanted } = compared;
   const { surroundings } = wanted;
   if (surroundings === undefined || surroundings.changes.length === 0) return { rest: compared, warned: [] };
   if (isEntryItem || kind === "intention")
     return { rest: null, warned: [{ label, why: describeLeftOutReason(surroundings.changes) }] };
   const byItem = groupBy(surroundings.changes, ({ item }) => item);
-  const body = filterItems(wanted.body, (name) => !byItem.has(name));
-  const rest: Compared = {
+  const body = filterEntryItemsByName(wanted.body, (name) => !byItem.has(name));
+  const rest: ComparedPlanRecord = {
     ...compared,
     wanted: { ...wanted, body, surroundings: { ...surroundings, changes: [] } },
   };

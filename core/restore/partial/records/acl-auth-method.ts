@@ -1,9 +1,16 @@
 import { hasConsulErrorText, sendAuthMethod } from "#core/engine/consul/index.ts";
-import { getAclWriteRights, getIfExists } from "./acl.ts";
+import { getAclWriteRights, fetchRecordIfExists } from "./acl.ts";
 import { buildBindingRulesPath } from "./acl-binding-rule.ts";
-import { getList, getModifyIndex } from "./ask.ts";
+import { fetchRecordList, getModifyIndex } from "./ask.ts";
 import { getOrCreateAuthRoute, sendRouted, withRouteChecks } from "./auth-writes.ts";
-import { accepted, getPlainText, isFields, type KindEndpoint, type PlainFields, pick } from "./kind.ts";
+import {
+  acceptedResponse,
+  getPlainText,
+  isPlainFields,
+  type KindEndpoint,
+  type PlainFields,
+  pickSetFields,
+} from "./kind.ts";
 import { pickUnknownFields } from "./unknown-fields.ts";
 
 const bodyFields = [
@@ -20,9 +27,9 @@ const bodyFields = [
 const defaultNameFormat = "${auth_method_type}-${auth_method_name}";
 
 function toBody(fields: PlainFields): PlainFields {
-  const body = pick(fields, bodyFields);
+  const body = pickSetFields(fields, bodyFields);
   if (body.TokenNameFormat === defaultNameFormat) delete body.TokenNameFormat;
-  return { ...body, Config: isFields(fields.Config) ? fields.Config : {} };
+  return { ...body, Config: isPlainFields(fields.Config) ? fields.Config : {} };
 }
 const buildAuthMethodPath = (name: string): string => `/v1/acl/auth-method/${encodeURIComponent(name)}`;
 
@@ -30,23 +37,23 @@ const buildAuthMethodPath = (name: string): string => `/v1/acl/auth-method/${enc
 export const aclAuthMethod: KindEndpoint = withRouteChecks({
   kind: "acl-auth-method",
   toBody,
-  label: (body) => `Auth method ${getPlainText(body, "Name")}`,
-  rights: getAclWriteRights,
+  formatLabel: (body) => `Auth method ${getPlainText(body, "Name")}`,
+  listWriteRights: getAclWriteRights,
   find: async (reading, body) => {
     const ref = getPlainText(body, "Name");
-    const method = await getIfExists(reading, buildAuthMethodPath(ref));
+    const method = await fetchRecordIfExists(reading, buildAuthMethodPath(ref));
     if (method === null) return null;
     const unknown = pickUnknownFields(method, [...bodyFields, "Config"]);
     return { body: toBody(method), index: getModifyIndex(method), ref, unknown };
   },
   // Consul checks the fields before the name, and creates no method without one.
-  tryOut: async (reading, body) => {
+  testWrite: async (reading, body) => {
     const response = await sendAuthMethod(getOrCreateAuthRoute(reading), { ...body, Name: "", Config: {} });
-    return hasConsulErrorText("authMethodWithoutName", response.text) ? accepted : response;
+    return hasConsulErrorText("authMethodWithoutName", response.text) ? acceptedResponse : response;
   },
   put: (reading, body, live) => sendAuthMethod(getOrCreateAuthRoute(reading), { ...live?.unknown, ...body }),
   remove: async (reading, live) =>
-    (await getList(reading, buildBindingRulesPath(live.ref))).length === 0
+    (await fetchRecordList(reading, buildBindingRulesPath(live.ref))).length === 0
       ? sendRouted(reading, "DELETE", buildAuthMethodPath(live.ref))
       : { status: 409, text: "It still has binding rules, which Consul would delete with it." },
   newIdText: "",

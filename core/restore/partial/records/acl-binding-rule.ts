@@ -1,14 +1,14 @@
 import { getAclWriteRights, toVariables } from "./acl.ts";
 import { generateUnusedId, getModifyIndex } from "./ask.ts";
 import { sendRouted, withRouteChecks } from "./auth-writes.ts";
-import { findSame } from "./find-same.ts";
-import { getPlainText, type KindEndpoint, type PlainFields, pick } from "./kind.ts";
+import { fetchMatchingRecord } from "./find-same.ts";
+import { getPlainText, type KindEndpoint, type PlainFields, pickSetFields } from "./kind.ts";
 import { pickUnknownFields } from "./unknown-fields.ts";
 
 const bodyFields = ["AuthMethod", "Selector", "BindType", "BindName", "Description"];
 
 const toBody = (fields: PlainFields): PlainFields => ({
-  ...pick(fields, bodyFields),
+  ...pickSetFields(fields, bodyFields),
   ...toVariables(fields, "BindVars"),
 });
 const buildRulePath = (id: string): string => `/v1/acl/binding-rule/${encodeURIComponent(id)}`;
@@ -20,17 +20,17 @@ export const buildBindingRulesPath = (method: string): string =>
 export const aclBindingRule: KindEndpoint = withRouteChecks({
   kind: "acl-binding-rule",
   toBody,
-  label: (body) =>
+  formatLabel: (body) =>
     `Binding rule of ${getPlainText(body, "AuthMethod")} for ${getPlainText(body, "BindType")} ${getPlainText(body, "BindName")}`,
-  rights: getAclWriteRights,
+  listWriteRights: getAclWriteRights,
   find: async (reading, body, ref) => {
     const path = buildBindingRulesPath(getPlainText(body, "AuthMethod"));
-    const rule = await findSame(reading, path, { kind: "acl-binding-rule", body, ref });
+    const rule = await fetchMatchingRecord(reading, path, { kind: "acl-binding-rule", body, ref });
     if (rule === undefined) return null;
     const unknown = pickUnknownFields(rule, [...bodyFields, "BindVars"]);
     return { body: toBody(rule), index: getModifyIndex(rule), ref: getPlainText(rule, "ID"), unknown };
   },
-  tryOut: (reading, body) => {
+  testWrite: (reading, body) => {
     const ID = generateUnusedId();
     return sendRouted(reading, "PUT", buildRulePath(ID), { ...body, ID });
   },

@@ -1,8 +1,8 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
 import { hasConsulErrorText, isBareStatus, type AclPermission } from "#core/engine/consul/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import { getOne } from "./ask.ts";
-import { getPlainList, getPlainText, isFields, type PlainFields, pick } from "./kind.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import { fetchRecord } from "./ask.ts";
+import { getPlainList, getPlainText, isPlainFields, type PlainFields, pickSetFields } from "./kind.ts";
 
 // What the endpoints of ACL records have in common.
 
@@ -33,18 +33,20 @@ export function toPermissions(fields: PlainFields, names?: ReadonlyMap<string, s
     return [field, toLinks(linkedNames)];
   });
   const TemplatedPolicies = getPlainList(fields, "TemplatedPolicies").map(toTemplated);
-  return pick({ ...fields, ...Object.fromEntries(links), TemplatedPolicies }, permissionFields);
+  return pickSetFields({ ...fields, ...Object.fromEntries(links), TemplatedPolicies }, permissionFields);
 }
 
 /** The API writes the variable as `name`, a snapshot as `Name`. */
 export function toVariables(fields: PlainFields, field: string): PlainFields {
   const variables = fields[field];
-  const name = isFields(variables) ? getPlainText(variables, "Name") || getPlainText(variables, "name") : "";
+  const name = isPlainFields(variables)
+    ? getPlainText(variables, "Name") || getPlainText(variables, "name")
+    : "";
   return name === "" ? {} : { [field]: { name } };
 }
 
 function toTemplated(fields: PlainFields): PlainFields {
-  const { TemplateVariables: _, ...rest } = pick(fields, Object.keys(fields));
+  const { TemplateVariables: _, ...rest } = pickSetFields(fields, Object.keys(fields));
   return { ...rest, ...toVariables(fields, "TemplateVariables") };
 }
 
@@ -52,12 +54,15 @@ function toTemplated(fields: PlainFields): PlainFields {
  * Reads one record, or returns null if it doesn't exist. Consul has the same words for a missing record and for a
  * rejected token, so a record that always exists tells them apart.
  */
-export async function getIfExists(reading: Reading, path: string): Promise<PlainFields | null> {
+export async function fetchRecordIfExists(
+  reading: PlanConnection,
+  path: string,
+): Promise<PlainFields | null> {
   try {
-    return await getOne(reading, path);
+    return await fetchRecord(reading, path);
   } catch (error) {
     if (!isBareStatus(error, 404) && !hasConsulErrorText("aclNotFound", error)) throw error;
-    await getOne(reading, `/v1/acl/policy/${globalManagementId}`);
+    await fetchRecord(reading, `/v1/acl/policy/${globalManagementId}`);
     return null;
   }
 }

@@ -1,17 +1,17 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import { parseConsulResponse } from "#core/engine/consul/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import type { ConsulResponse, PlainFields } from "./kind.ts";
 
 const plain: z.ZodType<PlainFields> = z.record(z.string(), z.json());
 
-const addDatacenterQuery = ({ datacenter }: Reading, path: string): string =>
+const addDatacenterQuery = ({ datacenter }: PlanConnection, path: string): string =>
   `${path}${path.includes("?") ? "&" : "?"}dc=${encodeURIComponent(datacenter)}`;
 
 /** Reads from the leader, if the endpoint supports it. */
 function fetchFromLeader(
-  reading: Reading,
+  reading: PlanConnection,
   path: string,
   keepOfItem?: (item: unknown) => unknown,
 ): Promise<unknown> {
@@ -23,8 +23,8 @@ function fetchFromLeader(
 }
 
 /** Reads a list of any length, and keeps only the wanted records in memory. */
-export async function getList(
-  reading: Reading,
+export async function fetchRecordList(
+  reading: PlanConnection,
   path: string,
   isWanted: (record: PlainFields) => boolean = () => true,
 ): Promise<PlainFields[]> {
@@ -34,12 +34,12 @@ export async function getList(
   return parseConsulResponse(z.array(plain).nullable(), records, path) ?? [];
 }
 
-export async function getOne(reading: Reading, path: string): Promise<PlainFields> {
+export async function fetchRecord(reading: PlanConnection, path: string): Promise<PlainFields> {
   return parseConsulResponse(plain, await fetchFromLeader(reading, path), path);
 }
 
-export function send(
-  reading: Reading,
+export function sendRecordRequest(
+  reading: PlanConnection,
   method: "PUT" | "POST" | "DELETE",
   path: string,
   body?: PlainFields,

@@ -2,7 +2,7 @@
 
 import { type AuthRoute, createAuthRoute, describeWriteNotArrived } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import {
   type ConsulResponse,
   hasVersion,
@@ -11,16 +11,16 @@ import {
   type PlainFields,
 } from "./kind.ts";
 
-const routes = new WeakMap<Reading, AuthRoute>();
+const routes = new WeakMap<PlanConnection, AuthRoute>();
 
-export function getOrCreateAuthRoute(reading: Reading): AuthRoute {
+export function getOrCreateAuthRoute(reading: PlanConnection): AuthRoute {
   const route = routes.get(reading) ?? createAuthRoute(reading.client, reading);
   routes.set(reading, route);
   return route;
 }
 
 export const sendRouted = (
-  reading: Reading,
+  reading: PlanConnection,
   method: "PUT" | "DELETE",
   path: string,
   body?: PlainFields,
@@ -34,7 +34,7 @@ export const sendRouted = (
 /** Keeps records out of a plan if they would go to another datacenter. If that is unknown, a 200 isn't enough. */
 export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
   async function confirmWriteArrived(
-    reading: Reading,
+    reading: PlanConnection,
     response: ConsulResponse,
     body: PlainFields,
     before: LiveRecord | null,
@@ -52,7 +52,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
   }
   return {
     ...endpoint,
-    async whyUnwritable(reading) {
+    async findWriteObstacle(reading) {
       const destination = await getOrCreateAuthRoute(reading).findWriteDestination();
       return destination.state === "wrong" ? destination.reason : null;
     },

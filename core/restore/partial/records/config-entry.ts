@@ -1,16 +1,16 @@
 import { hasConsulErrorText, type AclPermission } from "#core/engine/consul/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import { getModifyIndex, getOne, send } from "./ask.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import { getModifyIndex, fetchRecord, sendRecordRequest } from "./ask.ts";
 import {
   type ConsulResponse,
   computeRecordMark,
   getPlainList,
   getPlainText,
-  isFields,
-  type Json,
+  isPlainFields,
+  type PlainJsonValue,
   type KindEndpoint,
   type PlainFields,
-  without,
+  omitFields,
   withoutNulls,
 } from "./kind.ts";
 import {
@@ -29,19 +29,19 @@ const embeddedFields = new Set(["EnterpriseMeta", "RaftIndex"]);
 const consulSourceFields = new Set(["LegacyID", "LegacyCreateTime", "LegacyUpdateTime", "Precedence"]);
 
 function toSource(fields: PlainFields): PlainFields {
-  const { LegacyMeta, ...source } = without(fields, consulSourceFields);
-  return isFields(LegacyMeta) && Object.keys(LegacyMeta).length > 0 ? { ...source, LegacyMeta } : source;
+  const { LegacyMeta, ...source } = omitFields(fields, consulSourceFields);
+  return isPlainFields(LegacyMeta) && Object.keys(LegacyMeta).length > 0 ? { ...source, LegacyMeta } : source;
 }
 
 /** A snapshot wraps the entry. */
 export const unwrapSnapshotEntry = (fields: PlainFields): PlainFields => ({
-  ...(isFields(fields.Entry) ? fields.Entry : {}),
+  ...(isPlainFields(fields.Entry) ? fields.Entry : {}),
   Kind: getPlainText(fields, "Kind"),
 });
 
 function toEntry(kind: string, fields: PlainFields): PlainFields {
-  const entry = withoutNulls(without(fields, consulFields), embeddedFields);
-  const body: PlainFields = isFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
+  const entry = withoutNulls(omitFields(fields, consulFields), embeddedFields);
+  const body: PlainFields = isPlainFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
   if (kind === "service-intentions") body.Sources = getPlainList(body, "Sources").map(toSource);
   if (kind === "mesh") body.Name = "mesh";
   // Consul reads it from Config, and its API doesn't accept it.
@@ -54,14 +54,14 @@ const buildEntryPath = (body: PlainFields): string =>
 
 const highestIndex = "18446744073709551615";
 
-function putEntry(reading: Reading, body: PlainFields, cas: string): Promise<ConsulResponse> {
+function putEntry(reading: PlanConnection, body: PlainFields, cas: string): Promise<ConsulResponse> {
   // The `mesh` entry is sent without its name, which Consul rejects.
   const requestBody =
-    getPlainText(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
-  return send(reading, "PUT", `/v1/config?cas=${cas}`, requestBody);
+    getPlainText(body, "Kind") === "mesh" ? omitFields(body, new Set(["Name"])) : withoutOldApi(body);
+  return sendRecordRequest(reading, "PUT", `/v1/config?cas=${cas}`, requestBody);
 }
 
-const collectServiceNames = (value: Json): string[] =>
+const collectServiceNames = (value: PlainJsonValue): string[] =>
   typeof value === "object" && value !== null
     ? Object.entries(value).flatMap(([name, inner]) =>
         name === "Service" && typeof inner === "string" && inner !== ""
@@ -85,12 +85,12 @@ function listEntryWriteRights(body: PlainFields): AclPermission[] {
 export const configEntry: KindEndpoint = {
   kind: "config-entry",
   toBody: (fields) => toEntry(getPlainText(fields, "Kind"), unwrapSnapshotEntry(fields)),
-  atCreation: (fields) => extractOldApiFacts(unwrapSnapshotEntry(fields)).atCreation ?? {},
-  label: (body) => `Config entry ${getPlainText(body, "Kind")}/${getPlainText(body, "Name")}`,
-  rights: listEntryWriteRights,
+  getCreationFields: (fields) => extractOldApiFacts(unwrapSnapshotEntry(fields)).atCreation ?? {},
+  formatLabel: (body) => `Config entry ${getPlainText(body, "Kind")}/${getPlainText(body, "Name")}`,
+  listWriteRights: listEntryWriteRights,
   find: async (reading, body) => {
     try {
-      const stored = await getOne(reading, buildEntryPath(body));
+      const stored = await fetchRecord(reading, buildEntryPath(body));
       const entry = toEntry(getPlainText(body, "Kind"), stored);
       const live = {
         body: entry,
@@ -105,13 +105,13 @@ export const configEntry: KindEndpoint = {
       throw error;
     }
   },
-  writable: async (_, body, live) => toWritableEntry(withSharedMeta(body, live), live),
-  tryOut: (reading, body) => putEntry(reading, body, highestIndex),
+  toWritable: async (_, body, live) => toWritableEntry(withSharedMeta(body, live), live),
+  testWrite: (reading, body) => putEntry(reading, body, highestIndex),
   put: (reading, body, live) =>
     shouldUseOldApi(body, live)
       ? putOldIntentions(reading, body, live)
       : putEntry(reading, body, String(live?.index ?? 0)),
   // Consul supports check-and-set for deletions since 1.12. Older versions ignore the parameter.
-  remove: (reading, live) => send(reading, "DELETE", `${live.ref}?cas=${live.index}`),
+  remove: (reading, live) => sendRecordRequest(reading, "DELETE", `${live.ref}?cas=${live.index}`),
   newIdText: "",
 };

@@ -1,6 +1,6 @@
 import { toCanonicalField } from "#core/engine/archive/compare/index.ts";
 import { toEntryItemName } from "#core/engine/archive/index.ts";
-import { getPlainList, isFields, type Json, type PlainFields } from "./kind.ts";
+import { getPlainList, isPlainFields, type PlainJsonValue, type PlainFields } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function findDifferingFields(a: PlainFields, b: PlainFields): string[] {
@@ -43,7 +43,11 @@ const opaqueFields = new Set(["Config", "Arguments"]);
  * A value as a snapshot has it, where Consul's API writes it in another way.
  * @param compared the other record's value, which shows whether a text is a duration.
  */
-function toStoredForm(name: string, value: Json, compared: Json | undefined): Json {
+function toStoredForm(
+  name: string,
+  value: PlainJsonValue,
+  compared: PlainJsonValue | undefined,
+): PlainJsonValue {
   if (opaqueFields.has(name)) return value;
   if (typeof value === "string" && typeof compared === "number") return toNanoseconds(value) ?? value;
   // The weight of a split has 32 bits.
@@ -52,14 +56,14 @@ function toStoredForm(name: string, value: Json, compared: Json | undefined): Js
     return value.map((element, at) =>
       toStoredForm("", element, Array.isArray(compared) ? compared[at] : undefined),
     );
-  if (!isFields(value)) return value;
+  if (!isPlainFields(value)) return value;
   const fields = Object.entries(name === "PassiveHealthCheck" ? { ...zerosOfHealthChecks, ...value } : value);
   // The API leaves out unset fields. A structure that has only those still exists.
   if (fields.length === 0) return { Unset: null };
   return Object.fromEntries(
     fields.map(([field, inner]) => [
       field,
-      toStoredForm(field, inner, isFields(compared) ? compared[field] : undefined),
+      toStoredForm(field, inner, isPlainFields(compared) ? compared[field] : undefined),
     ]),
   );
 }

@@ -1,8 +1,8 @@
 import { listEntryItemNames, toEntryItemKind } from "#core/engine/archive/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import { configEntry, unwrapSnapshotEntry } from "./config-entry.ts";
-import { filterItems, narrowToItem, withItems } from "./entry-items.ts";
+import { filterEntryItemsByName, narrowToItem, addEntryItems } from "./entry-items.ts";
 import {
   type ConsulResponse,
   casAttemptsMax,
@@ -13,18 +13,21 @@ import {
   type KindEndpoint,
   type LiveRecord,
   type PlainFields,
-  without,
+  omitFields,
 } from "./kind.ts";
 import { shouldUseOldApi, toWritableEntry } from "./old-intentions.ts";
 
 const getItemName = (body: PlainFields): string => listEntryItemNames(body)[0] ?? "";
-const findEntry = (reading: Reading, body: PlainFields) => configEntry.find(reading, body, "");
+const findEntry = (reading: PlanConnection, body: PlainFields) => configEntry.find(reading, body, "");
 
 /** One item of a snapshot's config entry as a record of its own. */
 export const toEntryItem = ({ identity, fields }: WantedRecord, name: string): WantedRecord => ({
   kind: toEntryItemKind(fields),
   identity: `${identity}/${name}`,
-  fields: { ...fields, Entry: filterItems(unwrapSnapshotEntry(fields), (itemName) => itemName === name) },
+  fields: {
+    ...fields,
+    Entry: filterEntryItemsByName(unwrapSnapshotEntry(fields), (itemName) => itemName === name),
+  },
   isEntryItem: true,
 });
 
@@ -37,7 +40,7 @@ function extractLiveItem(entry: LiveRecord | null, name: string): LiveRecord | n
 /** Adds the listener's settings, which are needed if the listener was deleted with the service. */
 function withListenerSettings(planned: PlainFields): PlainFields {
   const settings = getPlainList(planned, "ListenerSettings");
-  const body = without(planned, new Set(["ListenerSettings"]));
+  const body = omitFields(planned, new Set(["ListenerSettings"]));
   const Listeners = getPlainList(body, "Listeners").map((listener, at) => ({ ...settings[at], ...listener }));
   return Listeners.length === 0 ? body : { ...body, Listeners };
 }
@@ -53,7 +56,7 @@ function writeMergedEntry(
   body: PlainFields,
   write: (merged: PlainFields) => Promise<ConsulResponse>,
 ): Promise<ConsulResponse> {
-  const merged = withItems(entry.body, withListenerSettings(body));
+  const merged = addEntryItems(entry.body, withListenerSettings(body));
   return entry.intentionIds !== undefined && !shouldUseOldApi(merged, entry)
     ? Promise.resolve(erasesIdsResponse)
     : write(merged);
@@ -64,7 +67,7 @@ function writeMergedEntry(
  * this one.
  */
 async function writeEntryWithCas(
-  reading: Reading,
+  reading: PlanConnection,
   body: PlainFields,
   expected: LiveRecord | null,
   write: (entry: LiveRecord) => Promise<ConsulResponse>,
@@ -82,20 +85,21 @@ async function writeEntryWithCas(
 export const entryItem: KindEndpoint = {
   kind: "config-entry",
   toBody: (fields, names) => narrowToItem(configEntry.toBody(fields, names), getItemName(fields)),
-  atCreation: (fields) => ({
+  getCreationFields: (fields) => ({
     ListenerSettings: getPlainList(configEntry.toBody(fields, new Map()), "Listeners"),
   }),
-  label: (body) => `${toEntryItemKind(body) === "intention" ? "Intention" : "Service"} ${getItemName(body)}`,
-  rights: configEntry.rights,
+  formatLabel: (body) =>
+    `${toEntryItemKind(body) === "intention" ? "Intention" : "Service"} ${getItemName(body)}`,
+  listWriteRights: configEntry.listWriteRights,
   find: async (reading, body) => extractLiveItem(await findEntry(reading, body), getItemName(body)),
-  writable: async (reading, body) => toWritableEntry(body, await findEntry(reading, body)),
-  tryOut: async (reading, body) => {
+  toWritable: async (reading, body) => toWritableEntry(body, await findEntry(reading, body)),
+  testWrite: async (reading, body) => {
     // Consul names an unknown field by its position, so the item is tried alone first.
-    const itemResponse = await configEntry.tryOut(reading, withListenerSettings(body));
+    const itemResponse = await configEntry.testWrite(reading, withListenerSettings(body));
     const entry = itemResponse.status === 200 ? await findEntry(reading, body) : null;
     return entry === null
       ? itemResponse
-      : writeMergedEntry(entry, body, (merged) => configEntry.tryOut(reading, merged));
+      : writeMergedEntry(entry, body, (merged) => configEntry.testWrite(reading, merged));
   },
   put: (reading, body) =>
     writeEntryWithCas(reading, body, null, (entry) =>
@@ -103,7 +107,7 @@ export const entryItem: KindEndpoint = {
     ),
   remove: (reading, live) =>
     writeEntryWithCas(reading, live.body, live, (entry) => {
-      const remainingEntry = filterItems(entry.body, (name) => name !== getItemName(live.body));
+      const remainingEntry = filterEntryItemsByName(entry.body, (name) => name !== getItemName(live.body));
       const isLastSource =
         toEntryItemKind(remainingEntry) === "intention" && listEntryItemNames(remainingEntry).length === 0;
       return isLastSource

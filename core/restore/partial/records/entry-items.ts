@@ -2,7 +2,7 @@
 import { listEntryItemNames, toEntryItemName } from "#core/engine/archive/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { findDifferingFields } from "./differences.ts";
-import { getPlainList, type PlainFields, pick } from "./kind.ts";
+import { getPlainList, type PlainFields, pickSetFields } from "./kind.ts";
 
 const itemLists = ["Sources", "Services"];
 const namesMax = 50;
@@ -10,7 +10,7 @@ const namesMax = 50;
 const hasServices = (listener: PlainFields): boolean => getPlainList(listener, "Services").length > 0;
 
 /** The entry with only some of its items. A listener goes with its last service, because Consul rejects an empty one. */
-export function filterItems(entry: PlainFields, isKept: (name: string) => boolean): PlainFields {
+export function filterEntryItemsByName(entry: PlainFields, isKept: (name: string) => boolean): PlainFields {
   function filterItemLists(holder: PlainFields): PlainFields {
     const result = { ...holder };
     for (const list of itemLists.filter((name) => name in holder))
@@ -26,15 +26,15 @@ export function filterItems(entry: PlainFields, isKept: (name: string) => boolea
 
 /** An entry with nothing but one item, and without the settings that it shares with others. */
 export function narrowToItem(entry: PlainFields, name: string): PlainFields {
-  const narrowed = filterItems(entry, (itemName) => itemName === name);
+  const narrowed = filterEntryItemsByName(entry, (itemName) => itemName === name);
   const Listeners = getPlainList(narrowed, "Listeners").map((listener) =>
-    pick(listener, ["Port", "Services"]),
+    pickSetFields(listener, ["Port", "Services"]),
   );
-  return pick({ ...narrowed, Listeners }, ["Kind", "Name", "Listeners", ...itemLists]);
+  return pickSetFields({ ...narrowed, Listeners }, ["Kind", "Name", "Listeners", ...itemLists]);
 }
 
 /** Adds the items of another entry. An existing listener keeps its settings. */
-export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
+export function addEntryItems(entry: PlainFields, added: PlainFields): PlainFields {
   const result = { ...entry };
   for (const list of itemLists.filter((name) => name in added))
     result[list] = [...getPlainList(entry, list), ...getPlainList(added, list)];
@@ -42,7 +42,7 @@ export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
   const listeners = new Map(getPlainList(entry, "Listeners").map((listener) => [listener.Port, listener]));
   for (const listener of getPlainList(added, "Listeners")) {
     const existing = listeners.get(listener.Port);
-    listeners.set(listener.Port, existing === undefined ? listener : withItems(existing, listener));
+    listeners.set(listener.Port, existing === undefined ? listener : addEntryItems(existing, listener));
   }
   return { ...result, Listeners: [...listeners.values()] };
 }

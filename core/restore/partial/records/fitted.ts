@@ -6,12 +6,12 @@ import {
   stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import {
   type ConsulResponse,
-  isFields,
+  isPlainFields,
   isZero,
-  type Json,
+  type PlainJsonValue,
   type KindEndpoint,
   type PlainFields,
 } from "./kind.ts";
@@ -22,10 +22,10 @@ import {
  */
 export async function adaptToConsulVersion(
   endpoint: KindEndpoint,
-  reading: Reading,
+  reading: PlanConnection,
   body: PlainFields,
 ): Promise<{ body: PlainFields } | { refusal: string }> {
-  const response = await endpoint.tryOut(reading, body);
+  const response = await endpoint.testWrite(reading, body);
   const reducedBody = structuredClone(body);
   const { paths, name } = parseUnknownFields(response.text);
   const removedPaths = paths.filter((path) => removeEmptyField(reducedBody, path.split(/[.[\]]+/)));
@@ -57,9 +57,9 @@ function isAcceptable(response: ConsulResponse): boolean {
 }
 
 /** @returns whether the field existed and was empty. */
-function removeEmptyField(from: Json, [name = "", ...rest]: readonly string[]): boolean {
+function removeEmptyField(from: PlainJsonValue, [name = "", ...rest]: readonly string[]): boolean {
   if (Array.isArray(from)) return removeEmptyField(from[Number(name)] ?? null, rest);
-  if (!isFields(from) || !(name in from)) return false;
+  if (!isPlainFields(from) || !(name in from)) return false;
   const inner = from[name] ?? null;
   if (rest.some((segment) => segment !== "")) return removeEmptyField(inner, rest);
   if (!isZero(inner)) return false;
@@ -71,9 +71,9 @@ function removeEmptyField(from: Json, [name = "", ...rest]: readonly string[]): 
 const userMapFields = new Set(["Meta", "NodeMeta", "ServiceMeta"]);
 
 /** Consul may only report the name. Removes all empty fields with it. */
-function removeEmptyFieldsByName(from: Json, name: string): boolean {
+function removeEmptyFieldsByName(from: PlainJsonValue, name: string): boolean {
   if (Array.isArray(from)) return from.filter((element) => removeEmptyFieldsByName(element, name)).length > 0;
-  if (!isFields(from)) return false;
+  if (!isPlainFields(from)) return false;
   const isRemoved = name in from && isZero(from[name] ?? null);
   if (isRemoved) delete from[name];
   const inner = Object.entries(from).filter(

@@ -1,13 +1,13 @@
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
-import { isHidden, type Reading } from "../keys/read-keys.ts";
-import { generateUnusedId, getList, getModifyIndex, getOne, send } from "./ask.ts";
+import { isPermissionDenied, type PlanConnection } from "../keys/read-keys.ts";
+import { generateUnusedId, fetchRecordList, getModifyIndex, fetchRecord, sendRecordRequest } from "./ask.ts";
 import {
   computeRecordMark,
   getPlainList,
   getPlainText,
   type KindEndpoint,
   type PlainFields,
-  pick,
+  pickSetFields,
 } from "./kind.ts";
 
 const endpointFields = [
@@ -19,7 +19,7 @@ const endpointFields = [
   "SourcePeer",
 ];
 const toBody = (fields: PlainFields): PlainFields => ({
-  ...pick(fields, [
+  ...pickSetFields(fields, [
     ...endpointFields,
     "Description",
     "Action",
@@ -48,14 +48,14 @@ export function describeIntentionEffect(body: PlainFields): string {
 export const intention: KindEndpoint = {
   kind: "intention",
   toBody,
-  label: (body) =>
+  formatLabel: (body) =>
     `Intention ${getPlainText(body, "SourceName")} to ${getPlainText(body, "DestinationName")}`,
-  rights: (body) => [
+  listWriteRights: (body) => [
     { Resource: "intention", Segment: getPlainText(body, "DestinationName"), Access: "write" },
   ],
   find: async (reading, body) => {
     const isSame = (candidate: PlainFields) => toEndpoints(candidate) === toEndpoints(body);
-    const [match] = await getList(reading, "/v1/connect/intentions", isSame);
+    const [match] = await fetchRecordList(reading, "/v1/connect/intentions", isSame);
     if (match === undefined) {
       await assertNotHidden(reading, body);
       return null;
@@ -68,21 +68,22 @@ export const intention: KindEndpoint = {
     };
     return { ...common, ref: getPlainText(match, "ID") || buildExactIntentionPath(body) };
   },
-  tryOut: (reading, body) => send(reading, "PUT", `/v1/connect/intentions/${generateUnusedId()}`, body),
+  testWrite: (reading, body) =>
+    sendRecordRequest(reading, "PUT", `/v1/connect/intentions/${generateUnusedId()}`, body),
   put: async (reading, body, live) => {
     if (live === null) {
-      const response = await send(reading, "POST", "/v1/connect/intentions", body);
+      const response = await sendRecordRequest(reading, "POST", "/v1/connect/intentions", body);
       // An intention with an ID can't be added to a config entry with intentions from the new API.
       const mayHaveNoId =
         response.status !== 200 && hasConsulErrorText("legacyIntentionRefused", response.text);
-      return mayHaveNoId ? send(reading, "PUT", buildExactIntentionPath(body), body) : response;
+      return mayHaveNoId ? sendRecordRequest(reading, "PUT", buildExactIntentionPath(body), body) : response;
     }
     const isExact = live.ref.startsWith("/");
     const path = isExact ? live.ref : `/v1/connect/intentions/${encodeURIComponent(live.ref)}`;
-    return send(reading, "PUT", path, body);
+    return sendRecordRequest(reading, "PUT", path, body);
   },
   remove: (reading, live) =>
-    send(
+    sendRecordRequest(
       reading,
       "DELETE",
       live.ref.startsWith("/") ? live.ref : `/v1/connect/intentions/${encodeURIComponent(live.ref)}`,
@@ -95,13 +96,13 @@ export const intention: KindEndpoint = {
  * which a request for all intentions of that end shows.
  * @throws AppError `consul_denied`
  */
-async function assertNotHidden(reading: Reading, body: PlainFields): Promise<void> {
+async function assertNotHidden(reading: PlanConnection, body: PlainFields): Promise<void> {
   const fetchMatches = (by: string, name: string) =>
-    getOne(reading, `/v1/connect/intentions/match?by=${by}&name=${encodeURIComponent(name)}`);
+    fetchRecord(reading, `/v1/connect/intentions/match?by=${by}&name=${encodeURIComponent(name)}`);
   try {
     await fetchMatches("destination", getPlainText(body, "DestinationName"));
   } catch (error) {
-    if (!isHidden(error)) throw error;
+    if (!isPermissionDenied(error)) throw error;
     await fetchMatches("source", getPlainText(body, "SourceName"));
   }
 }

@@ -1,10 +1,16 @@
 import { createHash } from "node:crypto";
 import type { AclPermission } from "#core/engine/consul/index.ts";
 import type { RestorableKind } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 
-export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
-export type PlainFields = { [name: string]: Json };
+export type PlainJsonValue =
+  | null
+  | boolean
+  | number
+  | string
+  | PlainJsonValue[]
+  | { [name: string]: PlainJsonValue };
+export type PlainFields = { [name: string]: PlainJsonValue };
 
 /** A current or previous record of a datacenter. */
 export type LiveRecord = {
@@ -23,9 +29,9 @@ export type LiveRecord = {
   intentionIds?: ReadonlyMap<string, string>;
 };
 /** `dropped`: whole sentences. */
-export type Writable = { body: PlainFields; dropped: string[] };
+export type WritableRecord = { body: PlainFields; dropped: string[] };
 export type ConsulResponse = { status: number; text: string };
-export const accepted: ConsulResponse = { status: 200, text: "" };
+export const acceptedResponse: ConsulResponse = { status: 200, text: "" };
 export const casFailed: ConsulResponse = { status: 200, text: "false" };
 export const isCasFailure = ({ status, text }: ConsulResponse): boolean =>
   status === 200 && text.trim() === "false";
@@ -40,27 +46,31 @@ export type KindEndpoint = {
    */
   toBody: (fields: PlainFields, names: ReadonlyMap<string, string>) => PlainFields;
   /** The fields that are only sent to create it. They can't change, and aren't compared. */
-  atCreation?: (fields: PlainFields) => PlainFields;
-  label: (body: PlainFields) => string;
+  getCreationFields?: (fields: PlainFields) => PlainFields;
+  formatLabel: (body: PlainFields) => string;
   /** The permissions for writing it. */
-  rights: (body: PlainFields) => AclPermission[];
+  listWriteRights: (body: PlainFields) => AclPermission[];
   /**
    * Finds the current record with the same identity, or null.
    * @param ref its probable ID.
    */
-  find: (reading: Reading, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
+  find: (reading: PlanConnection, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
   /** Why no such record can be written in this datacenter, to follow "because". null: it can. */
-  whyUnwritable?: (reading: Reading) => Promise<string | null>;
+  findWriteObstacle?: (reading: PlanConnection) => Promise<string | null>;
   /** Removes the fields that this write can't restore, and describes them for a warning. */
-  writable?: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<Writable>;
+  toWritable?: (
+    reading: PlanConnection,
+    body: PlainFields,
+    live: LiveRecord | null,
+  ) => Promise<WritableRecord>;
   /**
    * Tests whether Consul would accept the record, with a change that can't happen: for an unused ID or an impossible
    * index.
    */
-  tryOut: (reading: Reading, body: PlainFields) => Promise<ConsulResponse>;
+  testWrite: (reading: PlanConnection, body: PlainFields) => Promise<ConsulResponse>;
   /** Creates the record or changes the existing one. */
-  put: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<ConsulResponse>;
-  remove: (reading: Reading, live: LiveRecord) => Promise<ConsulResponse>;
+  put: (reading: PlanConnection, body: PlainFields, live: LiveRecord | null) => Promise<ConsulResponse>;
+  remove: (reading: PlanConnection, live: LiveRecord) => Promise<ConsulResponse>;
   /** What to tell users if Consul assigned a new ID. Empty if IDs don't matter. */
   newIdText: string;
 };
@@ -84,15 +94,15 @@ export function getPlainText(fields: PlainFields, name: string): string {
 
 export function getPlainList(fields: PlainFields, name: string): PlainFields[] {
   const value = fields[name];
-  return Array.isArray(value) ? value.filter(isFields) : [];
+  return Array.isArray(value) ? value.filter(isPlainFields) : [];
 }
 
-export function isFields(value: Json | undefined): value is PlainFields {
+export function isPlainFields(value: PlainJsonValue | undefined): value is PlainFields {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Copies the named fields of a record if they are set. */
-export function pick(fields: PlainFields, names: readonly string[]): PlainFields {
+export function pickSetFields(fields: PlainFields, names: readonly string[]): PlainFields {
   return Object.fromEntries(
     names
       .map((name) => [name, withoutNulls(fields[name] ?? null)] as const)
@@ -100,13 +110,16 @@ export function pick(fields: PlainFields, names: readonly string[]): PlainFields
   );
 }
 
-export const without = (fields: PlainFields, names: ReadonlySet<string>): PlainFields =>
+export const omitFields = (fields: PlainFields, names: ReadonlySet<string>): PlainFields =>
   Object.fromEntries(Object.entries(fields).filter(([name]) => !names.has(name)));
 
 /** In Go, null means that a field is unset, and some endpoints reject it. */
-export function withoutNulls(value: Json, leftOut: ReadonlySet<string> = new Set()): Json {
+export function withoutNulls(
+  value: PlainJsonValue,
+  leftOut: ReadonlySet<string> = new Set(),
+): PlainJsonValue {
   if (Array.isArray(value)) return value.map((element) => withoutNulls(element, leftOut));
-  if (!isFields(value)) return value;
+  if (!isPlainFields(value)) return value;
   return Object.fromEntries(
     Object.entries(value)
       .filter(([name, inner]) => inner !== null && !leftOut.has(name))
@@ -114,8 +127,8 @@ export function withoutNulls(value: Json, leftOut: ReadonlySet<string> = new Set
   );
 }
 
-export function isZero(value: Json): boolean {
+export function isZero(value: PlainJsonValue): boolean {
   if (value === null || value === false || value === 0 || value === "") return true;
   if (Array.isArray(value)) return value.length === 0;
-  return isFields(value) && Object.values(value).every(isZero);
+  return isPlainFields(value) && Object.values(value).every(isZero);
 }

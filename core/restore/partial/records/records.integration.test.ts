@@ -6,7 +6,7 @@ import {
   openPartialRestoreFixture,
   type PartialRestoreFixture,
 } from "#testing/fixtures/partial-restore-fixture.ts";
-import type { RestorableKind, Selection } from "../contract.ts";
+import type { RestorableKind, PartialRestoreSelection } from "../contract.ts";
 
 type Fields = Record<string, unknown>;
 const rules = 'key_prefix "shop/" { policy = "read" }';
@@ -67,7 +67,7 @@ let fixture: PartialRestoreFixture;
 /** From 1.9 on, all intentions of a destination are one config entry. */
 let isOneEntry: boolean;
 let before: Record<string, unknown>;
-let selections: Selection[];
+let selections: PartialRestoreSelection[];
 beforeAll(async () => {
   fixture = await openPartialRestoreFixture(makeRecords);
   isOneEntry = isAtLeast(fixture.consul.server.version, 1, 9);

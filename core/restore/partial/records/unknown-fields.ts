@@ -1,5 +1,5 @@
 import { findDifferingFields } from "./differences.ts";
-import { isZero, type PlainFields, without } from "./kind.ts";
+import { isZero, type PlainFields, omitFields } from "./kind.ts";
 
 /** Consul sets them itself with every write. */
 const consulFields = [
@@ -16,7 +16,7 @@ const consulFields = [
 ];
 
 export const pickUnknownFields = (record: PlainFields, knownNames: readonly string[]): PlainFields =>
-  without(record, new Set([...knownNames, ...consulFields]));
+  omitFields(record, new Set([...knownNames, ...consulFields]));
 
 /** Known fields. A request only omits them if they have their default, link to a deleted record, or can't be changed. */
 const handledFields = [

@@ -9,7 +9,7 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
-import { restorableKinds, type Selection } from "../contract.ts";
+import { restorableKinds, type PartialRestoreSelection } from "../contract.ts";
 
 let fixture: PartialRestoreFixture;
 beforeAll(async () => {
@@ -27,7 +27,7 @@ async function snapshotOf(version: string) {
   const dc = { clusterId, datacenter: "dc1" };
   const id = await uploadArchive(fixture.snapkeep(), readFileSync(file), dc);
   await fixture.snapkeep().waitForSnapshot(id);
-  const chosen: Selection[] = [];
+  const chosen: PartialRestoreSelection[] = [];
   for (const kind of restorableKinds) {
     const { rows } = await fixture.snapkeep().execute("contents.records", { id, kind, limit: 500 });
     chosen.push(

@@ -2,10 +2,10 @@
 // instead of a `web to *` that someone has added since the snapshot.
 import { toEntryItemName, toRecordName } from "#core/engine/archive/index.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import { getOne } from "./ask.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import { fetchRecord } from "./ask.ts";
 import { findDifferingFields } from "./differences.ts";
-import { getPlainList, getPlainText, type PlainFields, pick } from "./kind.ts";
+import { getPlainList, getPlainText, type PlainFields, pickSetFields } from "./kind.ts";
 
 /** `peer` is empty for a local source. `effect` has the action, or the permissions of HTTP requests. */
 export type Intention = {
@@ -17,7 +17,7 @@ export type Intention = {
 };
 
 const wildcard = "*";
-const pickEffect = (fields: PlainFields): PlainFields => pick(fields, ["Action", "Permissions"]);
+const pickEffect = (fields: PlainFields): PlainFields => pickSetFields(fields, ["Action", "Permissions"]);
 
 /** The intentions of a config entry, or a single one. Other records have none. */
 export function extractIntentions(body: PlainFields): Intention[] {
@@ -83,10 +83,10 @@ export function findNewerDenies(
 }
 
 /** Unlike the list of all intentions, this needs only the permission for the destination, and hides none. */
-export async function readIntentionsTo(reading: Reading, destination: string): Promise<Intention[]> {
+export async function readIntentionsTo(reading: PlanConnection, destination: string): Promise<Intention[]> {
   try {
     const path = `/v1/connect/intentions/match?by=destination&name=${encodeURIComponent(destination)}`;
-    return getPlainList(await getOne(reading, path), destination).flatMap(extractIntentions);
+    return getPlainList(await fetchRecord(reading, path), destination).flatMap(extractIntentions);
   } catch (error) {
     if (hasConsulErrorText("connectDisabled", error)) return [];
     throw error;

@@ -2,8 +2,8 @@
 // again, the selection has to be stored in full.
 import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type Selection, selection } from "../contract.ts";
-import { type Choice, keyToLatin1, latin1ToKey, toBulkChoice } from "./selection.ts";
+import { type PartialRestoreSelection, selection } from "../contract.ts";
+import { type PlanChoice, keyToLatin1, latin1ToKey, toBulkChoice } from "./selection.ts";
 
 const listedChoice = z.object({
   selections: z.array(selection).readonly(),
@@ -14,7 +14,7 @@ const listedChoice = z.object({
 const storedChoice = defineStoredJson("the selection of a partial restore", listedChoice);
 
 /** Returns null if the choice isn't from a list. */
-export function toListedBytes({ listed, deletions, listedIndexes }: Choice): Buffer | null {
+export function toListedBytes({ listed, deletions, listedIndexes }: PlanChoice): Buffer | null {
   if (listed === null) return null;
   const stored: z.infer<typeof listedChoice> = {
     selections: listed,
@@ -25,7 +25,7 @@ export function toListedBytes({ listed, deletions, listedIndexes }: Choice): Buf
   return Buffer.from(JSON.stringify(stored));
 }
 
-export function parseListedChoice(bytes: Buffer, added: readonly Selection[]): Choice {
+export function parseListedChoice(bytes: Buffer, added: readonly PartialRestoreSelection[]): PlanChoice {
   const { selections, deletedKeys, deletedEntries, indexes } = storedChoice.read(bytes.toString());
   return toBulkChoice([...selections, ...added], {
     deletions: { keys: deletedKeys.map(latin1ToKey), configEntries: deletedEntries },

@@ -5,7 +5,7 @@ import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import type { PartialRestore, PlannedSelection, Selection } from "../contract.ts";
+import type { PartialRestore, PlannedSelection, PartialRestoreSelection } from "../contract.ts";
 
 type ExactRecords = {
   /** The hashes of the keys' names. */
@@ -26,7 +26,7 @@ export type StoredLossRecords = Datacenter & {
   backCount: number;
   missing: ExactRecords | null;
 };
-export type Entry = Pick<OtherRecord, "identity" | "fields">;
+export type SnapshotConfigEntry = Pick<OtherRecord, "identity" | "fields">;
 export type FindLoss = (id: string) => Promise<StoredLossRecords | null>;
 
 /** Which of the selected records a plan may add for a loss. */
@@ -34,7 +34,7 @@ export type LossRecords = {
   hasKey: (key: Uint8Array) => boolean;
   hasRecord: (kind: string, identity: string) => boolean;
   /** Its sources and services among those of a snapshot's config entry. */
-  filterEntryItems: (entry: Entry) => string[];
+  filterEntryItems: (entry: SnapshotConfigEntry) => string[];
   /** Its records other than keys, if they are known. */
   records: ExactRecords["records"];
   /** How many keys the plan's snapshot should have of it. 0 for its own snapshot, which has all. */
@@ -145,8 +145,8 @@ export async function assertNotIntended(
  * @param datacenters those of the snapshot and the target. The caller may have no access to others.
  * @throws AppError `not_found`
  */
-export async function readLosses(
-  { selections, snapshotId }: { selections: readonly Selection[]; snapshotId: string },
+export async function readSelectedLosses(
+  { selections, snapshotId }: { selections: readonly PartialRestoreSelection[]; snapshotId: string },
   datacenters: readonly Parameters<typeof toScopeKey>[0][],
   findLoss: FindLoss,
 ): Promise<Map<string, LossRecords>> {

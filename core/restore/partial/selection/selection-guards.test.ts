@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import { refusal } from "#testing/refusal.ts";
-import { type Selection, selection } from "../contract.ts";
-import { assertNotIntended, readLosses, type StoredLossRecords } from "./loss-records.ts";
-import { type Choice, toChoice } from "./selection.ts";
+import { type PartialRestoreSelection, selection } from "../contract.ts";
+import { assertNotIntended, readSelectedLosses, type StoredLossRecords } from "./loss-records.ts";
+import { type PlanChoice, toPlanChoice } from "./selection.ts";
 
 const dc = { clusterId: "c-1", datacenter: "dc1" };
 const entry = "service-intentions/db";
@@ -17,7 +17,7 @@ const missing = {
   ],
   shortfalls: [],
 };
-const selected: Selection[] = [
+const selected: PartialRestoreSelection[] = [
   { prefix: "app/" },
   { kind: "acl-token" },
   { kind: "config-entry", identity: entry },
@@ -37,13 +37,16 @@ const openLoss = {
   missing,
 };
 
-async function choose(loss: Partial<StoredLossRecords> | null, selections = selected): Promise<Choice> {
+async function choose(loss: Partial<StoredLossRecords> | null, selections = selected): Promise<PlanChoice> {
   const ofLoss = selections.map((one) => ({ ...one, lossId: "l-1" }));
   const findLoss = async () => loss && { ...openLoss, ...loss };
-  return toChoice(ofLoss, await readLosses({ selections: ofLoss, snapshotId: "s-1" }, [dc], findLoss));
+  return toPlanChoice(
+    ofLoss,
+    await readSelectedLosses({ selections: ofLoss, snapshotId: "s-1" }, [dc], findLoss),
+  );
 }
 
-function addedBy(choice: Choice): string[] {
+function addedBy(choice: PlanChoice): string[] {
   const tokens = { lost: "", revoked: "", issued: "_nomad_si web" };
   return [
     ...["app/lost", "app/intended", "shop/lost"].filter(choice.wantsKey),
@@ -79,7 +82,7 @@ it.each<[string, Partial<StoredLossRecords>, string[], RegExp]>([
   ]);
 });
 
-it.each<[string, Selection[], string[]]>([
+it.each<[string, PartialRestoreSelection[], string[]]>([
   [
     "with onlyMissing",
     selected.map((one) => ({ ...one, onlyMissing: true })),

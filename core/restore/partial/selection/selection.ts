@@ -5,10 +5,10 @@ import {
   toKeyName,
 } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner, type OtherRecord } from "#core/engine/archive/index.ts";
-import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
+import { isNamespacedKeyId } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isAclKind, type PlannedSelection, type Selection } from "../contract.ts";
-import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
+import { isAclKind, type PlannedSelection, type PartialRestoreSelection } from "../contract.ts";
+import { allRecords, type SnapshotConfigEntry, type LossRecords } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const keyToLatin1 = (key: Uint8Array): string =>
@@ -22,7 +22,7 @@ export const toListedKeyName = (name: string): string =>
 
 type SelectedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 
-export type Choice = {
+export type PlanChoice = {
   /** Without overlaps. */
   prefixes: readonly string[];
   /** Keys outside of the prefixes, by `toListedKeyName`. */
@@ -41,9 +41,9 @@ export type Choice = {
   /** Whether only a loss selects the record, and only with `onlyMissing`, as programs do. */
   isUnattended: (kind: string, identity: string) => boolean;
   /** The sources and services that a config entry is written with. */
-  getWantedItems: (entry: Entry) => ReadonlySet<string>;
+  getWantedItems: (entry: SnapshotConfigEntry) => ReadonlySet<string>;
   /** Those that are added to the entry if it exists. It otherwise stays as it is. */
-  getLostItems: (entry: Entry) => ReadonlySet<string>;
+  getLostItems: (entry: SnapshotConfigEntry) => ReadonlySet<string>;
   /** The selected records of losses, by `toKindAndIdentity`. That of a source or service has its name. */
   lostRecords: ReadonlySet<string>;
   /** The keys of losses that another snapshot than their own may lack. */
@@ -60,7 +60,7 @@ export type Choice = {
    */
   listedIndexes: ReadonlyMap<string, number>;
   /** Each key and record that the user has selected in that list. null: the plan isn't from a list. */
-  listed: readonly Selection[] | null;
+  listed: readonly PartialRestoreSelection[] | null;
 };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
@@ -69,7 +69,7 @@ export type Deletions = { keys: readonly Buffer[]; configEntries: readonly strin
 export const toKindAndIdentity = (kind: string, identity: string): string => `${kind}:${identity}`;
 
 /** Whether it names keys or records itself, and not a group of a list of differences. */
-export const isDirectSelection = (selection: PlannedSelection): selection is Selection =>
+export const isDirectSelection = (selection: PlannedSelection): selection is PartialRestoreSelection =>
   !("differences" in selection);
 
 export const hasAclSelection = (selections: readonly PlannedSelection[]): boolean =>
@@ -80,10 +80,10 @@ export const hasAclSelection = (selections: readonly PlannedSelection[]): boolea
  * @param losses the records of each loss that they name.
  * @throws AppError `invalid_input` for an invalid key ID.
  */
-export function toChoice(
-  selections: readonly Selection[],
+export function toPlanChoice(
+  selections: readonly PartialRestoreSelection[],
   losses: ReadonlyMap<string, LossRecords> = new Map(),
-): Choice {
+): PlanChoice {
   const filterByLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
   const plainPart = toPart(filterByLoss(undefined), allRecords);
   const lossParts = [...losses].map(([id, loss]) => toPart(filterByLoss(id), loss));
@@ -126,7 +126,7 @@ export function toChoice(
 const isPartOfLoss = (loss: LossRecords, record: SelectedRecord): boolean =>
   findRecordOwner(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
 
-const collectEntryItems = (parts: readonly Part[], entry: Entry): Set<string> =>
+const collectEntryItems = (parts: readonly Part[], entry: SnapshotConfigEntry): Set<string> =>
   new Set(
     parts.flatMap(({ selected, loss }) =>
       selected.wantsRecord("config-entry", entry.identity) ? loss.filterEntryItems(entry) : [],
@@ -143,12 +143,12 @@ const getSelectedRecordKeys = ({ selected, loss }: Part): string[] =>
 type Part = ReturnType<typeof toPart>;
 
 /** The selections of one loss, or those without a loss. */
-function toPart(selections: readonly Selection[], loss: LossRecords) {
+function toPart(selections: readonly PartialRestoreSelection[], loss: LossRecords) {
   const changing = selections.filter(({ onlyMissing }) => onlyMissing !== true);
   return { loss, selected: toMatcher(selections), changing: toMatcher(changing) };
 }
 
-function toMatcher(selections: readonly Selection[]) {
+function toMatcher(selections: readonly PartialRestoreSelection[]) {
   const records = new Set(
     selections
       .filter((selection) => "identity" in selection)
@@ -177,11 +177,11 @@ function toMatcher(selections: readonly Selection[]) {
 
 /** Nobody has named these keys and records one by one, so the plan leaves out locks and management tokens. */
 export function toBulkChoice(
-  selections: readonly Selection[],
-  fromList: Pick<Choice, "deletions" | "listedIndexes">,
-): Choice {
+  selections: readonly PartialRestoreSelection[],
+  fromList: Pick<PlanChoice, "deletions" | "listedIndexes">,
+): PlanChoice {
   return {
-    ...toChoice(selections),
+    ...toPlanChoice(selections),
     isNamed: () => false,
     records: new Set(),
     listed: selections,
@@ -190,8 +190,8 @@ export function toBulkChoice(
 }
 
 function toKeys(
-  selections: readonly Selection[],
-): Pick<Choice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
+  selections: readonly PartialRestoreSelection[],
+): Pick<PlanChoice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
   const selectedPrefixes = selections
     .filter((selection) => "prefix" in selection)
     .map(({ prefix }) => keyToLatin1(Buffer.from(prefix)));
@@ -210,7 +210,7 @@ function toKeys(
 }
 
 function toKey(keyId: string): Buffer {
-  if (isOneOfSeveral(keyId))
+  if (isNamespacedKeyId(keyId))
     throw new AppError({
       code: "invalid_input",
       field: "selections",

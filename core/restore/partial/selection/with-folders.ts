@@ -1,21 +1,25 @@
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { PlanInput } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import { assertReadable, parseFacts, parseSelections } from "../rows.ts";
+import { assertPlanReadable, parseStoredPlanFacts, parseSelections } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { parseListedChoice } from "./listed-choice.ts";
-import { type Choice, isDirectSelection } from "./selection.ts";
+import { type PlanChoice, isDirectSelection } from "./selection.ts";
 
-export type Choose = (input: PlanInput) => Promise<Choice>;
+export type ResolvePlanChoice = (input: PlanInput) => Promise<PlanChoice>;
 
 /**
  * The request for a new plan with the same selection, and what is missing in the folders of its warning.
  * @throws AppError `conflict`
  */
-export function withFolders(files: PartialRestoreFiles, plan: PartialRestoreRecord, choose: Choose) {
-  assertReadable(plan);
+export function buildAddFoldersRequest(
+  files: PartialRestoreFiles,
+  plan: PartialRestoreRecord,
+  choose: ResolvePlanChoice,
+) {
+  assertPlanReadable(plan);
   const { snapshotId, clusterId, clusterName, datacenter } = plan;
-  const { warnings, listedAt } = parseFacts(plan);
+  const { warnings, listedAt } = parseStoredPlanFacts(plan);
   const added = warnings
     .flatMap(({ folders = [] }) => folders)
     .map((prefix) => ({ prefix, onlyMissing: true }));
@@ -31,7 +35,7 @@ export function withFolders(files: PartialRestoreFiles, plan: PartialRestoreReco
   };
   return {
     ...request,
-    async choose(): Promise<Choice> {
+    async choose(): Promise<PlanChoice> {
       const selections = request.selections.filter(isDirectSelection);
       if (listedAt === null) return choose({ ...request, selections });
       const values = await files.openValues(plan.id);

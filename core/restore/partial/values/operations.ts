@@ -1,20 +1,20 @@
 import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
-import { chooseDisclosure, formatKeyLabel, judgeValues } from "#core/inspect/contents/index.ts";
+import { chooseDisclosure, formatKeyLabel, judgeValueRead } from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
-import { createTargets, type TargetDeps } from "../targets.ts";
+import { createPlanTargetLoaders, type PlanTargetDeps } from "../targets.ts";
 
 const formatItemLabel = (item: string): string =>
   item.startsWith("kv:")
     ? `key ${formatKeyLabel(item.slice("kv:".length))}`
     : item.replace(":", " ").slice(0, 200);
 
-export function createValueOperations(deps: TargetDeps) {
+export function createValueOperations(deps: PlanTargetDeps) {
   const { partialRestores } = deps;
-  const { valuesTarget } = createTargets(deps);
+  const { loadValuesTarget } = createPlanTargetLoaders(deps);
   const common = {
     uses: "contents" as const,
     seenWith: "restore.read" as const,
-    target: (_: OperationRunContext, { id }: { id: string }) => valuesTarget(id),
+    target: (_: OperationRunContext, { id }: { id: string }) => loadValuesTarget(id),
     detail: ({ item }: { item: string }) => `${formatItemLabel(item)}, before and after`,
   };
   return {
@@ -31,9 +31,13 @@ export function createValueOperations(deps: TargetDeps) {
       audit: "read",
       auditAction: "snapshot.values",
       judge: ({ before, after, fields }) =>
-        fields === null ? judgeValues(before, after) : { outcome: "ok" },
+        fields === null ? judgeValueRead(before, after) : { outcome: "ok" },
       run: async ({ caller }, { id, item, masked }) =>
-        partialRestores.values.read(await partialRestores.row(id), item, chooseDisclosure(caller, masked)),
+        partialRestores.values.read(
+          await partialRestores.loadRecord(id),
+          item,
+          chooseDisclosure(caller, masked),
+        ),
     }),
     "recoveries.reveal": defineOperation({
       api: ["POST /recoveries/{id}/value/reveal", "Reveal a redacted key of a plan; requires a reason"],
@@ -45,7 +49,8 @@ export function createValueOperations(deps: TargetDeps) {
       signIn: "recent",
       auditAction: "secret.reveal",
       reason: (input) => input.reason,
-      run: async (_, { id, item }) => partialRestores.values.reveal(await partialRestores.row(id), item),
+      run: async (_, { id, item }) =>
+        partialRestores.values.reveal(await partialRestores.loadRecord(id), item),
     }),
   };
 }

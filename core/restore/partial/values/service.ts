@@ -17,19 +17,19 @@ import { AppError, createConflictError, isAppError, nullIfNotFound } from "#core
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   canShowItemValues,
-  type ItemValues,
+  type PlanItemValues,
   type LiveItem,
   type PlannedValues,
   type RestorableKind,
 } from "../contract.ts";
-import type { createGuard } from "../guard.ts";
-import { type Settled, settle, toApplyChange } from "../keys/key-changes.ts";
-import { type Reading, readKeys } from "../keys/read-keys.ts";
-import type { PartialRestoreFiles, ValueReader } from "../plan-files/files.ts";
-import { findItem } from "../plan-files/items.ts";
-import type { PlanItem, StoredValue } from "../plan-files/plan-item.ts";
+import type { createPartialRestoreGuard } from "../guard.ts";
+import { type SettledKeyState, settleKeyChange, toApplyChange } from "../keys/key-changes.ts";
+import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
+import type { PartialRestoreFiles, PlanValueReader } from "../plan-files/files.ts";
+import { findPlanItem } from "../plan-files/items.ts";
+import type { PlanItem, StoredPlanValue } from "../plan-files/plan-item.ts";
 import { findDifferingFields, toComparable } from "../records/differences.ts";
-import { type Json, type PlainFields, withoutNulls } from "../records/kind.ts";
+import { type PlainJsonValue, type PlainFields, withoutNulls } from "../records/kind.ts";
 import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { createPlanClient } from "../writing/planned-servers.ts";
@@ -38,7 +38,7 @@ import { readRecordState } from "../writing/put-record.ts";
 type Deps = {
   db: Database;
   files: PartialRestoreFiles;
-  guard: ReturnType<typeof createGuard>;
+  guard: ReturnType<typeof createPartialRestoreGuard>;
   snapshots: SnapshotService;
   clusters: ClusterService;
   health: HealthMonitor;
@@ -57,7 +57,7 @@ export function createPlanValues(deps: Deps) {
   const { db, files, guard, snapshots, clock, fingerprintKey } = deps;
 
   /** Why no user can see the values, or null. */
-  async function whyUnavailable(plan: PartialRestoreRecord): Promise<string | null> {
+  async function findUnavailableReason(plan: PartialRestoreRecord): Promise<string | null> {
     // Until then, the plan's origin is unknown, and so is who may see its values.
     if (plan.state === "planning") return "The plan isn't ready.";
     if (computeValuesExpiryMs(plan) <= clock.nowMs()) return "The saved values have expired.";
@@ -68,11 +68,11 @@ export function createPlanValues(deps: Deps) {
   async function withItem<Result>(
     plan: PartialRestoreRecord,
     key: string,
-    read: (item: PlanItem, values: ValueReader) => Promise<Result>,
+    read: (item: PlanItem, values: PlanValueReader) => Promise<Result>,
   ): Promise<Result> {
-    const obstacle = await whyUnavailable(plan);
+    const obstacle = await findUnavailableReason(plan);
     if (obstacle !== null) throw createNotFoundError(obstacle);
-    const item = await findItem(files, plan.id, key);
+    const item = await findPlanItem(files, plan.id, key);
     if (item === null) throw createNotFoundError("The plan doesn't contain this item.");
     if (!canShowItemValues(item))
       throw createConflictError("A plan only shows the keys, config entries and policies that it changes.");
@@ -82,12 +82,12 @@ export function createPlanValues(deps: Deps) {
 
   async function readKey(
     item: PlanItem,
-    values: ValueReader,
+    values: PlanValueReader,
     disclosure: Disclosure,
   ): Promise<PlannedValues> {
     // The rules can be newer than the plan.
     const closed = item.closed ?? findCredentialRule(item.label);
-    const readStoredKeyValue = async ({ at, flags }: StoredValue) => {
+    const readStoredKeyValue = async ({ at, flags }: StoredPlanValue) => {
       const bytes = await values.read(at);
       return toKeyValue({ valueBytes: bytes.length, flags, closed }, bytes, fingerprintKey, disclosure);
     };
@@ -100,7 +100,7 @@ export function createPlanValues(deps: Deps) {
   async function fetchLiveState(
     plan: PartialRestoreRecord,
     item: PlanItem,
-    values: ValueReader,
+    values: PlanValueReader,
   ): Promise<LiveItem> {
     const signal = AbortSignal.timeout(liveTimeoutMs);
     const fetchLiveItem = async () => {
@@ -117,13 +117,13 @@ export function createPlanValues(deps: Deps) {
   }
 
   return {
-    whyUnavailable,
+    findUnavailableReason,
 
-    read: (plan: PartialRestoreRecord, key: string, disclosure: Disclosure): Promise<ItemValues> =>
+    read: (plan: PartialRestoreRecord, key: string, disclosure: Disclosure): Promise<PlanItemValues> =>
       withItem(plan, key, async (item, values) => {
         const live = plan.state === "planned" ? await fetchLiveState(plan, item, values) : null;
         if (item.kind === "kv") return { ...(await readKey(item, values, disclosure)), fields: null, live };
-        const readRecordBody = async (stored: StoredValue | null) =>
+        const readRecordBody = async (stored: StoredPlanValue | null) =>
           stored === null ? {} : (await values.readRecord(stored.at)).body;
         const before = await readRecordBody(item.before);
         const after = await readRecordBody(item.want);
@@ -145,7 +145,7 @@ export function createPlanValues(deps: Deps) {
   };
 }
 
-const keyStates: Record<Settled["kind"], LiveItem> = {
+const keyStates: Record<SettledKeyState["kind"], LiveItem> = {
   untouched: { state: "unchanged", text: "" },
   moved: { state: "changed", text: "" },
   done: { state: "matched", text: "" },
@@ -153,12 +153,16 @@ const keyStates: Record<Settled["kind"], LiveItem> = {
 };
 
 /** Asks Consul what applying the plan would find now. @throws AppError if there was no useful response. */
-async function readLiveItem(reading: Reading, item: PlanItem, values: ValueReader): Promise<LiveItem> {
+async function readLiveItem(
+  reading: PlanConnection,
+  item: PlanItem,
+  values: PlanValueReader,
+): Promise<LiveItem> {
   if (item.kind !== "kv") return { state: await readRecordState(reading, item, values), text: "" };
   const change = await toApplyChange(item, values);
   if (change === null) throw new Error("Not a key to write.");
-  const [live = "hidden"] = await readKeys(reading, [change.key]);
-  return keyStates[settle(change, live).kind];
+  const [live = "hidden"] = await readLiveKeys(reading, [change.key]);
+  return keyStates[settleKeyChange(change, live).kind];
 }
 
 /** The fields that a plan changes. It stores records with their secrets, so they are redacted here, as in an index. */
@@ -167,7 +171,7 @@ function buildChangedFields(
   bodies: [before: PlainFields, after: PlainFields],
   computeFingerprint: Fingerprinter,
   disclosure: Disclosure,
-): NonNullable<ItemValues["fields"]> {
+): NonNullable<PlanItemValues["fields"]> {
   const names = findDifferingFields(...bodies);
   const [before, after] = toComparable(...bodies);
   // The rules for comparing know a config entry by the wrapper that it has in a snapshot.
@@ -176,7 +180,7 @@ function buildChangedFields(
     return disclosure === "masked" ? redactTextsWithSecrets(fields, computeFingerprint) : fields;
   };
   // An address with a password is secret, and the same address with a typo must not give it away.
-  const toShownValue = (value: Json, otherSide: Json | undefined): Json =>
+  const toShownValue = (value: PlainJsonValue, otherSide: PlainJsonValue | undefined): PlainJsonValue =>
     isRedactedValue(otherSide) && !isRedactedValue(value)
       ? redactValue(value, computeFingerprint)
       : withoutNulls(value);

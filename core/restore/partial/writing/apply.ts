@@ -1,11 +1,17 @@
-import type { ChangeOutcome } from "../keys/answers.ts";
-import { createChunks } from "../keys/chunks.ts";
+import type { KeyChangeOutcome } from "../keys/answers.ts";
+import { createKeyChunker } from "../keys/chunks.ts";
 import { toApplyChange } from "../keys/key-changes.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
+import { type ItemResult, type PlanJournal, openPlanJournal } from "../plan-files/results.ts";
 import { putRecord } from "./put-record.ts";
-import { type Ended, matchedText, movedText, type PartialRestoreRunDeps, unknownIndexText } from "./run.ts";
-import { createWriting } from "./writing.ts";
+import {
+  type PlanWriteEnd,
+  matchedText,
+  changedSincePlanText,
+  type PartialRestoreRunDeps,
+  unknownIndexText,
+} from "./run.ts";
+import { createPlanWriter } from "./writing.ts";
 
 /**
  * Writes a plan to the datacenter: keys in transactions, then the other records one by one. Ends early if Snapkeep
@@ -13,19 +19,19 @@ import { createWriting } from "./writing.ts";
  */
 export async function applyPlan(
   deps: PartialRestoreRunDeps,
-  onResults: (journal: Journal) => Promise<void>,
-): Promise<Ended> {
+  onResults: (journal: PlanJournal) => Promise<void>,
+): Promise<PlanWriteEnd> {
   const { files, id, reading, isStopping } = deps;
   const values = await files.openValues(id);
-  const journal = await openJournal(files, id, false).catch(async (error: unknown) => {
+  const journal = await openPlanJournal(files, id, false).catch(async (error: unknown) => {
     await values.close();
     throw error;
   });
-  const writer = createWriting(deps, journal, onResults, toResult);
-  const chunks = createChunks();
+  const writer = createPlanWriter(deps, journal, onResults, toResult);
+  const chunks = createKeyChunker();
   const records: PlanItem[] = [];
   try {
-    for await (const { text } of files.lines(id, "items")) {
+    for await (const { text } of files.readLines(id, "items")) {
       if (isStopping()) return { stoppedBy: null };
       const item = parsePlanItem(text);
       if (!needsWrite(item)) continue;
@@ -34,19 +40,20 @@ export async function applyPlan(
         continue;
       }
       const change = await toApplyChange(item, values);
-      const stoppedBy = change === null ? null : await writer.keys(chunks.add(change));
+      const stoppedBy = change === null ? null : await writer.writeKeys(chunks.add(change));
       if (stoppedBy !== null) return { stoppedBy };
     }
-    const keysStoppedBy = isStopping() ? null : await writer.keys(chunks.rest());
+    const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
     return {
-      stoppedBy: keysStoppedBy ?? (await writer.records(records, (item) => putRecord(reading, item, values))),
+      stoppedBy:
+        keysStoppedBy ?? (await writer.writeRecords(records, (item) => putRecord(reading, item, values))),
     };
   } finally {
     await journal.close().finally(values.close);
   }
 }
 
-function toResult({ change, kind, index, text }: ChangeOutcome): ItemResult & { n: number } {
+function toResult({ change, kind, index, text }: KeyChangeOutcome): ItemResult & { n: number } {
   const { n } = change;
   switch (kind) {
     case "done":
@@ -59,7 +66,7 @@ function toResult({ change, kind, index, text }: ChangeOutcome): ItemResult & { 
     case "matched":
       return { n, result: kind, index: 0, text: matchedText };
     case "stale":
-      return { n, result: "conflict", index: 0, text: movedText };
+      return { n, result: "conflict", index: 0, text: changedSincePlanText };
     case "refused":
     case "unknown":
       return { n, result: kind, index: 0, text };

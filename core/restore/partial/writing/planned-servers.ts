@@ -8,7 +8,7 @@ import {
   readAnsweringServers,
   withAddressCheck,
 } from "#core/platform/clusters/index.ts";
-import { parseFacts } from "../rows.ts";
+import { parseStoredPlanFacts } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 
 /** A client whose changes only go to the servers of the plan. @throws AppError `conflict` if others answer now. */
@@ -20,7 +20,7 @@ export async function createPlanClient(
   const checked = {
     clusterId: row.clusterId ?? "",
     datacenter: row.datacenter,
-    servers: parseFacts(row).servers,
+    servers: parseStoredPlanFacts(row).servers,
   };
   const client = await clusters.client(checked.clusterId);
   async function assertAddress(address?: string): Promise<void> {

@@ -2,11 +2,11 @@ import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/i
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
-import type { Reading } from "../keys/read-keys.ts";
-import type { ValueReader } from "../plan-files/files.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
+import type { PlanValueReader } from "../plan-files/files.ts";
 import type { PlanItem, StoredRecord } from "../plan-files/plan-item.ts";
 import type { ItemResult } from "../plan-files/results.ts";
-import { withMissingRules } from "../planning/missing-rules.ts";
+import { appendMissingAclRules } from "../planning/missing-rules.ts";
 import { hasNewSurroundings } from "../planning/surroundings.ts";
 import {
   type ConsulResponse,
@@ -16,8 +16,8 @@ import {
   hasVersion,
   type LiveRecord,
 } from "../records/index.ts";
-import { accepted, casAttemptsMax, isCasFailure } from "../records/kind.ts";
-import { matchedText, movedSinceText, movedText, unknownIndexText } from "./run.ts";
+import { acceptedResponse, casAttemptsMax, isCasFailure } from "../records/kind.ts";
+import { matchedText, changedSinceRestoreText, changedSincePlanText, unknownIndexText } from "./run.ts";
 
 export type RecordResult = ItemResult & {
   /** Consul doesn't respond, or other servers do, so each further record would fail, too. */
@@ -26,7 +26,7 @@ export type RecordResult = ItemResult & {
   isRefused?: boolean;
 };
 
-async function readItemRecords(reading: Reading, item: PlanItem, values: ValueReader) {
+async function readItemRecords(reading: PlanConnection, item: PlanItem, values: PlanValueReader) {
   // A record to delete is looked up by its previous contents.
   const stored = item.want ?? item.before;
   if (item.kind === "kv" || stored === null) throw new Error("Not a record to write.");
@@ -39,7 +39,7 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
     find: (ref = wanted.ref) => endpoint.find(reading, wanted.body, ref),
 
     /** If Consul refuses to show the record or is unreachable, nothing was written. */
-    async refusedOnError(work: () => Promise<ItemResult>): Promise<RecordResult> {
+    async runOrRefuse(work: () => Promise<ItemResult>): Promise<RecordResult> {
       const result = await work().catch((error: unknown): RecordResult => {
         // Any other error may come after the write. It ends the run, which then reads the result from Consul.
         if (!isAppError(error)) throw error;
@@ -52,7 +52,7 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
         };
       });
       if (result.result !== "refused") return result;
-      const text = await withMissingRules(reading, result.text, endpoint.rights(wanted.body));
+      const text = await appendMissingAclRules(reading, result.text, endpoint.listWriteRights(wanted.body));
       return { ...result, text, isRefused: true };
     },
   };
@@ -60,9 +60,9 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
 
 /** What `putRecord` would find now. */
 export async function readRecordState(
-  reading: Reading,
+  reading: PlanConnection,
   item: PlanItem,
-  values: ValueReader,
+  values: PlanValueReader,
 ): Promise<"unchanged" | "changed" | "matched"> {
   const { wanted, find } = await readItemRecords(reading, item, values);
   const live = await find();
@@ -77,16 +77,14 @@ export async function readRecordState(
  * that write is lost.
  */
 export async function putRecord(
-  reading: Reading,
+  reading: PlanConnection,
   item: PlanItem,
-  values: ValueReader,
+  values: PlanValueReader,
 ): Promise<RecordResult> {
-  const { endpoint, wanted, find, refusedOnError } = await readItemRecords(reading, item, values);
+  const { endpoint, wanted, find, runOrRefuse } = await readItemRecords(reading, item, values);
   if (item.action === "delete")
-    return refusedOnError(() =>
-      deleteIfUnchanged(item.index, find, (live) => endpoint.remove(reading, live)),
-    );
-  return refusedOnError(async () => {
+    return runOrRefuse(() => deleteIfUnchanged(item.index, find, (live) => endpoint.remove(reading, live)));
+  return runOrRefuse(async () => {
     if (await hasNewSurroundings(reading, wanted))
       return isAlreadyRestored(await find(), wanted)
         ? matchedResult
@@ -116,7 +114,7 @@ export async function putRecord(
 
 const deletedResult: ItemResult = { result: "applied", index: 0, text: "" };
 const matchedResult: ItemResult = { result: "matched", index: 0, text: matchedText };
-const skippedResult: ItemResult = { result: "conflict", index: 0, text: movedText };
+const skippedResult: ItemResult = { result: "conflict", index: 0, text: changedSincePlanText };
 const newSurroundingsText =
   "Skipped, because a wildcard intention or the settings of its config entry changed after the plan was created.";
 
@@ -134,7 +132,7 @@ async function deleteIfUnchanged(
   remove: (live: LiveRecord) => Promise<ConsulResponse>,
 ): Promise<ItemResult> {
   const attempt = await writeIfUnchanged(version, find, async (live) =>
-    live === null ? accepted : remove(live),
+    live === null ? acceptedResponse : remove(live),
   );
   if (attempt === null) return (await find()) === null ? matchedResult : skippedResult;
   return attempt.response.status === 200 ? deletedResult : toFailedResult(attempt.response, "unknown");
@@ -142,20 +140,20 @@ async function deleteIfUnchanged(
 
 /** Undoes a record: deletes a new one, and restores the previous contents of a changed one. */
 export async function undoRecord(
-  reading: Reading,
+  reading: PlanConnection,
   item: PlanItem,
   applied: ItemResult,
-  values: ValueReader,
+  values: PlanValueReader,
 ): Promise<RecordResult> {
-  const { endpoint, before, find, refusedOnError } = await readItemRecords(reading, item, values);
+  const { endpoint, before, find, runOrRefuse } = await readItemRecords(reading, item, values);
   const findOurs = () => find(applied.ref);
-  const result = await refusedOnError(async () => {
+  const result = await runOrRefuse(async () => {
     if (before === null && (await findOurs()) === null) return toUndoneResult(applied, null);
     const written = await writeIfUnchanged(applied.index, findOurs, (live) => {
       if (before !== null) return endpoint.put(reading, { ...before.body, ...before.atCreation }, live);
-      return live === null ? Promise.resolve(accepted) : endpoint.remove(reading, live);
+      return live === null ? Promise.resolve(acceptedResponse) : endpoint.remove(reading, live);
     });
-    if (written === null) return { result: "undo_conflict", index: 0, text: movedSinceText };
+    if (written === null) return { result: "undo_conflict", index: 0, text: changedSinceRestoreText };
     // With the index of the original write, so that an unknown result can be checked again.
     if (written.response.status !== 200)
       return { ...applied, ...toFailedResult(written.response, "unknown"), index: applied.index };
@@ -182,9 +180,9 @@ const toUndoneResult = (applied: ItemResult, liveRecord: LiveRecord | null): Ite
  * @param applied the result of applying, if the write was to undo it.
  */
 export async function settleRecord(
-  reading: Reading,
+  reading: PlanConnection,
   item: PlanItem,
-  values: ValueReader,
+  values: PlanValueReader,
   applied: ItemResult | undefined,
 ): Promise<ItemResult | null> {
   const { wanted, before, find } = await readItemRecords(reading, item, values);
@@ -194,7 +192,7 @@ export async function settleRecord(
     const isUndone = before === null ? liveRecord === null : isWritten(liveRecord, before, applied.index);
     return isUndone
       ? toUndoneResult(applied, liveRecord)
-      : { result: "undo_conflict", index: 0, text: movedSinceText };
+      : { result: "undo_conflict", index: 0, text: changedSinceRestoreText };
   }
   if (item.action === "delete" && liveRecord === null) return deletedResult;
   if (item.action !== "delete" && isWritten(liveRecord, wanted, item.index))

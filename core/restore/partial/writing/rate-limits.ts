@@ -3,7 +3,7 @@ import { type ConsulClient, isRateLimited, waitOutRateLimit } from "#core/engine
 /** If the same request is refused for this long, Consul isn't just busy. */
 const patienceMs = 120_000;
 
-export type RetryOptions = {
+export type RateLimitWaitOptions = {
   /** Aborts the wait. */
   stopped: AbortSignal;
   /** Gets the reason while waiting, and null when it continues. */
@@ -11,7 +11,10 @@ export type RetryOptions = {
 };
 
 /** A client that waits if Consul asks to slow down, and then repeats the request. */
-export function createRetryingClient(client: ConsulClient, { stopped, onWait }: RetryOptions): ConsulClient {
+export function createRetryingClient(
+  client: ConsulClient,
+  { stopped, onWait }: RateLimitWaitOptions,
+): ConsulClient {
   const reportWaiting = () => onWait("Consul is rate-limiting requests. Snapkeep waits and then continues.");
   const retryOnRateLimit = <T>(
     sendRequest: () => Promise<T>,

@@ -14,10 +14,10 @@ import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { administrator, clusterId, userWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Selection } from "../contract.ts";
+import type { PartialRestoreSelection } from "../contract.ts";
 
 const keys = ["held/a", "held/b"].map((key) => ({ key, value: "from the snapshot" }));
-const selections: Selection[] = [{ prefix: "held/" }];
+const selections: PartialRestoreSelection[] = [{ prefix: "held/" }];
 const others = Array.from({ length: 10 }, (_, at) => ({ key: `other/${at}`, value: "from the snapshot" }));
 const muchText = "This plan changes more than 20% of the keys in dc1, so someone else must approve it.";
 
@@ -71,7 +71,7 @@ async function addCluster(name: string, restoreApproval: "none" | "second-person
     restoreApproval,
   };
   const { id } = await fixture.snapkeep().execute("clusters.create", input);
-  const plan = async (chosen: Selection[]): Promise<string> => {
+  const plan = async (chosen: PartialRestoreSelection[]): Promise<string> => {
     const wanted = { snapshotId: fixture.snapshotId, clusterId: id, datacenter: "dc1", selections: chosen };
     const made = await fixture.snapkeep().execute("recoveries.plan", wanted);
     expect(await fixture.settled(made.id)).toMatchObject({ state: "planned" });
@@ -211,7 +211,7 @@ it("a plan created with a token belongs to the token's creator", async () => {
 });
 
 it("a plan warns about writes without check-and-set, but not for config entries and keys", async () => {
-  const wanted: Selection[] = [{ kind: "acl-policy", identity: policyId }];
+  const wanted: PartialRestoreSelection[] = [{ kind: "acl-policy", identity: policyId }];
   expect((await fixture.plan(wanted)).notes).toEqual([]);
   const body = { ID: policyId, Name: "held", Rules: "" };
   await callConsul(fixture.target, "PUT", `/v1/acl/policy/${policyId}`, body);

@@ -1,28 +1,28 @@
 import type { PartialRestoreCounts } from "../contract.ts";
-import type { Reading } from "../keys/read-keys.ts";
+import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import type { ResultName } from "../plan-files/results.ts";
+import type { ItemResultName } from "../plan-files/results.ts";
 
 /** For applying and undoing. */
 export type PartialRestoreRunDeps = {
   files: PartialRestoreFiles;
   id: string;
-  reading: Reading;
+  reading: PlanConnection;
   isStopping: () => boolean;
   onProgress: (done: number) => void;
 };
 /** Why it ended early, in the words of Consul or the network, or null. */
-export type Ended = { stoppedBy: string | null };
+export type PlanWriteEnd = { stoppedBy: string | null };
 
-export const movedText = "Skipped, because it changed after the plan was created.";
+export const changedSincePlanText = "Skipped, because it changed after the plan was created.";
 export const matchedText = "Someone else made this change after the plan was created.";
-export const movedSinceText = "Skipped, because it changed after it was restored.";
+export const changedSinceRestoreText = "Skipped, because it changed after it was restored.";
 /** For a key with the wanted value that someone else may have written. */
 export const unknownIndexText =
   "It is unknown whether Snapkeep wrote the current value, so it can't be undone safely.";
 
 type ResultCountName = Exclude<keyof PartialRestoreCounts, "create" | "update" | "delete" | "unchanged">;
-const countNamesByResult: Record<ResultName, ResultCountName> = {
+const countNamesByResult: Record<ItemResultName, ResultCountName> = {
   applied: "applied",
   matched: "matched",
   conflict: "conflict",
@@ -49,7 +49,7 @@ export const noCounts: PartialRestoreCounts = {
 /** The number of items per result. */
 export function countResults(
   planned: PartialRestoreCounts,
-  results: Iterable<{ result: ResultName }>,
+  results: Iterable<{ result: ItemResultName }>,
 ): PartialRestoreCounts {
   const { create, update, unchanged } = planned;
   const counts = { ...noCounts, create, update, delete: planned.delete, unchanged };

@@ -3,17 +3,22 @@ import { cleanText } from "#core/kernel/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import {
   type KeyChange,
-  type Settled,
-  settleTogether,
+  type SettledKeyState,
+  settleTransaction,
   toApplyChange,
   toUndoChange,
 } from "../keys/key-changes.ts";
-import { type Reading, readKeys } from "../keys/read-keys.ts";
-import type { ValueReader } from "../plan-files/files.ts";
+import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
+import type { PlanValueReader } from "../plan-files/files.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
+import { type ItemResult, type PlanJournal, openPlanJournal } from "../plan-files/results.ts";
 import { settleRecord } from "./put-record.ts";
-import { movedSinceText, movedText, type PartialRestoreRunDeps, unknownIndexText } from "./run.ts";
+import {
+  changedSinceRestoreText,
+  changedSincePlanText,
+  type PartialRestoreRunDeps,
+  unknownIndexText,
+} from "./run.ts";
 
 /** null: it was not written. */
 type KnownResult = ItemResult | null;
@@ -23,9 +28,9 @@ type SettleDeps = Pick<PartialRestoreRunDeps, "files" | "id" | "reading">;
  * Runs at the start after a crash. At most one transaction was sent without a response, and its keys show the result.
  * Unchanged keys count as not written, although a request could still arrive later.
  */
-export async function settleOpen(deps: SettleDeps): Promise<Journal["results"]> {
+export async function settleUnansweredWrites(deps: SettleDeps): Promise<PlanJournal["results"]> {
   const { files, id } = deps;
-  const journal = await openJournal(files, id, false);
+  const journal = await openPlanJournal(files, id, false);
   try {
     const { open, openIsUndo } = journal.results;
     if (open.length > 0) {
@@ -34,7 +39,7 @@ export async function settleOpen(deps: SettleDeps): Promise<Journal["results"]> 
       await settleItems(deps, { journal, values }, { all: new Set(open), undone }).finally(() =>
         values.close(),
       );
-      await journal.sent([]);
+      await journal.recordSent([]);
     }
   } finally {
     await journal.close();
@@ -43,7 +48,11 @@ export async function settleOpen(deps: SettleDeps): Promise<Journal["results"]> 
 }
 
 /** Before undoing: results that were unknown after applying may be known now. */
-export async function settleUnknown(deps: SettleDeps, journal: Journal, values: ValueReader): Promise<void> {
+export async function settleUnknownResults(
+  deps: SettleDeps,
+  journal: PlanJournal,
+  values: PlanValueReader,
+): Promise<void> {
   const { byItem, open } = journal.results;
   const unknownResults = [...byItem].filter(([, { result }]) => result === "unknown").map(([n]) => n);
   const unknownNumbers = [...new Set([...unknownResults, ...open])];
@@ -58,16 +67,16 @@ export async function settleUnknown(deps: SettleDeps, journal: Journal, values: 
     (n) => byItem.get(n) === before.get(n) && byItem.get(n)?.text !== elsewhereText,
   );
   const text = "Consul didn't respond, and nothing was written.";
-  await journal.result(unwritten.map((n) => ({ n, result: "refused", index: 0, text })));
+  await journal.recordResults(unwritten.map((n) => ({ n, result: "refused", index: 0, text })));
 }
 
 async function settleItems(
   { files, id, reading }: SettleDeps,
-  { journal, values }: { journal: Journal; values: ValueReader },
+  { journal, values }: { journal: PlanJournal; values: PlanValueReader },
   { all, undone }: { all: ReadonlySet<number>; undone: ReadonlySet<number> },
 ): Promise<void> {
   const keys: { apply: PlanItem[]; undo: PlanItem[] } = { apply: [], undo: [] };
-  for await (const { text } of files.lines(id, "items")) {
+  for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
     if (!all.has(item.n)) continue;
     const before = undone.has(item.n) ? journal.results.byItem.get(item.n) : undefined;
@@ -93,7 +102,7 @@ async function settleItems(
       const result = answers[at] ?? null;
       return result === null ? [] : [{ n, ...result }];
     });
-    if (certainResults.length > 0) await journal.result(certainResults);
+    if (certainResults.length > 0) await journal.recordResults(certainResults);
   }
 }
 
@@ -101,9 +110,9 @@ const hiddenText = "The saved ACL token can't read this key.";
 
 /** Reads keys whose write got no response, and returns whether each was applied. */
 async function readAppliedResults(
-  reading: Reading,
+  reading: PlanConnection,
   items: readonly PlanItem[],
-  values: ValueReader,
+  values: PlanValueReader,
 ): Promise<KnownResult[]> {
   const changes: KeyChange[] = [];
   for (const item of items) {
@@ -124,7 +133,7 @@ async function readAppliedResults(
           text: state.index === 0 && want !== null ? unknownIndexText : "",
         };
       case "moved":
-        return { result: "conflict", index: 0, text: movedText };
+        return { result: "conflict", index: 0, text: changedSincePlanText };
       case "hidden":
         return { result: "unknown", index: 0, text: hiddenText };
       default:
@@ -134,10 +143,10 @@ async function readAppliedResults(
 }
 
 async function readUndoneResults(
-  reading: Reading,
+  reading: PlanConnection,
   items: readonly PlanItem[],
-  values: ValueReader,
-  { results }: Journal,
+  values: PlanValueReader,
+  { results }: PlanJournal,
 ): Promise<KnownResult[]> {
   const changes: KeyChange[] = [];
   for (const item of items) {
@@ -155,7 +164,7 @@ async function readUndoneResults(
       case "untouched":
         return { ...applied, result: "applied" };
       case "moved":
-        return { result: "undo_conflict", index: 0, text: movedSinceText };
+        return { result: "undo_conflict", index: 0, text: changedSinceRestoreText };
       case "hidden":
         // With the index of the original write, so that it can be checked again.
         return { result: "unknown", index: applied.index, text: hiddenText };
@@ -166,13 +175,13 @@ async function readUndoneResults(
 }
 
 async function readSettledChanges(
-  reading: Reading,
+  reading: PlanConnection,
   changes: readonly KeyChange[],
-): Promise<Map<number, Settled>> {
-  const liveKeys = await readKeys(
+): Promise<Map<number, SettledKeyState>> {
+  const liveKeys = await readLiveKeys(
     reading,
     changes.map(({ key }) => key),
   );
-  const settled = settleTogether(changes, liveKeys);
+  const settled = settleTransaction(changes, liveKeys);
   return new Map(changes.flatMap(({ n }, at) => (settled[at] ? [[n, settled[at]] as const] : [])));
 }

@@ -1,12 +1,17 @@
-import type { ChangeOutcome } from "../keys/answers.ts";
-import { createChunks } from "../keys/chunks.ts";
+import type { KeyChangeOutcome } from "../keys/answers.ts";
+import { createKeyChunker } from "../keys/chunks.ts";
 import { toUndoChange } from "../keys/key-changes.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
+import { type ItemResult, type PlanJournal, openPlanJournal } from "../plan-files/results.ts";
 import { undoRecord } from "./put-record.ts";
-import { type Ended, movedSinceText, type PartialRestoreRunDeps, unknownIndexText } from "./run.ts";
-import { settleUnknown } from "./settle-open.ts";
-import { createWriting } from "./writing.ts";
+import {
+  type PlanWriteEnd,
+  changedSinceRestoreText,
+  type PartialRestoreRunDeps,
+  unknownIndexText,
+} from "./run.ts";
+import { settleUnknownResults } from "./settle-open.ts";
+import { createPlanWriter } from "./writing.ts";
 
 type AppliedItem = PlanItem & { applied: ItemResult };
 
@@ -16,50 +21,55 @@ type AppliedItem = PlanItem & { applied: ItemResult };
  */
 export async function undoPlan(
   deps: PartialRestoreRunDeps,
-  onResults: (journal: Journal) => Promise<void>,
-): Promise<Ended> {
+  onResults: (journal: PlanJournal) => Promise<void>,
+): Promise<PlanWriteEnd> {
   const { files, id, reading, isStopping } = deps;
   const values = await files.openValues(id);
-  const journal = await openJournal(files, id, true).catch(async (error: unknown) => {
+  const journal = await openPlanJournal(files, id, true).catch(async (error: unknown) => {
     await values.close();
     throw error;
   });
   const records: AppliedItem[] = [];
-  const writer = createWriting(deps, journal, onResults, toResult);
-  const chunks = createChunks();
+  const writer = createPlanWriter(deps, journal, onResults, toResult);
+  const chunks = createKeyChunker();
   try {
-    await settleUnknown(deps, journal, values);
-    for await (const { text } of files.lines(id, "items")) {
+    await settleUnknownResults(deps, journal, values);
+    for await (const { text } of files.readLines(id, "items")) {
       if (isStopping()) return { stoppedBy: null };
       const item = parsePlanItem(text);
       const applied = journal.results.byItem.get(item.n);
       if (applied?.result !== "applied") continue;
       // After a deletion, the index 0 means that the item must still be absent.
       if (applied.index === 0 && item.action !== "delete") {
-        await journal.result([{ n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText }]);
+        await journal.recordResults([
+          { n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText },
+        ]);
       } else if (item.kind === "kv") {
-        const stoppedBy = await writer.keys(chunks.add(await toUndoChange(item, applied, values)));
+        const stoppedBy = await writer.writeKeys(chunks.add(await toUndoChange(item, applied, values)));
         if (stoppedBy !== null) return { stoppedBy };
       } else records.push({ ...item, applied });
     }
-    const keysStoppedBy = isStopping() ? null : await writer.keys(chunks.rest());
+    const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
     if (keysStoppedBy !== null) return { stoppedBy: keysStoppedBy };
     const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
     // Roles are deleted before their policies.
-    return { stoppedBy: await writer.records(records.reverse(), undo) };
+    return { stoppedBy: await writer.writeRecords(records.reverse(), undo) };
   } finally {
     await journal.close().finally(values.close);
   }
 }
 
-function toResult({ change, kind, text }: ChangeOutcome, journal: Journal): ItemResult & { n: number } {
+function toResult(
+  { change, kind, text }: KeyChangeOutcome,
+  journal: PlanJournal,
+): ItemResult & { n: number } {
   const { n } = change;
   switch (kind) {
     case "done":
       return { n, result: "undone", index: 0, text };
     case "matched":
     case "stale":
-      return { n, result: "undo_conflict", index: 0, text: movedSinceText };
+      return { n, result: "undo_conflict", index: 0, text: changedSinceRestoreText };
     case "refused": {
       // The item is still there, and another token may succeed.
       const applied = journal.results.byItem.get(n) ?? { result: "applied", index: 0, text };

@@ -4,13 +4,13 @@ import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { readKeys } from "../keys/read-keys.ts";
+import { readLiveKeys } from "../keys/read-keys.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
 import type { PlanItem } from "../plan-files/plan-item.ts";
-import { loadResults, openJournal } from "../plan-files/results.ts";
+import { loadPlanResults, openPlanJournal } from "../plan-files/results.ts";
 import { getKindEndpoint } from "../records/index.ts";
 import { applyPlan } from "./apply.ts";
-import { settleOpen } from "./settle-open.ts";
+import { settleUnansweredWrites } from "./settle-open.ts";
 import { undoPlan } from "./undo.ts";
 
 /** A key or a record with one text. null: it doesn't exist. */
@@ -48,7 +48,7 @@ function newKey(paddingBytes: number): Subject {
           : { method: "PUT", token, body: body.padEnd(paddingBytes) },
       ),
     async read() {
-      const [live] = await readKeys(consul.connection(), [key]);
+      const [live] = await readLiveKeys(consul.connection(), [key]);
       return typeof live === "object" ? { text: live.value.toString().trim(), index: live.index } : null;
     },
   };
@@ -113,8 +113,8 @@ const whileStopping =
   (r) =>
     step({ ...r, isStopping: () => true });
 const forgetIndex: Step<Fixture> = async ({ id }) => {
-  const journal = await openJournal(files, id, false);
-  await journal.result([{ n: 0, result: "applied", index: 0, text: "" }]).finally(journal.close);
+  const journal = await openPlanJournal(files, id, false);
+  await journal.recordResults([{ n: 0, result: "applied", index: 0, text: "" }]).finally(journal.close);
 };
 
 const readOnly =
@@ -139,9 +139,9 @@ const overtakenApply: Step<Fixture> = (r) => {
 const crashIn =
   (action: "apply" | "undo"): Step<Fixture> =>
   async (r) => {
-    const journal = await openJournal(files, r.id, action === "undo");
-    await journal.sent([0]).finally(journal.close);
-    await settleOpen(r);
+    const journal = await openPlanJournal(files, r.id, action === "undo");
+    await journal.recordSent([0]).finally(journal.close);
+    await settleUnansweredWrites(r);
   };
 
 describe.each([
@@ -204,6 +204,6 @@ describe.each([
     const fixture = await plan(newSubject(), before);
     await inTurn(...steps)(fixture);
     expect((await fixture.read())?.text ?? null).toBe(after);
-    expect((await loadResults(files, fixture.id)).byItem.get(0)?.result ?? null).toBe(result);
+    expect((await loadPlanResults(files, fixture.id)).byItem.get(0)?.result ?? null).toBe(result);
   });
 });

@@ -1,25 +1,25 @@
-import type { ChangeOutcome } from "../keys/answers.ts";
+import type { KeyChangeOutcome } from "../keys/answers.ts";
 import type { KeyChange } from "../keys/key-changes.ts";
-import { type Sender, sendChunk } from "../keys/send-keys.ts";
+import { type KeySender, sendChunk } from "../keys/send-keys.ts";
 import type { PlanItem } from "../plan-files/plan-item.ts";
-import type { ItemResult, Journal } from "../plan-files/results.ts";
-import { withRules } from "../planning/missing-rules.ts";
+import type { ItemResult, PlanJournal } from "../plan-files/results.ts";
+import { appendAclRules } from "../planning/missing-rules.ts";
 import type { RecordResult } from "./put-record.ts";
 import type { PartialRestoreRunDeps } from "./run.ts";
 
 /** Applies or undoes items. Each is saved in the journal before it is sent and again with its result. */
-export function createWriting(
+export function createPlanWriter(
   { reading, isStopping, onProgress }: PartialRestoreRunDeps,
-  journal: Journal,
-  onResults: (journal: Journal) => Promise<void>,
-  toResult: (outcome: ChangeOutcome, journal: Journal) => ItemResult & { n: number },
+  journal: PlanJournal,
+  onResults: (journal: PlanJournal) => Promise<void>,
+  toResult: (outcome: KeyChangeOutcome, journal: PlanJournal) => ItemResult & { n: number },
 ) {
-  const sender: Sender = {
+  const sender: KeySender = {
     reading,
     isStopping,
-    sent: journal.sent,
+    recordSent: journal.recordSent,
     onOutcomes: (outcomes) =>
-      journal.result(outcomes.map((outcome) => toResult(addRequiredRules(outcome), journal))),
+      journal.recordResults(outcomes.map((outcome) => toResult(addRequiredRules(outcome), journal))),
   };
   let doneCount = 0;
   const reportProgress = async (items: number): Promise<void> => {
@@ -29,7 +29,7 @@ export function createWriting(
   };
   return {
     /** @returns null, or why there is no point in continuing. */
-    async keys(chunk: readonly KeyChange[]): Promise<string | null> {
+    async writeKeys(chunk: readonly KeyChange[]): Promise<string | null> {
       if (chunk.length === 0) return null;
       const stoppedBy = await sendChunk(sender, chunk);
       await reportProgress(chunk.length);
@@ -40,7 +40,7 @@ export function createWriting(
      * to another one's subset. So refused entries are repeated as long as others succeed.
      * @returns null, or why there is no point in continuing.
      */
-    async records<Item extends PlanItem>(
+    async writeRecords<Item extends PlanItem>(
       items: readonly Item[],
       write: (item: Item) => Promise<RecordResult>,
     ): Promise<string | null> {
@@ -49,9 +49,9 @@ export function createWriting(
         let hasProgress = false;
         for (const item of round) {
           if (isStopping()) return null;
-          await journal.sent([item.n]);
+          await journal.recordSent([item.n]);
           const { stops = false, isRefused = false, ...result } = await write(item);
-          await journal.result([{ n: item.n, ...result }]);
+          await journal.recordResults([{ n: item.n, ...result }]);
           await reportProgress(round === items ? 1 : 0);
           if (stops) return result.text;
           if (item.kind !== "config-entry") continue;
@@ -66,8 +66,8 @@ export function createWriting(
   };
 }
 
-function addRequiredRules(outcome: ChangeOutcome): ChangeOutcome {
+function addRequiredRules(outcome: KeyChangeOutcome): KeyChangeOutcome {
   if (outcome.kind !== "refused") return outcome;
   const Segment = outcome.change.key.toString("utf8");
-  return { ...outcome, text: withRules(outcome.text, [{ Resource: "key", Segment, Access: "write" }]) };
+  return { ...outcome, text: appendAclRules(outcome.text, [{ Resource: "key", Segment, Access: "write" }]) };
 }

@@ -5,14 +5,14 @@ import {
   type createChangeOperations,
   findSingleDatacenter,
   type LossReports,
-  parseKinds,
+  parseKindChanges,
   parseSince,
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { removal, toRemoval } from "./removal.ts";
 import { withAnswer } from "./with-answer.ts";
 
-type Deps = { losses: Pick<LossReports, "openLarge">; changeStore: ChangeStore; clock: Clock };
+type Deps = { losses: Pick<LossReports, "listOpenLarge">; changeStore: ChangeStore; clock: Clock };
 
 /** Changed keys in some consecutive snapshots. */
 const changeBar = z.object({
@@ -41,21 +41,21 @@ export const createReleasedChangeOperations = (
       const { reach } = context;
       const { clusterId, datacenter } = input;
       const page = await today.run(context, input);
-      const [large = null] = await losses.openLarge({ clusterId, datacenter, reach });
+      const [large = null] = await losses.listOpenLarge({ clusterId, datacenter, reach });
       const dc = findSingleDatacenter(input, reach);
       const since = parseSince(input.since, clock.nowMs());
-      const bars = dc === null ? [] : toBars(await changeStore.counts({ ...dc, reach, since }));
+      const bars = dc === null ? [] : toBars(await changeStore.listKindChanges({ ...dc, reach, since }));
       return { ...page, removal: large && toRemoval(large), bars };
     },
   }),
 });
 
 /** Changed keys over time: one bar per snapshot, or per group of consecutive snapshots if there are many. */
-function toBars(rows: Awaited<ReturnType<ChangeStore["counts"]>>): ChangeBar[] {
+function toBars(rows: Awaited<ReturnType<ChangeStore["listKindChanges"]>>): ChangeBar[] {
   const each = Math.ceil(rows.length / barsMax);
   const bars: ChangeBar[] = [];
   for (const [at, { beforeAt, takenAt, kindsJson }] of rows.entries()) {
-    const keys = parseKinds(kindsJson).find(({ kind }) => kind === "kv");
+    const keys = parseKindChanges(kindsJson).find(({ kind }) => kind === "kv");
     const to = takenAt.toISOString();
     const last = at % each === 0 ? undefined : bars.at(-1);
     const bar = last ?? { from: (beforeAt ?? takenAt).toISOString(), to, snapshots: 0, ...none };

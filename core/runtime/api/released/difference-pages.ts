@@ -14,6 +14,6 @@ export const createDifferencePageOperations = ({ comparisons }: { comparisons: C
     auditAction: "snapshot.compare",
     seenWith: "snapshot.read",
     target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
-    run: (_, input) => comparisons.differences(input),
+    run: (_, input) => comparisons.readDifferencesPage(input),
   }),
 });

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { type Loss, liveState, loss } from "#core/inspect/changes/contract.ts";
+import { type Loss, datacenterLosses, loss } from "#core/inspect/changes/contract.ts";
 import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { removal, toRemoval } from "./removal.ts";
 import { withAnswer } from "./with-answer.ts";
 
 const releasedLoss = loss.extend({ isCritical: z.boolean() });
-const releasedState = liveState.extend({
+const releasedState = datacenterLosses.extend({
   losses: z.array(releasedLoss),
   /** The latest open large loss. */
   removal: removal.nullable(),
@@ -14,13 +14,13 @@ const releasedState = liveState.extend({
 
 export const createReleasedLossOperations = (
   { "losses.list": today }: ReturnType<typeof createLossOperations>,
-  { losses }: { losses: Pick<LossReports, "openLarge"> },
+  { losses }: { losses: Pick<LossReports, "listOpenLarge"> },
 ) => ({
   "losses.list": withAnswer(today, {
     output: z.object({ datacenters: z.array(releasedState) }),
     async run(context, input) {
       const { datacenters } = await today.run(context, input);
-      const removals = (await losses.openLarge({ ...input, reach: context.reach })).map(toRemoval);
+      const removals = (await losses.listOpenLarge({ ...input, reach: context.reach })).map(toRemoval);
       return {
         datacenters: datacenters.map((state) => ({
           ...state,

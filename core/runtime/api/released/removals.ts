@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { lossesInput, markIntendedInput } from "#core/inspect/changes/contract.ts";
-import { markAsIntended } from "#core/inspect/changes/index.ts";
+import { buildMarkIntendedOperation } from "#core/inspect/changes/index.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { Services } from "../../services.ts";
@@ -14,7 +14,7 @@ export const createRemovalOperations = (deps: Deps) => ({
     api: ["POST /removals/{id}/confirm", "Mark a large loss as intended"],
     input: markIntendedInput.omit({ count: true }),
     auditAction: "removal.confirm",
-    ...markAsIntended(
+    ...buildMarkIntendedOperation(
       { approvals: deps.approvals, clock: deps.clock, store: deps.lossStore },
       "removals.confirm",
       "removal",
@@ -32,7 +32,11 @@ export const createRemovalOperations = (deps: Deps) => ({
     auditAction: "removal.list",
     target: () => ({ kind: "removal", id: null, label: "removals" }),
     async run({ reach }, { cursor, limit, ...filter }) {
-      const largeLosses = await deps.losses.largePage({ ...filter, reach }, parseTimeCursor(cursor), limit);
+      const largeLosses = await deps.losses.listLargePage(
+        { ...filter, reach },
+        parseTimeCursor(cursor),
+        limit,
+      );
       const { rows, nextCursor } = toTimePage(largeLosses, limit, ({ startedAt }) => startedAt);
       return { rows: rows.map(toRemoval), nextCursor };
     },

@@ -11,7 +11,7 @@ import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { formatSnapshotTitle } from "../../_lib/title-of.ts";
 import { useDownload } from "../../_lib/use-snapshot-acts.tsx";
 import { whyKeptQuery } from "../../queries.ts";
@@ -71,7 +71,7 @@ export function DetailHead({ row, onDelete }: Props) {
           scopes={[row]}
           reason={explainNotRestorable(row)}
           leftSection={<IconRestore aria-hidden />}
-          href={newRestoreHref(row.id)}
+          href={buildNewRestoreHref(row.id)}
         >
           Restore everything…
         </GuardedButton>

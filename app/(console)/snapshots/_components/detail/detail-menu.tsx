@@ -14,7 +14,7 @@ import { useDecide } from "#app/_client/viewer.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Permission } from "#core/kernel/permission.ts";
-import { newCopyHref } from "#core/restore/full/names.ts";
+import { buildNewCopyHref } from "#core/restore/full/names.ts";
 import { usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { useWhyNoCopy } from "../../_lib/use-why-no-copy.ts";
 
@@ -45,7 +45,7 @@ export function DetailMenu({ row, onNote, onDelete }: Props) {
     {
       label: "Copy into…",
       icon: IconCopy,
-      href: newCopyHref(row.id),
+      href: buildNewCopyHref(row.id),
       disabledReason: explainDisabled("restore.run", whyNoCopy),
     },
     {
