@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { Coverage } from "#core/backup/destinations/contract.ts";
+import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { startS3Server } from "#testing/s3-server.ts";
 import { everyWidth, expectGoodLooks } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";
@@ -33,7 +33,7 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
       const answer = await page.request.put("/api/v1/destinations", { headers, data: { name, config } });
       return ((await answer.json()) as { id: string }).id;
     };
-    const coverage = async () => (await stored<Coverage>(page, "/api/v1/copies/coverage")).datacenters[0];
+    const coverage = async () => (await stored<CopyCoverage>(page, "/api/v1/copies/coverage")).datacenters[0];
     await add("second folder", { kind: "folder", path: folder });
     const id = await take(page, { datacenter: "dc1" });
     await expect.poll(async () => (await coverage())?.copies[0]?.state).toBe("good");

@@ -23,7 +23,7 @@ export async function sendSnapshot(
   const { delivery, begun, finished } = await runtime.consulApi.save(caller, request, context);
   if (isResponseClosed(res)) return delivery.close();
   onResponseClosed(res, () => void delivery.close());
-  const pieces = delivery.pieces();
+  const pieces = delivery.readPieces();
   // The response starts with the first bytes. Before that, an error can have its own response.
   const first = await pieces.next();
   await begun();
@@ -35,7 +35,7 @@ export async function sendSnapshot(
       sentBytes += length;
     }
   }
-  res.writeHead(200, buildResponseHeaders(delivery.headers()));
+  res.writeHead(200, buildResponseHeaders(delivery.getHeaders()));
   res.setTimeout(idleMs, () => res.destroy());
   try {
     await pipeline(

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { storedObjectives } from "#core/backup/schedules/objectives-in-force.ts";
+import { storedCurrentRpos } from "#core/backup/schedules/objectives-in-force.ts";
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
 import { storedLesson, storedRestored } from "#core/inspect/changes/losses/ages-store.ts";
 import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
@@ -19,7 +19,7 @@ import { storedSilences } from "#core/monitoring/alerts/silence.ts";
 import { storedAlertAction } from "#core/monitoring/alerts/to-message.ts";
 import { wentBackProof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
-import { parseTexts } from "#core/platform/clusters/view.ts";
+import { parseClusterTextList } from "#core/platform/clusters/view.ts";
 import { parsePreflightChecks } from "#core/restore/full/preflight/line.ts";
 import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-words.ts";
 import { summarizeRemovedRecords } from "#core/restore/full/run/removed.ts";
@@ -71,7 +71,7 @@ function released(source: string): string[] {
 
 it.each<[string, (text: string) => unknown]>([
   ["Setting.alerts.silences", storedSilences.read],
-  ["Setting.schedules.objectives", storedObjectives.read],
+  ["Setting.schedules.objectives", storedCurrentRpos.read],
   ["Alarm.actionJson", storedAlertAction.read],
   [
     "Alarm.toldJson",
@@ -86,8 +86,8 @@ it.each<[string, (text: string) => unknown]>([
   ],
   ["Channel.onlyJson", parseChosenAlerts],
   ["Delivery.messageJson", (messageJson) => parseStoredMessage({ messageJson })],
-  ["Cluster.addressesJson", parseTexts],
-  ["Cluster.watchedJson", parseTexts],
+  ["Cluster.addressesJson", parseClusterTextList],
+  ["Cluster.watchedJson", parseClusterTextList],
   ["User.grantsJson", parseGrants],
   ["SnapshotChange.kindsJson", parseKindChanges],
   ["SnapshotChange.mostlyInJson", parsePathChanges],

@@ -1,5 +1,5 @@
 import type {
-  ListInput,
+  SnapshotListInput,
   SnapshotDetail,
   SnapshotPage,
   SnapshotRow,
@@ -15,7 +15,7 @@ const busyMs = 1_000;
 const quietMs = 5_000;
 
 /** One page of the history. Polled every second while a snapshot is in progress. */
-export const snapshotListQuery = (input: ListInput) =>
+export const snapshotListQuery = (input: SnapshotListInput) =>
   apiListQuery<SnapshotPage>("snapshots", "/snapshots", {
     input,
     every: (page) => (page?.rows.some(isInProgress) ? busyMs : choosePollInterval(quietMs)),

@@ -1,4 +1,4 @@
-import type { Preview } from "#core/backup/schedules/contract.ts";
+import type { SchedulePreview } from "#core/backup/schedules/contract.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { apiListQuery } from "./api-query.ts";
 
@@ -9,7 +9,7 @@ export type Timetable = { cron: string; timeZone: string };
  * the input and the time.
  */
 export const timetableQuery = ({ cron, timeZone }: Timetable) =>
-  apiListQuery<Preview>("timetable", "/schedules/preview", {
+  apiListQuery<SchedulePreview>("timetable", "/schedules/preview", {
     input: { cron, timeZone },
     every: () => minuteMs,
   });

@@ -2,7 +2,7 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import type { Preview } from "#core/backup/schedules/contract.ts";
+import type { SchedulePreview } from "#core/backup/schedules/contract.ts";
 import { type Timetable, timetableQuery } from "./timetable-query.ts";
 
 export type { Timetable };
@@ -10,7 +10,7 @@ export type { Timetable };
 const typingPauseMs = 250;
 
 /** Describes a schedule that isn't saved yet. */
-export function useTimetable({ cron, timeZone }: Timetable): Preview | undefined {
+export function useTimetable({ cron, timeZone }: Timetable): SchedulePreview | undefined {
   const table = useMemo(() => ({ cron, timeZone }), [cron, timeZone]);
   const [debouncedTimetable] = useDebouncedValue(table, typingPauseMs);
   return useQuery(timetableQuery(debouncedTimetable)).data;

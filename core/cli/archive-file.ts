@@ -26,7 +26,11 @@ export function openStdin({ progress }: CommandIo): ArchiveFile {
 }
 
 /** @throws UsageError if the file doesn't exist or can't be read */
-export async function openFile(name: string, file: string, { progress }: CommandIo): Promise<ArchiveFile> {
+export async function openArchiveFile(
+  name: string,
+  file: string,
+  { progress }: CommandIo,
+): Promise<ArchiveFile> {
   const stats = await stat(file).catch((error: unknown) =>
     Promise.reject(toUnreadableFileError(name, error)),
   );
@@ -65,7 +69,7 @@ export async function isExistingPath(file: string): Promise<boolean> {
 }
 
 /** @throws UsageError if the file exists, because nothing is overwritten. */
-export async function assertFree(file: string): Promise<void> {
+export async function assertFileIsAbsent(file: string): Promise<void> {
   const fileExists = await stat(file).then(
     () => true,
     () => false,
@@ -73,7 +77,7 @@ export async function assertFree(file: string): Promise<void> {
   if (fileExists) throw new UsageError(`${escapeForTerminal(file)} already exists and won't be overwritten.`);
 }
 
-export const readStart = (file: string): Promise<Buffer> =>
+export const readLocalFileStart = (file: string): Promise<Buffer> =>
   buffer(createReadStream(file, { end: startBytes - 1 }));
 
 export async function* asBuffers(source: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { parseArguments, parseChoiceFlag, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
-import { isWanted, parseDiffQuestion } from "./diff-question.ts";
+import { isSelectedDifference, parseDiffOptions } from "./diff-question.ts";
 import { UsageError } from "./exit.ts";
-import { parseKind } from "./kinds.ts";
+import { parseRecordTypeFlag } from "./kinds.ts";
 
 const flags = {
   format: { type: "string" },
@@ -61,26 +61,31 @@ describe("a kind of record", () => {
     ["indexes", "index"],
     ["chunking-state", "chunking-state"],
   ])("%s is %s", (name, kind) => {
-    expect(parseKind("type", name)).toBe(kind);
+    expect(parseRecordTypeFlag("type", name)).toBe(kind);
   });
 
   it.each(["secrets", "", "s", "constructor", "__proto__"])("%j is rejected", (name) => {
-    expect(() => parseKind("type", name)).toThrow(UsageError);
+    expect(() => parseRecordTypeFlag("type", name)).toThrow(UsageError);
   });
 });
 
 describe("the arguments of a comparison", () => {
   const key = (text: string) =>
-    ({ kind: "kv", key: Buffer.from(text) }) as unknown as Parameters<typeof isWanted>[1];
-  const token = { kind: "acl-token" } as unknown as Parameters<typeof isWanted>[1];
+    ({ kind: "kv", key: Buffer.from(text) }) as unknown as Parameters<typeof isSelectedDifference>[1];
+  const token = { kind: "acl-token" } as unknown as Parameters<typeof isSelectedDifference>[1];
 
   it("limits it to kinds, or to keys below a prefix", () => {
-    const all = parseDiffQuestion(["a", "b"]);
-    expect([isWanted(all, key("x")), isWanted(all, token)]).toEqual([true, true]);
-    const tokens = parseDiffQuestion(["a", "b", "--type", "tokens"]);
-    expect([isWanted(tokens, key("x")), isWanted(tokens, token)]).toEqual([false, true]);
-    const prefix = parseDiffQuestion(["a", "b", "--prefix", "app/"]);
-    const wanted = [key("app/x"), key("app"), key("app/"), token].map((each) => isWanted(prefix, each));
+    const all = parseDiffOptions(["a", "b"]);
+    expect([isSelectedDifference(all, key("x")), isSelectedDifference(all, token)]).toEqual([true, true]);
+    const tokens = parseDiffOptions(["a", "b", "--type", "tokens"]);
+    expect([isSelectedDifference(tokens, key("x")), isSelectedDifference(tokens, token)]).toEqual([
+      false,
+      true,
+    ]);
+    const prefix = parseDiffOptions(["a", "b", "--prefix", "app/"]);
+    const wanted = [key("app/x"), key("app"), key("app/"), token].map((each) =>
+      isSelectedDifference(prefix, each),
+    );
     expect(wanted).toEqual([true, false, true, false]);
   });
 
@@ -90,6 +95,6 @@ describe("the arguments of a comparison", () => {
     [["a", "b", "--reveal"], "--reveal requires --values"],
     [["a", "b", "--prefix", "x", "--type", "tokens"], "--prefix only works for keys"],
   ])("is refused where %j makes no sense", (args, sentence) => {
-    expect(() => parseDiffQuestion(args)).toThrow(sentence);
+    expect(() => parseDiffOptions(args)).toThrow(sentence);
   });
 });

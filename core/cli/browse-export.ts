@@ -3,7 +3,7 @@ import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";
-import { createHeldOutput } from "./held-output.ts";
+import { createBufferedOutput } from "./held-output.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
@@ -11,7 +11,7 @@ const namesMax = 20;
 
 /** Prints the export of the keys that start with a prefix, and names those that `consul kv import` can't write. */
 export async function writeExport(archive: ArchiveFile, prefix: string, io: CommandIo): Promise<ExitCode> {
-  const bufferedOutput = createHeldOutput(io.out);
+  const bufferedOutput = createBufferedOutput(io.out);
   const leftOutLines: string[] = [];
   const refusedLines: string[] = [];
   const counts = { keys: 0, leftOut: 0, refused: 0 };

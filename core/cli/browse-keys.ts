@@ -13,12 +13,12 @@ import {
 } from "#core/inspect/contents/names.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
-import { openContents } from "./contents.ts";
+import { openOrBuildIndex } from "./contents.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";
 import type { CommandIo } from "./io.ts";
 import { createJsonList } from "./json-list.ts";
-import { formatBytes } from "./numbers.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { createTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
@@ -27,7 +27,7 @@ type Format = "pretty" | "json";
 const pageItems = 1000;
 
 /** Lists the keys and folders directly below a prefix, like `ls`. */
-export async function listChildren(
+export async function printChildKeys(
   archive: ArchiveFile,
   prefix: string,
   format: Format,
@@ -46,10 +46,12 @@ export async function listChildren(
     const table = createTable(io.out.write, [{ right: "KEYS" }, { right: "SIZE" }, "NAME"]);
     await writeEachItem(pages, ({ keys, valueBytes, name, entry }) => {
       const label = `${name === "" ? "(the prefix itself)" : escapeForTerminal(name)}${formatNamespaceSuffix(entry)}`;
-      return table.add([{ right: formatCount(keys) }, { right: formatBytes(valueBytes) }, label]);
+      return table.add([{ right: formatCount(keys) }, { right: formatBinaryBytes(valueBytes) }, label]);
     });
     await table.end();
-    await io.out.write(`\n${pluralize(totals.keys, "key")}, ${formatBytes(totals.valueBytes)} of values\n`);
+    await io.out.write(
+      `\n${pluralize(totals.keys, "key")}, ${formatBinaryBytes(totals.valueBytes)} of values\n`,
+    );
   });
 }
 
@@ -67,7 +69,7 @@ async function* readChildPages(
 }
 
 /** Lists the keys that a pattern matches, anywhere in the tree. */
-export async function listMatches(
+export async function printMatchingKeys(
   archive: ArchiveFile,
   pattern: string,
   format: Format,
@@ -87,7 +89,7 @@ export async function listMatches(
       count += 1;
       const { valueBytes, modifyIndex, text } = entry;
       const name = `${escapeForTerminal(text)}${formatNamespaceSuffix(entry)}`;
-      return table.add([{ right: formatBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
+      return table.add([{ right: formatBinaryBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
     });
     await table.end();
     await io.out.write(`\n${pluralize(count, "key")}\n`);
@@ -130,7 +132,7 @@ async function withIndex(
   io: CommandIo,
   work: (index: ContentsIndex) => Promise<void>,
 ): Promise<ExitCode> {
-  const contents = await openContents(archive);
+  const contents = await openOrBuildIndex(archive);
   io.progress.hide();
   if (contents.index === null) {
     await printArchiveFindings(io, archive.name, contents.report);

@@ -7,22 +7,22 @@ import { openStoredIndex } from "./contents.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";
 import { createRunFingerprinter } from "./fingerprinter.ts";
-import { createHeldOutput } from "./held-output.ts";
+import { createBufferedOutput } from "./held-output.ts";
 import type { CommandIo } from "./io.ts";
 import { createJsonList } from "./json-list.ts";
-import { type ShownRecord, toColumnHeadings, toRecordRow } from "./record-columns.ts";
+import { type ShownRecord, toColumnHeadings, toRecordCells } from "./record-columns.ts";
 import { createTable } from "./table.ts";
 
-export type RecordsQuestion = {
+export type RecordListOptions = {
   readonly kind: RecordKind;
   readonly reveal: boolean;
   readonly format: "pretty" | "json";
 };
 
 /** Lists all records of a kind in the order of state.bin. */
-export async function listRecords(
+export async function printRecords(
   archive: ArchiveFile,
-  options: RecordsQuestion,
+  options: RecordListOptions,
   io: CommandIo,
 ): Promise<ExitCode> {
   // An index has no secrets, so revealing them needs the archive.
@@ -47,10 +47,10 @@ export async function listRecords(
 
 async function printFromArchive(
   archive: ArchiveFile,
-  options: RecordsQuestion,
+  options: RecordListOptions,
   io: CommandIo,
 ): Promise<ExitCode> {
-  const bufferedOutput = createHeldOutput(io.out);
+  const bufferedOutput = createBufferedOutput(io.out);
   const printer = createRecordPrinter(options, bufferedOutput.write);
   const report = await readRecords(archive, options, printer.add);
   io.progress.hide();
@@ -67,7 +67,7 @@ async function printFromArchive(
 /** Reads and verifies the archive, and passes its records on after each piece. */
 async function readRecords(
   archive: ArchiveFile,
-  { kind, reveal }: RecordsQuestion,
+  { kind, reveal }: RecordListOptions,
   add: (record: ShownRecord) => Promise<void> | undefined,
 ): Promise<VerifyReport> {
   const fingerprint = createRunFingerprinter();
@@ -100,7 +100,7 @@ type RecordPrinter = {
 };
 
 function createRecordPrinter(
-  { kind, format }: RecordsQuestion,
+  { kind, format }: RecordListOptions,
   write: (text: string) => Promise<void> | undefined,
 ): RecordPrinter {
   if (format === "json") {
@@ -116,7 +116,7 @@ function createRecordPrinter(
   return {
     add: (record) => {
       count += 1;
-      return table.add(toRecordRow(kind, record));
+      return table.add(toRecordCells(kind, record));
     },
     end: async () => {
       await table.end();

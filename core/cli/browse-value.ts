@@ -9,7 +9,7 @@ import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";
 import type { CommandIo } from "./io.ts";
-import { formatBytes } from "./numbers.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 type KeyMatch = {
@@ -48,7 +48,7 @@ export async function writeValue(
   }
   const { value, valueBytes } = requireSingleMatch([...namespaces.values()], wantedKey.key);
   if (value === null && valueBytes > 0) {
-    throw new UsageError(`The value is too large to decode (${formatBytes(valueBytes)}).`);
+    throw new UsageError(`The value is too large to decode (${formatBinaryBytes(valueBytes)}).`);
   }
   await io.out.write(value ?? "");
   return exitCodes.fine;

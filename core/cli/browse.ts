@@ -1,15 +1,15 @@
 import { parseKeyId, type ParsedKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { toUnreadableFileError } from "./archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
-import { browse } from "./commands/files.ts";
+import { browseCommand } from "./commands/files.ts";
 import { type ExitCode, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
-import { parseKind } from "./kinds.ts";
+import { parseRecordTypeFlag } from "./kinds.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 
 /** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, browse.flags);
+  const { values, positionals } = parseArguments(args, browseCommand.flags);
   const [name = "", prefix] = requirePositionals(positionals, 1, 2, "FILE and optionally a key PREFIX");
   const { get, "get-id": getId, search, records, reveal } = values;
   const selectors = [prefix, get, getId, search, records].filter((selector) => selector !== undefined);
@@ -24,8 +24,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (key !== undefined && (values.format ?? values.json) !== undefined) {
     throw new UsageError("--get prints the raw value and can't be combined with --format or --json.");
   }
-  const format = parseFormatFlag(values, browse.flags);
-  const kind = records === undefined ? null : parseKind("records", records);
+  const format = parseFormatFlag(values, browseCommand.flags);
+  const kind = records === undefined ? null : parseRecordTypeFlag("records", records);
   assertLatestIsNamed([name], values);
   const archive = await findArchive(name, values, io);
   try {
@@ -34,10 +34,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     if (key !== undefined) return await (await import("./browse-value.ts")).writeValue(archive, key, io);
     if (kind === "kv") throw new UsageError("To list keys, omit --records: snapkeep browse FILE [PREFIX].");
     if (kind !== null) {
-      const { listRecords } = await import("./browse-records.ts");
+      const { printRecords: listRecords } = await import("./browse-records.ts");
       return await listRecords(archive, { kind, reveal: reveal === true, format }, io);
     }
-    const { listChildren, listMatches } = await import("./browse-keys.ts");
+    const { printChildKeys: listChildren, printMatchingKeys: listMatches } = await import("./browse-keys.ts");
     return await (search === undefined
       ? listChildren(archive, prefix ?? "", format, io)
       : listMatches(archive, search, format, io));

@@ -1,5 +1,5 @@
 import { parseArguments, requirePositionals } from "./arguments.ts";
-import type { Action, Flag } from "./commands/definition.ts";
+import type { CommandAction, CommandFlag } from "./commands/definition.ts";
 import { allActions, commandTable } from "./commands/index.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
@@ -24,10 +24,11 @@ const commands: Named[] = Object.entries(commandTable);
 const parents = Object.entries(commandTable).flatMap(([name, command]): [string, Named[]][] =>
   "actions" in command ? [[name, Object.entries(command.actions)]] : [],
 );
-const help: Flag = { type: "boolean", text: "flags and examples" };
-const listFlagsWithHelp = (action: Action): [string, Flag][] => Object.entries({ ...action.flags, help });
+const help: CommandFlag = { type: "boolean", text: "flags and examples" };
+const listFlagsWithHelp = (action: CommandAction): [string, CommandFlag][] =>
+  Object.entries({ ...action.flags, help });
 const isPath = (text = ""): boolean => /FILE|FOLDER/.test(text);
-const canTakeFiles = ({ usage }: Action): boolean => usage.some(isPath);
+const canTakeFiles = ({ usage }: CommandAction): boolean => usage.some(isPath);
 const joinNames = (entries: readonly Named[]): string => entries.map(([name]) => name).join(" ");
 const quoteForShell = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
@@ -97,7 +98,7 @@ if [[ $funcstack[1] == _snapkeep ]]; then _snapkeep "$@"; else compdef _snapkeep
 `;
 }
 
-function formatZshFlag([name, { type, multiple, value, choices, text }]: [string, Flag]): string {
+function formatZshFlag([name, { type, multiple, value, choices, text }]: [string, CommandFlag]): string {
   const about = `[${text.replaceAll(/[[\]:\\]/g, "\\$&")}]`;
   if (type === "boolean") return `--${name}${about}`;
   const offer = choices === undefined ? (isPath(value) ? "_files" : " ") : `(${choices.join(" ")})`;
@@ -127,7 +128,7 @@ ${[...formatFishCommands("", commands), ...parents.flatMap(([name, actions]) => 
 `;
 }
 
-function formatFishFlag([name, { type, value, choices, text }]: [string, Flag]): string {
+function formatFishFlag([name, { type, value, choices, text }]: [string, CommandFlag]): string {
   const offer = choices === undefined ? (isPath(value) ? " -r -F" : " -x") : ` -x -a '${choices.join(" ")}'`;
   return `-l ${name}${type === "boolean" ? "" : offer} -d ${quoteForShell(text)}`;
 }

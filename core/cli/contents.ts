@@ -12,9 +12,9 @@ import {
 } from "#core/engine/archive/index.ts";
 import { createIndexing } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
-import { runKey } from "./fingerprinter.ts";
+import { runFingerprintKey } from "./fingerprinter.ts";
 
-export type OpenContents =
+export type OpenedIndex =
   | { readonly index: ContentsIndex; readonly report: null; readonly close: () => Promise<void> }
   /** The archive is invalid, so its contents can't be read. */
   | { readonly index: null; readonly report: VerifyReport; readonly close: () => Promise<void> };
@@ -23,14 +23,14 @@ export type OpenContents =
  * Opens the index of an archive's contents: the stored one next to it, or otherwise a new one in memory from the whole
  * archive, which is verified in the same pass. A million keys need a few dozen MB without their values.
  */
-export async function openContents(archive: ArchiveFile): Promise<OpenContents> {
+export async function openOrBuildIndex(archive: ArchiveFile): Promise<OpenedIndex> {
   return (await openStoredIndex(archive)) ?? (await buildIndexInMemory(archive));
 }
 
 /** Opens the index file next to the archive. Returns null if it is missing or unusable: it can be rebuilt. */
 export async function openStoredIndex(
   archive: ArchiveFile,
-): Promise<Extract<OpenContents, { report: null }> | null> {
+): Promise<Extract<OpenedIndex, { report: null }> | null> {
   if (archive.file?.endsWith(".snap") !== true) return null;
   const handle = await open(archive.file.replace(/\.snap$/, ".contents"), "r").catch(() => null);
   if (handle === null) return null;
@@ -85,9 +85,12 @@ async function isIndexForArchive(index: ContentsIndex, archive: ArchiveFile): Pr
 }
 
 /** Secrets in this index are fingerprinted with `runKey`, so they can only be compared within this run. */
-export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenContents> {
+export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenedIndex> {
   const chunks: Uint8Array[] = [];
-  const indexing = createIndexing(runKey, { put: (chunk) => chunks.push(chunk), flush: () => undefined });
+  const indexing = createIndexing(runFingerprintKey, {
+    put: (chunk) => chunks.push(chunk),
+    flush: () => undefined,
+  });
   const report = await verifySnapshotArchive(archive.open(), { visitor: indexing.visitor });
   const close = async () => undefined;
   if (!report.ok) return { index: null, report, close };

@@ -1,21 +1,21 @@
 import type { CompareResult, KindCounts } from "#core/engine/archive/compare/index.ts";
 import type { VerifyReport } from "#core/engine/archive/contract.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { type FullDifference, toJsonDifference, toTextDifference } from "./diff-lines.ts";
-import type { DiffQuestion } from "./diff-question.ts";
+import { type FullDifference, toJsonDifference, formatDifference } from "./diff-lines.ts";
+import type { DiffCommandOptions } from "./diff-question.ts";
 import { createJsonList } from "./json-list.ts";
-import { type Row, writeTable } from "./table.ts";
+import { type TerminalRow, writeTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 type Write = (text: string) => Promise<void> | undefined;
 
 /** An output format for comparisons. */
-export type DiffForm = {
+export type DiffPrinter = {
   readonly add: (difference: FullDifference) => Promise<void> | undefined;
   readonly end: (result: CompareResult) => Promise<void>;
 };
 
-export function createDiffForm(options: DiffQuestion, write: Write): DiffForm {
+export function createDiffPrinter(options: DiffCommandOptions, write: Write): DiffPrinter {
   switch (options.format) {
     case "pretty":
       return createPrettyPrinter(options, write);
@@ -28,12 +28,12 @@ export function createDiffForm(options: DiffQuestion, write: Write): DiffForm {
   }
 }
 
-function createPrettyPrinter(options: DiffQuestion, write: Write): DiffForm {
+function createPrettyPrinter(options: DiffCommandOptions, write: Write): DiffPrinter {
   let count = 0;
   return {
     add: (difference) => {
       count += 1;
-      return write(toTextDifference(difference));
+      return write(formatDifference(difference));
     },
     end: async (result) => {
       if (result.outcome !== "compared") return;
@@ -48,12 +48,12 @@ function createPrettyPrinter(options: DiffQuestion, write: Write): DiffForm {
 
 async function writeCounts(write: Write, kinds: readonly KindCounts[]): Promise<void> {
   const toCountCell = (count: number) => ({ right: formatCount(count) });
-  const heading: Row = [
+  const heading: TerminalRow = [
     "Kind",
     ...["Added", "Changed", "Removed", "Churn", "Same"].map((text) => ({ right: text })),
   ];
   const rows = kinds.map(
-    (counts): Row => [
+    (counts): TerminalRow => [
       counts.kind === "unknown" ? escapeForTerminal(counts.typeName) : counts.kind,
       ...[counts.added, counts.changed, counts.removed, counts.churn, counts.identical].map(toCountCell),
     ],
@@ -61,7 +61,7 @@ async function writeCounts(write: Write, kinds: readonly KindCounts[]): Promise<
   await writeTable(write, heading, rows);
 }
 
-function createJsonPrinter(options: DiffQuestion, write: Write): DiffForm {
+function createJsonPrinter(options: DiffCommandOptions, write: Write): DiffPrinter {
   const list = createJsonList(write, { a: options.a, b: options.b }, "differences");
   return {
     add: (difference) => list.add(toJsonDifference(difference)),
@@ -71,7 +71,7 @@ function createJsonPrinter(options: DiffQuestion, write: Write): DiffForm {
   };
 }
 
-function createJsonLinesPrinter(options: DiffQuestion, write: Write): DiffForm {
+function createJsonLinesPrinter(options: DiffCommandOptions, write: Write): DiffPrinter {
   return {
     add: (difference) => write(`${JSON.stringify(toJsonDifference(difference))}\n`),
     end: async (result) => {
@@ -80,7 +80,7 @@ function createJsonLinesPrinter(options: DiffQuestion, write: Write): DiffForm {
   };
 }
 
-function toJsonSummary(options: DiffQuestion, { outcome, summary, reports }: CompareResult): object {
+function toJsonSummary(options: DiffCommandOptions, { outcome, summary, reports }: CompareResult): object {
   const [a, b] = reports.map(({ ok, findings }: VerifyReport) => ({ ok, findings }));
   return {
     outcome,
@@ -90,7 +90,7 @@ function toJsonSummary(options: DiffQuestion, { outcome, summary, reports }: Com
 }
 
 /** The counts of the selected kinds. With a prefix, the totals of all keys would be misleading. */
-function selectKindCounts({ kinds, prefix }: DiffQuestion, { summary }: CompareResult): KindCounts[] {
+function selectKindCounts({ kinds, prefix }: DiffCommandOptions, { summary }: CompareResult): KindCounts[] {
   if (summary === null || prefix !== null) return [];
   return summary.kinds.filter(({ kind }) => kinds.size === 0 || kinds.has(kind));
 }

@@ -1,7 +1,7 @@
 import type { Difference, DifferenceChange, KvSide, RecordSide } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceValues } from "./diff-values.ts";
-import { toJsonValues, toTextValues } from "./diff-values-text.ts";
-import { formatBytes } from "./numbers.ts";
+import { toJsonValues, formatDifferenceValues } from "./diff-values-text.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 /** A difference, with its values if they were requested. */
@@ -15,11 +15,11 @@ const signs: { readonly [change in DifferenceChange]: string } = {
 };
 
 /** "~ kv  app/config  value 12 B → 14 B", followed by the values if they were requested. */
-export function toTextDifference({ difference, values }: FullDifference): string {
+export function formatDifference({ difference, values }: FullDifference): string {
   const { change, kind } = difference;
   const line =
     `${signs[change]} ${kind.padEnd(16)} ${formatRecordName(difference)}  ${describeChange(difference)}`.trimEnd();
-  return `${line}\n${values === null ? "" : toTextValues(difference, values)}`;
+  return `${line}\n${values === null ? "" : formatDifferenceValues(difference, values)}`;
 }
 
 function formatRecordName(difference: Difference): string {
@@ -36,7 +36,7 @@ function describeChange(difference: Difference): string {
   if (difference.change === "touched") return "rewritten unchanged";
   if (difference.kind !== "kv") return difference.byConsul?.text ?? (difference.churn ? "churn" : "");
   const { before, after, parts } = difference;
-  const formatValueSize = (side: KvSide) => formatBytes(side.valueBytes);
+  const formatValueSize = (side: KvSide) => formatBinaryBytes(side.valueBytes);
   if (before === null || after === null)
     return before ? formatValueSize(before) : after ? formatValueSize(after) : "";
   const sizes = parts.map((part) => {

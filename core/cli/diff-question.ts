@@ -1,13 +1,13 @@
 import type { Difference } from "#core/engine/archive/compare/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
-import { diff } from "./commands/files.ts";
+import { diffCommand } from "./commands/files.ts";
 import { UsageError } from "./exit.ts";
-import { parseKind } from "./kinds.ts";
+import { parseRecordTypeFlag } from "./kinds.ts";
 import { assertLatestIsNamed, type SourceFlags } from "./sources/find-archive.ts";
 
 /** The arguments of `snapkeep diff`. */
-export type DiffQuestion = {
+export type DiffCommandOptions = {
   readonly a: string;
   readonly b: string;
   readonly source: SourceFlags;
@@ -22,17 +22,17 @@ export type DiffQuestion = {
 };
 
 /** @throws UsageError */
-export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
-  const { values, positionals } = parseArguments(args, diff.flags);
+export function parseDiffOptions(args: readonly string[]): DiffCommandOptions {
+  const { values, positionals } = parseArguments(args, diffCommand.flags);
   const [a = "", b = ""] = requirePositionals(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
   assertLatestIsNamed([a, b], values);
-  const options: DiffQuestion = {
+  const options: DiffCommandOptions = {
     a,
     b,
     source: values,
-    format: parseFormatFlag(values, diff.flags),
-    kinds: new Set((values.type ?? []).map((name) => parseKind("type", name))),
+    format: parseFormatFlag(values, diffCommand.flags),
+    kinds: new Set((values.type ?? []).map((name) => parseRecordTypeFlag("type", name))),
     prefix: values.prefix === undefined ? null : Buffer.from(values.prefix),
     includeChurn: values["include-churn"] === true,
     values: values.values === true,
@@ -46,7 +46,7 @@ export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
 }
 
 /** Whether the arguments select a difference. */
-export function isWanted({ kinds, prefix }: DiffQuestion, difference: Difference): boolean {
+export function isSelectedDifference({ kinds, prefix }: DiffCommandOptions, difference: Difference): boolean {
   if (prefix === null) return kinds.size === 0 || kinds.has(difference.kind);
   return difference.kind === "kv" && prefix.equals(difference.key.subarray(0, prefix.length));
 }

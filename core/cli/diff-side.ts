@@ -3,13 +3,13 @@ import type { ArchiveFile } from "./archive-file.ts";
 import { UsageError } from "./exit.ts";
 
 /** The record at an offset of state.bin. */
-export type FoundRecord =
+export type RecordAtOffset =
   | { readonly of: "key"; readonly value: Buffer | null; readonly valueBytes: number }
   | { readonly of: "record"; readonly fields: RecordFields };
 
-export type SideReader = {
+export type RecordReader = {
   /** Returns the record at an offset, once. Fast if the offsets are in the order of state.bin. */
-  readonly take: (offset: number) => Promise<FoundRecord>;
+  readonly take: (offset: number) => Promise<RecordAtOffset>;
   readonly close: () => Promise<unknown>;
 };
 
@@ -17,9 +17,9 @@ export type SideReader = {
 const pieceBytes = 64 * 1024;
 
 /** Reads the records at these offsets from an archive on demand. */
-export function createSideReader(archive: ArchiveFile, offsets: ReadonlySet<number>): SideReader {
+export function createRecordReader(archive: ArchiveFile, offsets: ReadonlySet<number>): RecordReader {
   const records = readRecords(archive, offsets);
-  const recordsByOffset = new Map<number, FoundRecord>();
+  const recordsByOffset = new Map<number, RecordAtOffset>();
   return {
     take: async (offset) => {
       while (!recordsByOffset.has(offset)) {
@@ -27,7 +27,7 @@ export function createSideReader(archive: ArchiveFile, offsets: ReadonlySet<numb
         if (next.done === true) throw new UsageError(`${archive.name} changed while it was being read.`);
         recordsByOffset.set(...next.value);
       }
-      const record = recordsByOffset.get(offset) as FoundRecord;
+      const record = recordsByOffset.get(offset) as RecordAtOffset;
       recordsByOffset.delete(offset);
       return record;
     },
@@ -38,8 +38,8 @@ export function createSideReader(archive: ArchiveFile, offsets: ReadonlySet<numb
 async function* readRecords(
   archive: ArchiveFile,
   offsets: ReadonlySet<number>,
-): AsyncGenerator<[number, FoundRecord], undefined> {
-  const pendingRecords: [number, FoundRecord][] = [];
+): AsyncGenerator<[number, RecordAtOffset], undefined> {
+  const pendingRecords: [number, RecordAtOffset][] = [];
   const verifier = createArchiveVerifier({
     values: true,
     visitor: {

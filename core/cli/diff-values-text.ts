@@ -8,15 +8,15 @@ import {
 } from "#core/engine/archive/compare/index.ts";
 import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
-import type { DifferenceValues, ShownValue } from "./diff-values.ts";
-import { formatBytes } from "./numbers.ts";
+import type { DifferenceValues, DiffValue } from "./diff-values.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { escapeForTerminal, escapeKeepingTabs } from "./visible-text.ts";
 
 const indent = "    ";
 const fieldCharsMax = 400;
 
 /** The values of a difference, indented, line by line. */
-export function toTextValues(difference: Difference, values: DifferenceValues): string {
+export function formatDifferenceValues(difference: Difference, values: DifferenceValues): string {
   const lines =
     values.of === "record"
       ? values.fields.map((field) => formatFieldLine(field, difference))
@@ -33,11 +33,11 @@ function formatFieldLine({ path, before, after }: ArchiveFieldDifference, { chan
     changed: () => `${formatFieldValue(before)} → ${formatFieldValue(after)}`,
     touched: () => `${formatFieldValue(before)} → ${formatFieldValue(after)}`,
   }[change]();
-  return `${toPath(path)}: ${text}`;
+  return `${formatDiffFieldPath(path)}: ${text}`;
 }
 
 /** `Service.Port`, `Policies[0].ID` */
-export function toPath(path: ArchiveFieldDifference["path"]): string {
+export function formatDiffFieldPath(path: ArchiveFieldDifference["path"]): string {
   return escapeForTerminal(
     path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`)).join(""),
   ).slice(1);
@@ -65,21 +65,21 @@ function formatFieldValue(
 ): string {
   if (value === undefined) return "none";
   if (isRedactedValue(value))
-    return `redacted (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
+    return `redacted (${formatBinaryBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
   const address = value instanceof Uint8Array ? decodeVirtualIp(value) : null;
   const text = address ?? escapeForTerminal(JSON.stringify(filterJson(toPlainJson(value))));
   return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
 }
 
-function toValueLines(before: ShownValue | null, after: ShownValue | null): string[] {
-  const isText = (side: ShownValue | null) =>
+function toValueLines(before: DiffValue | null, after: DiffValue | null): string[] {
+  const isText = (side: DiffValue | null) =>
     side === null || (side.state === "open" && classifyValueBytes(side.bytes) !== "binary");
   const valueSummary = [before, after]
     .filter((side) => side !== null)
     .map(summarizeValue)
     .join(" → ");
   if (!isText(before) || !isText(after)) return [`value: ${valueSummary}`];
-  const decodeOpenValue = (side: ShownValue | null) =>
+  const decodeOpenValue = (side: DiffValue | null) =>
     side?.state === "open" ? side.bytes.toString("utf8") : "";
   const diff = diffTexts(decodeOpenValue(before), decodeOpenValue(after), { pretty: true });
   if (diff.kind === "lines" && diff.hunks.length > 0) return toDiffLines(diff);
@@ -101,15 +101,15 @@ function toDiffLines({ hunks }: Extract<TextDiffResult, { kind: "lines" }>): str
   ]);
 }
 
-function summarizeValue(value: ShownValue): string {
-  if (value.state === "too-large") return `${formatBytes(value.bytes)}, too large to show`;
+function summarizeValue(value: DiffValue): string {
+  if (value.state === "too-large") return `${formatBinaryBytes(value.bytes)}, too large to show`;
   if (value.state === "closed") {
-    return `redacted by rule ${escapeForTerminal(value.rule)} (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
+    return `redacted by rule ${escapeForTerminal(value.rule)} (${formatBinaryBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
   }
   const { bytes } = value;
   const digest = createHash("sha256").update(bytes).digest("hex");
   const kind = classifyValueBytes(bytes) === "binary" ? "binary" : "text";
-  return `${kind}, ${formatBytes(bytes.length)}, SHA-256 ${digest.slice(0, 16)}…`;
+  return `${kind}, ${formatBinaryBytes(bytes.length)}, SHA-256 ${digest.slice(0, 16)}…`;
 }
 
 /** For programs: whole values, or `{ state: "closed" }` with their length and fingerprint. */
@@ -127,7 +127,7 @@ export function toJsonValues(values: DifferenceValues): object {
   return { values: { before: toJsonValue(values.before), after: toJsonValue(values.after) } };
 }
 
-function toJsonValue(value: ShownValue | null): object | null {
+function toJsonValue(value: DiffValue | null): object | null {
   if (value?.state !== "open") return value;
   const form = classifyValueBytes(value.bytes);
   const content =

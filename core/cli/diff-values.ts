@@ -9,28 +9,28 @@ import {
   redactFields,
 } from "#core/engine/archive/redaction/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
-import type { DiffQuestion } from "./diff-question.ts";
-import { createSideReader, type FoundRecord, type SideReader } from "./diff-side.ts";
+import type { DiffCommandOptions } from "./diff-question.ts";
+import { createRecordReader, type RecordAtOffset, type RecordReader } from "./diff-side.ts";
 
 /** The value of a key, or only its length and fingerprint if its name requires redaction. */
-export type ShownValue =
+export type DiffValue =
   | { readonly state: "open"; readonly bytes: Buffer }
   | { readonly state: "closed"; readonly rule: string; readonly bytes: number; readonly fingerprint: string }
   /** Too large to decode. */
   | { readonly state: "too-large"; readonly bytes: number };
 
 export type DifferenceValues =
-  | { readonly of: "key"; readonly before: ShownValue | null; readonly after: ShownValue | null }
+  | { readonly of: "key"; readonly before: DiffValue | null; readonly after: DiffValue | null }
   | { readonly of: "record"; readonly fields: readonly ArchiveFieldDifference[] };
 
 /**
  * Reads both archives again and yields each difference with its values. A comparison doesn't store values, so this
  * keeps the list of differences in memory, and the different records except keys.
  */
-export async function* withValues(
+export async function* readDifferenceValues(
   differences: readonly Difference[],
   archives: readonly [ArchiveFile, ArchiveFile],
-  options: DiffQuestion,
+  options: DiffCommandOptions,
   fingerprint: Fingerprinter,
 ): AsyncGenerator<{ difference: Difference; values: DifferenceValues | null }> {
   const collectOffsets = (side: "before" | "after") =>
@@ -40,8 +40,8 @@ export async function* withValues(
         .map((difference) => difference[side]?.offset)
         .filter((offset) => offset !== undefined),
     );
-  const a = createSideReader(archives[0], collectOffsets("before"));
-  const b = createSideReader(archives[1], collectOffsets("after"));
+  const a = createRecordReader(archives[0], collectOffsets("before"));
+  const b = createRecordReader(archives[1], collectOffsets("after"));
   try {
     for (const difference of differences) {
       const pair = hasValues(difference) ? await readPair(difference, a, b) : null;
@@ -59,9 +59,9 @@ function hasValues(difference: Difference): boolean {
   return difference.kind !== "kv" || difference.change !== "changed" || difference.parts.includes("value");
 }
 
-type Pair = { readonly before: FoundRecord | null; readonly after: FoundRecord | null };
+type Pair = { readonly before: RecordAtOffset | null; readonly after: RecordAtOffset | null };
 
-async function readPair({ before, after }: Difference, a: SideReader, b: SideReader): Promise<Pair> {
+async function readPair({ before, after }: Difference, a: RecordReader, b: RecordReader): Promise<Pair> {
   return {
     before: before && (await a.take(before.offset)),
     after: after && (await b.take(after.offset)),
@@ -71,16 +71,16 @@ async function readPair({ before, after }: Difference, a: SideReader, b: SideRea
 function toValues(
   difference: Difference,
   { before, after }: Pair,
-  { reveal, includeChurn }: DiffQuestion,
+  { reveal, includeChurn }: DiffCommandOptions,
   fingerprint: Fingerprinter,
 ): DifferenceValues {
   if (difference.kind === "kv") {
     const rule = reveal ? null : findCredentialRule(Buffer.from(difference.key).toString("utf8"));
-    const toShownSide = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprint);
+    const toShownSide = (record: RecordAtOffset | null) => record && toShownValue(record, rule, fingerprint);
     return { of: "key", before: toShownSide(before), after: toShownSide(after) };
   }
   const { kind, identity } = difference;
-  const toShownFields = (record: FoundRecord | null) => {
+  const toShownFields = (record: RecordAtOffset | null) => {
     const recordFields = record?.of === "record" ? record.fields : {};
     return reveal ? recordFields : redactFields(kind, recordFields, fingerprint);
   };
@@ -89,10 +89,10 @@ function toValues(
 }
 
 function toShownValue(
-  record: FoundRecord,
+  record: RecordAtOffset,
   rule: string | null,
   fingerprint: Fingerprinter,
-): ShownValue | null {
+): DiffValue | null {
   if (record.of !== "key") return null;
   const { value, valueBytes: bytes } = record;
   if (value === null) return { state: "too-large", bytes };

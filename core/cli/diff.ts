@@ -5,11 +5,11 @@ import {
   type Difference,
 } from "#core/engine/archive/compare/index.ts";
 import { type ArchiveFile, toUnreadableFileError } from "./archive-file.ts";
-import { createDiffForm, type DiffForm } from "./diff-form.ts";
-import { type DiffQuestion, isWanted, parseDiffQuestion } from "./diff-question.ts";
+import { createDiffPrinter, type DiffPrinter } from "./diff-form.ts";
+import { type DiffCommandOptions, isSelectedDifference, parseDiffOptions } from "./diff-question.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";
-import { createHeldOutput } from "./held-output.ts";
+import { createBufferedOutput } from "./held-output.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
 import { findArchive } from "./sources/find-archive.ts";
 import { escapeForTerminal } from "./visible-text.ts";
@@ -18,7 +18,7 @@ type Archives = readonly [ArchiveFile, ArchiveFile];
 
 /** `snapkeep diff A B`: the differences in `differenceOrder`, keys sorted by their bytes. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const options = parseDiffQuestion(args);
+  const options = parseDiffOptions(args);
   const archives: Archives = [
     await findArchive(options.a, options.source, io),
     await findArchive(options.b, options.source, io),
@@ -53,24 +53,24 @@ type Printed = { readonly result: CompareResult; readonly count: number };
 /** Lists the differences while the archives are being read. */
 async function printWhileComparing(
   archives: Archives,
-  options: DiffQuestion,
+  options: DiffCommandOptions,
   io: CommandIo,
 ): Promise<Printed> {
   // JSON lines are written immediately. Each is complete, and the last one says whether they are valid.
-  const bufferedOutput = options.format === "jsonl" ? null : createHeldOutput(io.out);
-  let printer: DiffForm = createDiffForm(options, (bufferedOutput ?? io.out).write);
+  const bufferedOutput = options.format === "jsonl" ? null : createBufferedOutput(io.out);
+  let printer: DiffPrinter = createDiffPrinter(options, (bufferedOutput ?? io.out).write);
   let count = 0;
   let isOutputInvalid = false;
   const result = await compare(archives, options, {
     onDifference: (difference) => {
-      if (isOutputInvalid || !isWanted(options, difference)) return undefined;
+      if (isOutputInvalid || !isSelectedDifference(options, difference)) return undefined;
       count += 1;
       return printer.add({ difference, values: null });
     },
     onRestart: () => {
       isOutputInvalid ||= count > 0 && bufferedOutput?.drop() !== true;
       count = 0;
-      printer = isOutputInvalid ? printer : createDiffForm(options, (bufferedOutput ?? io.out).write);
+      printer = isOutputInvalid ? printer : createDiffPrinter(options, (bufferedOutput ?? io.out).write);
     },
   });
   io.progress.hide();
@@ -78,7 +78,7 @@ async function printWhileComparing(
     ? ({ ...result, outcome: "keys-unsorted", summary: null } as const)
     : result;
   if (outcome.outcome !== "compared" && bufferedOutput?.drop() === true) {
-    printer = createDiffForm(options, bufferedOutput.write);
+    printer = createDiffPrinter(options, bufferedOutput.write);
   }
   await printer.end(outcome);
   await bufferedOutput?.release();
@@ -86,18 +86,22 @@ async function printWhileComparing(
 }
 
 /** Lists the differences at the end, and reads both archives again for their values. */
-async function printWithValues(archives: Archives, options: DiffQuestion, io: CommandIo): Promise<Printed> {
+async function printWithValues(
+  archives: Archives,
+  options: DiffCommandOptions,
+  io: CommandIo,
+): Promise<Printed> {
   const differences: Difference[] = [];
   const result = await compare(archives, options, {
     onDifference: (difference) => {
-      if (isWanted(options, difference)) differences.push(difference);
+      if (isSelectedDifference(options, difference)) differences.push(difference);
       return undefined;
     },
     onRestart: () => void differences.splice(0),
   });
-  const printer = createDiffForm(options, io.out.write);
+  const printer = createDiffPrinter(options, io.out.write);
   if (result.outcome === "compared") {
-    const [{ withValues }, { createRunFingerprinter }] = await Promise.all([
+    const [{ readDifferenceValues: withValues }, { createRunFingerprinter }] = await Promise.all([
       import("./diff-values.ts"),
       import("./fingerprinter.ts"),
     ]);
@@ -117,7 +121,7 @@ type Listeners = {
 
 function compare(
   [a, b]: Archives,
-  { includeChurn }: DiffQuestion,
+  { includeChurn }: DiffCommandOptions,
   { onDifference, onRestart }: Listeners,
 ): Promise<CompareResult> {
   const toArchiveSource = (archive: ArchiveFile): ArchiveToCompare =>

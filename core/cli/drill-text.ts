@@ -4,7 +4,7 @@ import { writeTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 /** The result of `snapkeep drill`, also its JSON. */
-export type DrillResult = TempConsulResult & {
+export type DrillCommandResult = TempConsulResult & {
   readonly file: string;
   readonly consulVersion: string;
   /** null if the archive doesn't contain the version of its servers, or contains several. */
@@ -19,7 +19,7 @@ const verdicts = {
   failed: "not proven",
 } as const;
 
-export async function writeDrill(write: Write, drillResult: DrillResult): Promise<void> {
+export async function writeDrill(write: Write, drillResult: DrillCommandResult): Promise<void> {
   const { report } = drillResult;
   await write(
     `${escapeForTerminal(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${escapeForTerminal(drillResult.text)}\n`,
@@ -59,14 +59,14 @@ export async function writeDrill(write: Write, drillResult: DrillResult): Promis
   await writeTable(write, ["  TYPE", "KIND", ...headings], rows);
 }
 
-function describeVersions({ consulVersion, archiveVersions, sameVersion }: DrillResult): string {
+function describeVersions({ consulVersion, archiveVersions, sameVersion }: DrillCommandResult): string {
   const takenBy =
     archiveVersions.length === 0 ? "an unknown version" : escapeForTerminal(archiveVersions.join(", "));
   const text = `Tested with Consul ${consulVersion}; snapshot taken by ${takenBy}`;
   return sameVersion === false ? `${text} (different version)` : text;
 }
 
-function describeDurations({ durationMs }: DrillResult, report: TempConsulReport | null): string {
+function describeDurations({ durationMs }: DrillCommandResult, report: TempConsulReport | null): string {
   const formatSeconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
   if (report === null) return `${formatSeconds(durationMs)} in total`;
   const { startMs, restoreMs, compareMs } = report;

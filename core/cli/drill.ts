@@ -21,8 +21,8 @@ import {
   toUnreadableFileError,
 } from "./archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
-import { drill as command } from "./commands/files.ts";
-import { type DrillResult, writeDrill } from "./drill-text.ts";
+import { drillCommand as command } from "./commands/files.ts";
+import { type DrillCommandResult, writeDrill } from "./drill-text.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
@@ -65,7 +65,7 @@ type DrillOptions = { file: string; open: ArchiveFile["open"]; binary: ConsulBin
 async function runDrillOnArchive(
   { file, open, binary, timeLimitMs }: DrillOptions,
   io: CommandIo,
-): Promise<DrillResult> {
+): Promise<DrillCommandResult> {
   const phaseTexts: Record<TempConsulPhase, string> = {
     starting: `Verifying the archive, starting Consul ${binary.version}…`,
     restoring: "Restoring…",

@@ -2,7 +2,7 @@ import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/co
 import { describeFindingAdvice } from "#core/engine/archive/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
-import { type Row, writeTable } from "./table.ts";
+import { type TerminalRow, writeTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 /** A report, of an archive or of a bare state.bin. */
@@ -26,7 +26,7 @@ export async function printArchiveFindings(io: CommandIo, name: string, report: 
   await io.errors.flush();
 }
 
-function toRow(finding: ArchiveFinding): Row {
+function toRow(finding: ArchiveFinding): TerminalRow {
   return [`  ${finding.code}`, describeFindingLocation(finding), escapeForTerminal(finding.text)];
 }
 

@@ -3,7 +3,7 @@ import type { Output } from "./output.ts";
 /** Above this limit, unverified output is printed, so that memory stays constant. */
 const bufferedCharsMax = 32 * 1024 * 1024;
 
-export type HeldOutput = {
+export type BufferedOutput = {
   readonly write: (text: string) => Promise<void> | undefined;
   /** Drops the buffered output. Returns false if a part was already printed and must be declared invalid. */
   readonly drop: () => boolean;
@@ -15,7 +15,7 @@ export type HeldOutput = {
  * Holds back data from an archive until the last byte is verified, because data before a fault can be wrong. Only a
  * very long output starts earlier.
  */
-export function createHeldOutput(out: Output, charsMax = bufferedCharsMax): HeldOutput {
+export function createBufferedOutput(out: Output, charsMax = bufferedCharsMax): BufferedOutput {
   let bufferedTexts: string[] = [];
   let chars = 0;
   let isReleased = false;

@@ -1,4 +1,9 @@
-import { type Action, type Command, exitCodesText, fileText } from "./commands/definition.ts";
+import {
+  type CommandAction,
+  type CommandDefinition,
+  exitCodesText,
+  fileText,
+} from "./commands/definition.ts";
 import { commandGroups, listCommandActions } from "./commands/index.ts";
 
 type Row = readonly [left: string, right: string];
@@ -27,14 +32,14 @@ export function formatGeneralHelp(): string {
   );
 }
 
-function formatShortUsage(name: string, command: Command): string {
+function formatShortUsage(name: string, command: CommandDefinition): string {
   if (!("actions" in command))
     return joinWithSpaces("snapkeep", name, command.usage[0]?.replace(/^--.*/, "…") ?? "");
   const [firstAction = "", ...otherActions] = Object.keys(command.actions);
   return joinWithSpaces("snapkeep", name, otherActions.length === 0 ? firstAction : "…");
 }
 
-export function formatCommandHelp(name: string, command: Command): string {
+export function formatCommandHelp(name: string, command: CommandDefinition): string {
   const actions = listCommandActions(name, command);
   const examples = command.examples.map((line) => `  ${line}`.trimEnd()).join("\n");
   const [firstAction] = actions;
@@ -50,12 +55,12 @@ export function formatCommandHelp(name: string, command: Command): string {
   return joinParagraphs(...top, examples, command.notes);
 }
 
-function formatUsage(call: string, { usage, flags }: Action): string {
+function formatUsage(call: string, { usage, flags }: CommandAction): string {
   const flagsHint = Object.keys(flags).length === 0 ? "" : "[FLAGS]";
   return usage.map((line) => joinWithSpaces("snapkeep", call, line, flagsHint)).join("\n");
 }
 
-const formatFlags = ({ flags }: Action): string =>
+const formatFlags = ({ flags }: CommandAction): string =>
   formatColumns(
     Object.entries(flags).map(([name, { value = "", text }]) => [joinWithSpaces(`--${name}`, value), text]),
   );

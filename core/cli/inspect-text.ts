@@ -7,8 +7,8 @@ import {
 } from "#core/engine/archive/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { writeLoadProblem } from "./load-text.ts";
-import { formatBytes } from "./numbers.ts";
-import { type Row, writeTable } from "./table.ts";
+import { formatBinaryBytes } from "./numbers.ts";
+import { type TerminalRow, writeTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 /** The common parts of the reports for an archive and a bare state.bin. */
@@ -51,11 +51,11 @@ function escapePrefixNames(inspection: Inspection): Inspection {
   return { ...inspection, kv: { ...inspection.kv, prefixes } };
 }
 
-function toFactRows(inspection: Inspection): Row[] {
+function toFactRows(inspection: Inspection): TerminalRow[] {
   const { kv, counts } = inspection;
   const formatNames = ({ names, hasMore }: Inspection["datacenters"]) =>
     names.length === 0 ? "-" : escapeForTerminal(names.join(", ")) + (hasMore ? ", …" : "");
-  const largest = kv.count === 0 ? "" : `, the largest ${formatBytes(kv.largestValueBytes)}`;
+  const largest = kv.count === 0 ? "" : `, the largest ${formatBinaryBytes(kv.largestValueBytes)}`;
   return [
     [" Created", inspection.createdAt ?? "-"],
     [" Edition", inspection.edition],
@@ -63,7 +63,7 @@ function toFactRows(inspection: Inspection): Row[] {
     [" Server versions", formatNames(inspection.serverVersions)],
     [" Consul versions", formatNames(inspection.consulVersions)],
     [" Cluster ID", escapeForTerminal(inspection.clusterId ?? "-")],
-    [" Keys", `${pluralize(kv.count, "key")}, ${formatBytes(kv.valueBytes)} of values${largest}`],
+    [" Keys", `${pluralize(kv.count, "key")}, ${formatBinaryBytes(kv.valueBytes)} of values${largest}`],
     [
       " Catalog",
       [

@@ -8,7 +8,7 @@ import {
 } from "#core/engine/archive/index.ts";
 import { type ArchiveFile, toUnreadableFileError } from "./archive-file.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
-import { inspect } from "./commands/files.ts";
+import { inspectCommand } from "./commands/files.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";
 import { type Inspected, writeInspection } from "./inspect-text.ts";
@@ -17,8 +17,8 @@ import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 
 /** `snapkeep inspect FILE`. For a damaged archive, it shows the data before the fault and a warning. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, inspect.flags);
-  const format = parseFormatFlag(values, inspect.flags);
+  const { values, positionals } = parseArguments(args, inspectCommand.flags);
+  const format = parseFormatFlag(values, inspectCommand.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   const options = {
     kvDepth: parseWholeNumberFlag("kv-depth", values["kv-depth"]),

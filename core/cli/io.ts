@@ -1,11 +1,11 @@
 import type { Output } from "./output.ts";
-import type { Progress } from "./progress.ts";
+import type { TerminalProgress } from "./progress.ts";
 
 /** The parts of the process that a command can use. */
 export type CommandIo = {
   readonly out: Output;
   readonly errors: Output;
-  readonly progress: Progress;
+  readonly progress: TerminalProgress;
 };
 
 /** Prints a sentence on stderr, after all earlier output. */

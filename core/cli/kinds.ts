@@ -24,7 +24,7 @@ const shortNames: { readonly [name: string]: RecordKind } = {
  *
  * @throws UsageError with a list of all kinds
  */
-export function parseKind(flag: string, name: string): RecordKind {
+export function parseRecordTypeFlag(flag: string, name: string): RecordKind {
   const lower = name.toLowerCase();
   const singular = lower.replace(/s$/, "");
   const match = recordKinds.find((kind) => kind === lower || kind === singular);

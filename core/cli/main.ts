@@ -3,11 +3,11 @@
 // starts it.
 import { exitCodes } from "./exit.ts";
 import { createOutput } from "./output.ts";
-import { createProgress } from "./progress.ts";
+import { createTerminalProgress } from "./progress.ts";
 import { runCommandLine } from "./run.ts";
 import { applyServiceSettings } from "./service/settings.ts";
 
-const progress = createProgress(process.stderr);
+const progress = createTerminalProgress(process.stderr);
 // No cleanup is necessary: commands only read, a drill's Consul ends with the process, and a restore prints its own
 // warning.
 process.on("SIGINT", () => {

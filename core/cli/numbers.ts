@@ -1,7 +1,7 @@
 const units = ["KB", "MB", "GB", "TB"];
 
 /** "512 B", "1.5 KB": in steps of 1,024 with one decimal, like Consul. */
-export function formatBytes(bytes: number): string {
+export function formatBinaryBytes(bytes: number): string {
   if (bytes < 1024) return `${bytes} B`;
   let value = bytes / 1024;
   let unit = 0;
@@ -13,5 +13,5 @@ export function formatBytes(bytes: number): string {
 }
 
 /** `2026-12-24 03:10 UTC` */
-export const formatTime = (at: string | number | Date): string =>
+export const formatUtcMinuteForTerminal = (at: string | number | Date): string =>
   `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;

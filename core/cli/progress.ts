@@ -1,4 +1,4 @@
-import { formatBytes } from "./numbers.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 // A small progress bar on stderr. Existing libraries support several bars and would have to be loaded at every start.
@@ -10,7 +10,7 @@ export type ProgressStream = {
   readonly write: (text: string) => unknown;
 };
 
-export type Progress = {
+export type TerminalProgress = {
   /** Adds bytes that were read under this name. The total is null if it is unknown, as for a pipe. */
   readonly add: (name: string, bytes: number, totalBytes: number | null) => void;
   /** Removes the bar. It appears again with the next bytes. */
@@ -23,10 +23,10 @@ const drawEveryMs = 100;
 const barChars = 24;
 
 /** Does nothing if the stream isn't a terminal. */
-export function createProgress(
+export function createTerminalProgress(
   stream: ProgressStream,
   now: () => number = () => performance.now(),
-): Progress {
+): TerminalProgress {
   if (stream.isTTY !== true) return { add: () => undefined, hide: () => undefined };
   const bytesByName = new Map<string, number>();
   let nextDrawMs = now() + quietMs;
@@ -50,10 +50,10 @@ export function createProgress(
 
 function formatBar(name: string, bytes: number, totalBytes: number | null): string {
   const label = escapeForTerminal(name).slice(-40);
-  if (totalBytes === null || totalBytes === 0) return `${label}  ${formatBytes(bytes)}`;
+  if (totalBytes === null || totalBytes === 0) return `${label}  ${formatBinaryBytes(bytes)}`;
   // If an archive is read twice, the bar starts again.
   const fraction = bytes > totalBytes ? (bytes % totalBytes) / totalBytes : bytes / totalBytes;
   const filledChars = Math.floor(fraction * barChars);
   const bar = "█".repeat(filledChars) + "░".repeat(barChars - filledChars);
-  return `${label}  ${bar} ${Math.floor(fraction * 100)} %  of ${formatBytes(totalBytes)}`;
+  return `${label}  ${bar} ${Math.floor(fraction * 100)} %  of ${formatBinaryBytes(totalBytes)}`;
 }

@@ -7,8 +7,8 @@ import {
   toPlainJson,
 } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
-import { formatBytes } from "./numbers.ts";
-import type { Row } from "./table.ts";
+import { formatBinaryBytes } from "./numbers.ts";
+import type { TerminalRow } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 /** A record with redacted secrets, unless they were revealed. */
@@ -42,13 +42,13 @@ const columns: { readonly [kind in RecordKind]?: readonly string[] } = {
 
 const cellCharsMax = 60;
 
-export function toColumnHeadings(kind: RecordKind): Row {
+export function toColumnHeadings(kind: RecordKind): TerminalRow {
   const headings = columns[kind]?.map((path) => (path.split(".").at(-1) ?? "").toUpperCase());
   return ["IDENTITY", ...(headings ?? ["FIELDS"])];
 }
 
 /** A record as cells: the columns of its kind, or otherwise all fields in one cell. */
-export function toRecordRow(kind: RecordKind, { identity, fields }: ShownRecord): Row {
+export function toRecordCells(kind: RecordKind, { identity, fields }: ShownRecord): TerminalRow {
   const paths = columns[kind];
   const cells = paths?.map((path) => toCell(getColumnValue(fields, path))) ?? [toCell(fields, 200)];
   return [escapeForTerminal(identity), ...cells];
@@ -70,7 +70,7 @@ function getNestedField(fields: DecodedFieldValue, path: readonly string[]): Dec
 function toCell(value: DecodedFieldValue | undefined, charsMax = cellCharsMax): string {
   if (value === undefined || value === null || value === "") return "-";
   if (isRedactedValue(value)) return `redacted ${value.fingerprint}`;
-  if (isCutValue(value)) return `(${formatBytes(value.bytes)})`;
+  if (isCutValue(value)) return `(${formatBinaryBytes(value.bytes)})`;
   const text = escapeForTerminal(toText(value));
   return text.length <= charsMax ? text : `${text.slice(0, charsMax - 1)}…`;
 }

@@ -7,9 +7,9 @@ import { escapeForTerminal } from "./visible-text.ts";
 
 type Command = (args: readonly string[], io: CommandIo) => Promise<ExitCode>;
 /** Each command is loaded on demand, so that `--version` doesn't load the archive engine. */
-export type Commands = { readonly [name: string]: () => Promise<{ readonly run: Command }> };
+export type CommandLoaders = { readonly [name: string]: () => Promise<{ readonly run: Command }> };
 
-const fileCommands: Commands = {
+const fileCommands: CommandLoaders = {
   verify: () => import("./verify.ts"),
   inspect: () => import("./inspect.ts"),
   diff: () => import("./diff.ts"),
@@ -30,7 +30,7 @@ const loadCommandNames = async (): Promise<string[]> =>
 export async function runCommandLine(
   args: readonly string[],
   io: CommandIo,
-  commands: Commands = fileCommands,
+  commands: CommandLoaders = fileCommands,
 ): Promise<ExitCode> {
   try {
     const exitCode = await dispatchCommand(args, io, commands);
@@ -45,7 +45,7 @@ export async function runCommandLine(
 async function dispatchCommand(
   args: readonly string[],
   io: CommandIo,
-  commands: Commands,
+  commands: CommandLoaders,
 ): Promise<ExitCode> {
   const [name, ...rest] = args;
   const beforeNames = args.slice(0, args.includes("--") ? args.indexOf("--") : args.length);

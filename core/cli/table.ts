@@ -1,5 +1,5 @@
 /** A row of cells. Numbers are aligned to the right. */
-export type Row = readonly (string | { readonly right: string })[];
+export type TerminalRow = readonly (string | { readonly right: string })[];
 
 type Write = (text: string) => Promise<void> | undefined;
 
@@ -12,8 +12,8 @@ const gap = "  ";
  * Aligns rows in columns as they come. Cells must already be safe to print. The last cell can have any length. A cell
  * that is wider than in the first rows shifts the rest of its row.
  */
-export function createTable(write: Write, headings: Row) {
-  let bufferedRows: Row[] | null = [headings];
+export function createTable(write: Write, headings: TerminalRow) {
+  let bufferedRows: TerminalRow[] | null = [headings];
   let widths: number[] = [];
   const release = async (): Promise<void> => {
     if (bufferedRows === null) return;
@@ -25,7 +25,7 @@ export function createTable(write: Write, headings: Row) {
     for (const row of rows) await write(formatRow(row, widths));
   };
   return {
-    add: (row: Row): Promise<void> | undefined => {
+    add: (row: TerminalRow): Promise<void> | undefined => {
       if (bufferedRows === null) return write(formatRow(row, widths));
       bufferedRows.push(row);
       return bufferedRows.length > measuredRowsMax ? release() : undefined;
@@ -36,13 +36,17 @@ export function createTable(write: Write, headings: Row) {
 }
 
 /** Like `createTable`, for rows that are all in memory. */
-export async function writeTable(write: Write, headings: Row, rows: readonly Row[]): Promise<void> {
+export async function writeTable(
+  write: Write,
+  headings: TerminalRow,
+  rows: readonly TerminalRow[],
+): Promise<void> {
   const table = createTable(write, headings);
   for (const row of rows) await table.add(row);
   await table.end();
 }
 
-function formatRow(row: Row, widths: readonly number[]): string {
+function formatRow(row: TerminalRow, widths: readonly number[]): string {
   const cells = row.map((cell, at) => {
     const text = typeof cell === "string" ? cell : cell.right;
     const padding = " ".repeat(Math.max(0, (widths[at] ?? 0) - countCellCharacters(cell)));
@@ -52,6 +56,6 @@ function formatRow(row: Row, widths: readonly number[]): string {
   return `${cells.join(gap).trimEnd()}\n`;
 }
 
-function countCellCharacters(cell: Row[number]): number {
+function countCellCharacters(cell: TerminalRow[number]): number {
   return [...(typeof cell === "string" ? cell : cell.right)].length;
 }

@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { toPlainJson } from "#core/engine/archive/index.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { PipeClosed } from "./exit.ts";
-import { createHeldOutput } from "./held-output.ts";
+import { createBufferedOutput } from "./held-output.ts";
 import { createJsonList } from "./json-list.ts";
-import { formatBytes } from "./numbers.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { createOutput } from "./output.ts";
-import { createProgress } from "./progress.ts";
+import { createTerminalProgress } from "./progress.ts";
 import { createTable, writeTable } from "./table.ts";
 import { escapeForTerminal, escapeKeepingTabs } from "./visible-text.ts";
 
@@ -36,7 +36,7 @@ describe("names on a terminal", () => {
 
 describe("numbers", () => {
   it("have units in steps of 1,024, and groups of three", () => {
-    expect([0, 1023, 1024, 1536, 1024 ** 2 - 1, 5 * 1024 ** 4].map(formatBytes)).toEqual([
+    expect([0, 1023, 1024, 1536, 1024 ** 2 - 1, 5 * 1024 ** 4].map(formatBinaryBytes)).toEqual([
       "0 B",
       "1023 B",
       "1.0 KB",
@@ -101,7 +101,10 @@ describe("JSON", () => {
 describe("buffered output", () => {
   it("prints only what was written after the last drop", async () => {
     const { texts, write } = collector();
-    const held = createHeldOutput({ write: (piece) => write(String(piece)), flush: async () => undefined });
+    const held = createBufferedOutput({
+      write: (piece) => write(String(piece)),
+      flush: async () => undefined,
+    });
     await held.write("wrong");
     expect(held.drop()).toBe(true);
     await held.write("right");
@@ -114,7 +117,7 @@ describe("buffered output", () => {
   it("is printed early when it reaches its size limit", async () => {
     const { texts, write } = collector();
     const out = { write: (piece: string | Uint8Array) => write(String(piece)), flush: async () => undefined };
-    const held = createHeldOutput(out, 10);
+    const held = createBufferedOutput(out, 10);
     await held.write("12345");
     expect(texts).toEqual([]);
     await held.write("67890");
@@ -148,7 +151,7 @@ describe("the progress bar", () => {
   it("prints nothing without a terminal", () => {
     const { texts, write } = collector();
     let now = 0;
-    const progress = createProgress({ write }, () => now);
+    const progress = createTerminalProgress({ write }, () => now);
     now = 5000;
     progress.add("a.snap", 1, 2);
     progress.hide();
@@ -158,7 +161,7 @@ describe("the progress bar", () => {
   it("shows the percentage, fits the terminal's width, and is cleared at the end", () => {
     const { texts, write } = collector();
     let now = 0;
-    const progress = createProgress({ isTTY: true, columns: 60, write }, () => now);
+    const progress = createTerminalProgress({ isTTY: true, columns: 60, write }, () => now);
     progress.add("a\u001b[2J.snap", 50, 200);
     expect(texts).toEqual([]);
     now = 1000;

@@ -2,19 +2,19 @@ import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine
 import { pluralize } from "#core/kernel/words.ts";
 import { toUnreadableFileError } from "./archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
-import { verify } from "./commands/files.ts";
+import { verifyCommand } from "./commands/files.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "./exit.ts";
 import { writeFindings } from "./findings-text.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
 import { describeLoadProblem, writeLoadProblem } from "./load-text.ts";
-import { formatBytes } from "./numbers.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 
 /** `snapkeep verify FILE…`. An unreadable file doesn't stop the others. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, verify.flags);
-  const format = parseFormatFlag(values, verify.flags);
+  const { values, positionals } = parseArguments(args, verifyCommand.flags);
+  const format = parseFormatFlag(values, verifyCommand.flags);
   const files = requirePositionals(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
   assertLatestIsNamed(files, values);
@@ -62,7 +62,7 @@ async function writeReport(
   }
   const extent = report.ok ? "" : " before the first error";
   await out.write(
-    `  ${formatBytes(report.archiveBytes)}; ${pluralize(records.total, "record")} in ${formatBytes(report.stateBytes)} of state${extent}\n` +
+    `  ${formatBinaryBytes(report.archiveBytes)}; ${pluralize(records.total, "record")} in ${formatBinaryBytes(report.stateBytes)} of state${extent}\n` +
       `  SHA-256 ${digests.archiveSha256}\n`,
   );
   await writeLoadProblem(out.write, inspection);

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { createDeletion } from "#core/backup/deletion/index.ts";
-import { logRestored, readRestored } from "#core/backup/self/index.ts";
+import { logDatabaseRestore, readDatabaseRestoreNote } from "#core/backup/self/index.ts";
 import { createSeenTime, type Lease } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
@@ -103,8 +103,8 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     whenActive: lease?.whenHeld,
   });
   await platform.audit.prepare();
-  const restored = await readRestored(db);
-  await logRestored(db, platform.audit);
+  const restored = await readDatabaseRestoreNote(db);
+  await logDatabaseRestore(db, platform.audit);
   const localStore = createLocalStore(platform.archivesFolder);
   return {
     ...database,

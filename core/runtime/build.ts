@@ -65,7 +65,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     clock,
     store: approvalStore,
     findPlan: services.partialRestores.findRequestedPlan,
-    users: () => access.users.list(null),
+    listUsers: () => access.users.list(null),
     getRequiredPermission: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
     perform: (name, caller, input, request) => execute(name as keyof Operations, caller, input, request),
   });
@@ -140,7 +140,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       supervisor,
       log,
       clock,
-      lastCheckMs: scheduler.scheduleClock.lastCheckMs,
+      getLastCheckMs: scheduler.scheduleClock.getLastCheckMs,
       isStopping: () => isStopping,
     }),
     /** The settings for the HTTP server. */
@@ -173,7 +173,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     /** The setup token to print if there are no users yet. */
     setupToken: await access.prepareSetup(),
 
-    runSchedules: scheduler.scheduleClock.look,
+    runSchedules: scheduler.scheduleClock.checkNow,
     followOutages: services.outages.runRound,
     sweep: scheduler.sweep,
     watch: scheduler.watch,

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import tls from "node:tls";
 import { getGlobalDispatcher, setGlobalDispatcher } from "undici";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { connect as connectCommand } from "#core/cli/server/connect.ts";
+import { connectToServer as connectCommand } from "#core/cli/server/connect.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
 import { openDriver } from "#core/engine/storage/index.ts";
 import { noProxies } from "#core/kernel/proxies.ts";

@@ -1,13 +1,13 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import {
-  type Columns,
+  type AuditColumns,
   computeChainHash,
   createSeals,
   hashedColumns,
-  type Link,
+  type ChainLink,
   toCanonicalText,
-  toFields,
+  toCanonicalFields,
 } from "#core/platform/audit/canonical.ts";
 import { firstPreviousHash } from "#core/platform/audit/contract.ts";
 import { toStoredTime } from "#core/platform/audit/rows.ts";
@@ -70,7 +70,7 @@ const datacenters: [string, ...string[]] = ["dc1", "eu-west", "stg", "us-east"];
 /**
  * Generates the log of a busy installation from `fromMs` on: scheduled snapshots, users, programs, rejected requests.
  */
-export function* plausibleRows(count: number, fromMs: number, seed = 7): Generator<Columns> {
+export function* plausibleRows(count: number, fromMs: number, seed = 7): Generator<AuditColumns> {
   const dice = createDice(seed);
   let atMs = fromMs;
   let snapshot = dice.id("s");
@@ -136,9 +136,9 @@ export function* plausibleRows(count: number, fromMs: number, seed = 7): Generat
 /** Fills an empty log with a chain of these rows, or continues one `after` its head, and writes the chain's head. */
 export async function fillLog(
   db: Database,
-  rows: Iterable<Columns>,
+  rows: Iterable<AuditColumns>,
   chainKey = testChainKey,
-  after: Link = { entry: 0, hash: firstPreviousHash },
+  after: ChainLink = { entry: 0, hash: firstPreviousHash },
 ): Promise<void> {
   const seals = createSeals(chainKey);
   const names = [...hashedColumns, "hash", "seal"];
@@ -152,7 +152,7 @@ export async function fillLog(
     batch = [];
   };
   for (const row of rows) {
-    const fields = toFields(row);
+    const fields = toCanonicalFields(row);
     entry = row.entry;
     hash = computeChainHash(hash, toCanonicalText(fields));
     batch.push([...fields.slice(1), hash, seals.row(entry, hash)]);

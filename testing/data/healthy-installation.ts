@@ -49,7 +49,7 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
       ...nobodyAsked,
       alertStore: { ...nobodyAsked.alertStore, findLastActor: gives("ada") },
       clusters: { list: gives([{ id: "c-1" }]) },
-      copyStore: { destinations: gives([disk]) },
+      copyStore: { listDestinations: gives([disk]) },
       backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
       ...ask,
     },

@@ -1,7 +1,7 @@
-import type { HeldCopy } from "#core/backup/destinations/queries/held-sql.ts";
+import type { RetainedCopy } from "#core/backup/destinations/queries/held-sql.ts";
 
 /** A good copy of a snapshot of dc1, as the rules for copies see it. */
-export const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCopy => ({
+export const copyOf = (takenAt: number, change: Partial<RetainedCopy> = {}): RetainedCopy => ({
   id: new Date(takenAt).toISOString(),
   snapshotId: "s",
   clusterId: "c",

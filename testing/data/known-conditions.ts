@@ -8,10 +8,10 @@ export const nobodyAsked: ConditionContext["ask"] = {
     findLastActor: async () => null,
     hasPendingCopies: async () => false,
   },
-  copyStore: { destinations: async () => [] },
+  copyStore: { listDestinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
   approvalStore: { list: async () => [] },
-  audit: { feeds: { failing: () => [], has: () => true } },
+  audit: { feeds: { listFailures: () => [], has: () => true } },
   clusters: { list: async () => [] },
   drillStore: { isScheduled: async () => true, findLatestFinished: async () => null },
   health: { hasCompared: () => true, getAddressSides: () => [] },
@@ -28,7 +28,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
       large: null,
     }),
   },
-  oldDatabase: { view: async () => null },
+  oldDatabase: { readView: async () => null },
   outages: {
     listOffers: async () => [],
     readAftermath: async () => ({

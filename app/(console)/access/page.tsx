@@ -3,7 +3,7 @@ import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { requireViewer } from "#app/_server/session.ts";
-import { callbackPath } from "#core/platform/access/contract.ts";
+import { oidcCallbackPath } from "#core/platform/access/contract.ts";
 import { type AccessTab, accessTabs } from "./_components/access-frame.tsx";
 import { RolesMatrix } from "./_components/roles-matrix.tsx";
 import { SignInFacts } from "./_components/sign-in-facts.tsx";
@@ -38,7 +38,7 @@ export default async function AccessPage({ searchParams }: Props) {
       const { baseUrl, sessions } = getRuntime();
       return (
         <Prefetch queries={[policyQuery]}>
-          <SignInFacts offer={sessions.offer} callbackUrl={new URL(callbackPath, baseUrl).href} />
+          <SignInFacts offer={sessions.offer} callbackUrl={new URL(oidcCallbackPath, baseUrl).href} />
         </Prefetch>
       );
     }

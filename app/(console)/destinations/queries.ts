@@ -1,15 +1,15 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import type {
-  AnsweredCoverage,
+  AssessedCoverage,
   DestinationList,
-  KeepPreviewInput,
+  CopyRulesPreviewInput,
 } from "#core/backup/destinations/contract.ts";
-import type { Effect } from "#core/backup/retention/contract.ts";
+import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 
 export const destinationsQuery = apiQuery<DestinationList>("copies", "/destinations");
 
-export const coverageQuery = apiQuery<AnsweredCoverage>("copies", "/copies/coverage");
+export const coverageQuery = apiQuery<AssessedCoverage>("copies", "/copies/coverage");
 
 /** Previews the effect of the form's retention rules on the copies of a destination. */
-export const keepPreviewQuery = (id: string, input: Omit<KeepPreviewInput, "id">) =>
-  apiListQuery<Effect>("copies", `/destinations/${id}/preview`, { input, every: false });
+export const keepPreviewQuery = (id: string, input: Omit<CopyRulesPreviewInput, "id">) =>
+  apiListQuery<RetentionEffect>("copies", `/destinations/${id}/preview`, { input, every: false });

@@ -2,8 +2,8 @@ import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import type {
   KeepRules,
   KeptList,
-  Outlook,
-  PreviewInput,
+  RetentionOutlookView,
+  RetentionPreviewInput,
   RetentionList,
   RetentionPreview,
 } from "#core/backup/retention/contract.ts";
@@ -26,7 +26,7 @@ export const recentQuery = apiQuery<RecentRuns>("schedules", "/schedules/recent"
 
 /** The snapshots that retention keeps and deletes next. Every new snapshot can change it. */
 export const retentionOutlookQuery = (isAll: boolean) =>
-  apiListQuery<Outlook>("snapshots", "/retention/outlook", {
+  apiListQuery<RetentionOutlookView>("snapshots", "/retention/outlook", {
     input: { limit: isAll ? 200 : 4 },
     every: 15_000,
   });
@@ -35,9 +35,13 @@ export const retentionOutlookQuery = (isAll: boolean) =>
 export const isForecastInView = (list: ScheduleList | undefined): boolean =>
   list !== undefined && list.places.length <= 10;
 
-export const storedQuery = apiQuery<{ datacenters: Outlook["places"] }>("snapshots", "/retention/stored", {
-  every: 15_000,
-});
+export const storedQuery = apiQuery<{ datacenters: RetentionOutlookView["places"] }>(
+  "snapshots",
+  "/retention/stored",
+  {
+    every: 15_000,
+  },
+);
 
 export const keptQuery = apiQuery<KeptList>("snapshots", "/retention/kept", { every: 15_000 });
 
@@ -45,7 +49,12 @@ export const retentionsQuery = apiQuery<RetentionList>("retention", "/retention"
 
 /** Previews unsaved rules. Without a valid cron expression, it covers only the existing snapshots. */
 export function keepsQuery({ clusterId, datacenter }: Target, rules: KeepRules, cron = "none") {
-  const input: PreviewInput = { clusterId, ...(datacenter !== null && { datacenter }), ...rules, cron };
+  const input: RetentionPreviewInput = {
+    clusterId,
+    ...(datacenter !== null && { datacenter }),
+    ...rules,
+    cron,
+  };
   return apiListQuery<RetentionPreview>("retention", "/retention/preview", { input, every: false });
 }
 

@@ -1,10 +1,10 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import type { Effect } from "#core/backup/retention/contract.ts";
+import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 
 type Props = {
-  effect: Effect;
+  effect: RetentionEffect;
   /** How many of the kept ones expire within a day, where that is known. */
   expiring?: number;
   /** Whether the form has unsaved changes. */

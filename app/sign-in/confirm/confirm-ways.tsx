@@ -7,7 +7,7 @@ import { unwrapAsync } from "#app/_client/action-result.ts";
 import { pickFieldErrors, pickFormError } from "#app/_client/field-errors.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import type { ConfirmationView, Proof } from "#core/platform/access/contract.ts";
+import type { ConfirmationView, SignInProof } from "#core/platform/access/contract.ts";
 import { askForPasskey } from "../ask-for-passkey.ts";
 import { confirmIdentity } from "./actions.ts";
 import { ConfirmAtProvider } from "./confirm-at-provider.tsx";
@@ -58,7 +58,7 @@ function WithPasskey({ onConfirmed }: Props) {
   );
 }
 
-type Typed = Exclude<Proof, { with: "passkey" }>;
+type Typed = Exclude<SignInProof, { with: "passkey" }>;
 
 const fields = {
   password: {

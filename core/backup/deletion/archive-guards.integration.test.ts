@@ -139,7 +139,7 @@ describe("the deletion of a snapshot", () => {
     [{ state: "corrupt" }, true],
   ])("when cleaning up stray files, with the row %o, keeps the archive: %s", async (row, stays) => {
     const fixture = await fixtureWith(row);
-    expect((await refusal(fixture.deletion.removeStray("s"))) !== "ok").toBe(stays);
+    expect((await refusal(fixture.deletion.removeUnlistedArchive("s"))) !== "ok").toBe(stays);
     expect((await fixture.archives()).includes("s")).toBe(stays);
   });
 });
@@ -155,7 +155,7 @@ it.each<[string, { deletedMs: number | null; row?: SnapshotChange }, boolean]>([
   writeFileSync(fixture.archiveFile("s"), "bytes");
   fixture.disk.stat = async () => ({ bytes: 5, changedAtMs: ago(0).getTime() });
   if (deletedMs !== null) await fixture.db.prisma.deletion.create({ data: { id: "s", at: ago(-deletedMs) } });
-  expect([await fixture.deletion.removeDeleted(), await fixture.archives()]).toEqual(
+  expect([await fixture.deletion.removeArchivesDeletedElsewhere(), await fixture.archives()]).toEqual(
     stays ? [[], ["s"]] : [["s"], []],
   );
 });

@@ -27,7 +27,7 @@ async function tryToDelete(start: Step, change: Step, afterOtherWasRead: Step = 
   const copy = await fixture.copy("s@a");
   await inTurn(start, change)(fixture);
   const isClaimed = await fixture.deletion.claimCopy(copy, async ({ id }) => {
-    if (!fixture.deletion.isFresh(id)) await fixture.read(id);
+    if (!fixture.deletion.wasRecentlyVerified(id)) await fixture.read(id);
     await afterOtherWasRead(fixture);
   });
   await refusal(fixture.deletion.removeCopy(await fixture.open("a"), copy));
@@ -209,7 +209,7 @@ describe("one of two copies without a local archive", () => {
       const fixture = await newFixture();
       await fixture.addDestinations({ a: {}, b: {} });
       await fixture.addCopies({ "s@a": {}, "s@b": {}, "t@b": {} });
-      await createDeletionStore(fixture.db).claimBesideCopy(
+      await createDeletionStore(fixture.db).claimIfOtherCopyIsGood(
         await fixture.copy("s@a"),
         otherId,
         await fixture.destination("b"),
@@ -228,7 +228,7 @@ describe("one of two copies without a local archive", () => {
       "s@d": { state: "damaged" },
       "t@b": {},
     });
-    const others = await createDeletionStore(fixture.db).others(await fixture.copy("s@a"));
+    const others = await createDeletionStore(fixture.db).listOtherGoodCopies(await fixture.copy("s@a"));
     expect(others.map(({ id }) => id)).toEqual(["s@b"]);
   });
 });

@@ -4,7 +4,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 const entriesMax = 10_000;
 
 /** Remembers values of this process for one day, measured by a clock that can't be changed. */
-export function createFresh<T>(clock: Clock) {
+export function createOneDayCache<T>(clock: Clock) {
   const entries = new Map<string, { atMs: number; value: T }>();
   const isFresh = ({ atMs }: { atMs: number }): boolean => clock.monotonicMs() - atMs < dayMs;
   return {

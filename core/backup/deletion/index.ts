@@ -1,2 +1,2 @@
-export { type CopyCondition, readBack } from "./read-back.ts";
-export { backupPrefix, createDeletion, type Deletion, trialPrefix } from "./service.ts";
+export { type CopyCondition, readBackCopy } from "./read-back.ts";
+export { backupPrefix, createDeletion, type DeletionService, testObjectPrefix } from "./service.ts";

@@ -12,7 +12,7 @@ import {
   prepareDeletionFixtures,
 } from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
-import { createFresh } from "./fresh.ts";
+import { createOneDayCache } from "./fresh.ts";
 
 const newFixture = prepareDeletionFixtures();
 const stored = { version: null, lockedUntil: null };
@@ -30,7 +30,7 @@ async function fixtureWith(name: string, around?: (driver: RemovableDriver) => R
 
 describe("an object in a destination", () => {
   type Removal = (fixture: DeletionFixture, driver: Driver, name: string) => Promise<unknown>;
-  const asTrial: Removal = (r, driver, name) => r.deletion.removeTrial(driver, name, stored);
+  const asTrial: Removal = (r, driver, name) => r.deletion.removeTestObject(driver, name, stored);
   const asBackup: Removal = (r, driver, name) => r.deletion.removeBackup(driver, name);
   const asReplaced =
     (before: (fixture: DeletionFixture) => unknown): Removal =>
@@ -143,7 +143,7 @@ describe("reading a copy", () => {
     const { fixture } = await fixtureWith("other");
     change(fixture);
     expect(await fixture.read("s@a")).toBe(found);
-    expect(fixture.deletion.isFresh("s@a")).toBe(found === "good");
+    expect(fixture.deletion.wasRecentlyVerified("s@a")).toBe(found === "good");
   });
 
   it.each([
@@ -155,19 +155,19 @@ describe("reading a copy", () => {
     const { fixture, driver } = await fixtureWith("other", around);
     const reading = fixture.deletion.readCopy(driver, await fixture.copy("s@a"));
     expect(await reading.catch((error: AppError) => error.code)).toBe(result);
-    expect(fixture.deletion.isFresh("s@a")).toBe(false);
+    expect(fixture.deletion.wasRecentlyVerified("s@a")).toBe(false);
   });
 
   it("ends when Snapkeep stops, and doesn't count", async () => {
     const { fixture } = await fixtureWith("other");
     fixture.stop();
     expect(await refusal(fixture.read("s@a"))).toMatch(/^storage_failed/);
-    expect(fixture.deletion.isFresh("s@a")).toBe(false);
+    expect(fixture.deletion.wasRecentlyVerified("s@a")).toBe(false);
   });
 
   it("is still remembered after 10,000 other copies were read", async () => {
     const fixture = await newFixture();
-    const fresh = createFresh<number>(fixture.clock);
+    const fresh = createOneDayCache<number>(fixture.clock);
     for (let count = 0; count <= 10_000; count += 1) fresh.set(String(count), count);
     expect(fresh.get("0")).toBe(0);
   });

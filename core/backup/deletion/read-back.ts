@@ -12,7 +12,7 @@ import { createForeignError } from "#core/kernel/foreign-text.ts";
 export type CopyCondition = "good" | "hidden" | "damaged" | "gone" | "undecryptable";
 
 /** Reads a copy from its first byte to its last and compares its hash with the archive's. */
-export async function readBack(
+export async function readBackCopy(
   driver: Driver,
   { objectName, sha256, version }: { objectName: string; sha256: string; version: string | null },
 ): Promise<CopyCondition> {

@@ -9,16 +9,21 @@ import type {
 } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
-import { createFresh } from "./fresh.ts";
-import { type CopyCondition, hashStream, readBack } from "./read-back.ts";
-import { type CopyRecord, type CopyToDelete, createDeletionStore, type Location } from "./store.ts";
+import { createOneDayCache } from "./fresh.ts";
+import { type CopyCondition, hashStream, readBackCopy } from "./read-back.ts";
+import {
+  type DeletionCopyRow,
+  type CopyToDelete,
+  createDeletionStore,
+  type CopyReadSettings,
+} from "./store.ts";
 
 /** The prefix of objects that *Test* writes to a destination and removes again. */
-export const trialPrefix = "snapkeep-test-";
+export const testObjectPrefix = "snapkeep-test-";
 /** The folder for database backups in a destination. */
 export const backupPrefix = "snapkeep-database/";
 
-export type Deletion = ReturnType<typeof createDeletion>;
+export type DeletionService = ReturnType<typeof createDeletion>;
 
 /**
  * The only code that deletes listed archives and copies. There are two reasons: a user or a retention rule has deleted
@@ -29,11 +34,11 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
   const { clock } = deps;
   const store = createDeletionStore(deps.db);
   const { remove: removeArchive, ...archives } = deps.archives;
-  const removers = new WeakMap<Driver, RemovableDriver & { location: Location }>();
+  const removers = new WeakMap<Driver, RemovableDriver & { location: CopyReadSettings }>();
   /** Copies that this process has read in full, with their locations. After a restart, they are read again. */
-  const verifiedCopies = createFresh<Location>(clock);
+  const verifiedCopies = createOneDayCache<CopyReadSettings>(clock);
   /** Archives that were read in full here, with the time of their file then. */
-  const verifiedArchives = createFresh<number>(clock);
+  const verifiedArchives = createOneDayCache<number>(clock);
 
   function getRemover(driver: Driver) {
     const remover = removers.get(driver);
@@ -44,7 +49,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     driver: Driver,
     copy: { id: string; objectName: string; sha256: string; version: string | null },
   ): Promise<CopyCondition> {
-    const condition = await readBack(driver, copy).catch((error: unknown) => {
+    const condition = await readBackCopy(driver, copy).catch((error: unknown) => {
       verifiedCopies.delete(copy.id);
       throw error;
     });
@@ -55,7 +60,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
 
   /** Whether the local archive is complete and undamaged. */
   async function verifyLocalArchive(id: string): Promise<boolean> {
-    const row = await store.snapshot(id);
+    const row = await store.findSnapshot(id);
     const file = await archives.stat(id);
     if (row === null || row.awayAt !== null || file === null) return false;
     if (verifiedArchives.get(id) === file.changedAtMs) return true;
@@ -68,25 +73,28 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** The archive store for all other code. */
     archives: archives as ArchiveStore,
     /** Removes the functions that delete from an opened destination. */
-    guardDriver(removableDriver: RemovableDriver, { id, sealedConfig, sealedKeys }: Location): Driver {
+    guardDriver(
+      removableDriver: RemovableDriver,
+      { id, sealedConfig, sealedKeys }: CopyReadSettings,
+    ): Driver {
       const { remove: _remove, endTrial: _endTrial, tidyUp: _tidyUp, ...driver } = removableDriver;
       removers.set(driver, { ...removableDriver, location: { id, sealedConfig, sealedKeys } });
       return driver;
     },
     readCopy,
     /** Whether a copy was read in full within the last day. */
-    isFresh: (copyId: string): boolean => verifiedCopies.get(copyId) !== null,
+    wasRecentlyVerified: (copyId: string): boolean => verifiedCopies.get(copyId) !== null,
 
     /** Finishes a deletion that a user or a rule has started: the row must have the state `deleting`. */
     async removeSnapshot(id: string): Promise<void> {
-      if ((await store.snapshot(id))?.state !== "deleting")
+      if ((await store.findSnapshot(id))?.state !== "deleting")
         throw createConflictError("The snapshot isn't being deleted.");
       await removeArchive(id);
       await store.removeSnapshot(id, new Date(clock.nowMs()));
     },
     findDeletionTime: store.findDeletionTime,
     /** Removes the archives that a deletion on another host has left here. @returns their IDs. */
-    async removeDeleted(): Promise<string[]> {
+    async removeArchivesDeletedElsewhere(): Promise<string[]> {
       const removed: string[] = [];
       for (const id of await archives.list()) {
         const deletedAt = await store.findDeletionTime(id);
@@ -99,7 +107,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       return removed;
     },
     /** Removes an archive without a row, such as one that could not be stored completely. */
-    async removeStray(id: string): Promise<void> {
+    async removeUnlistedArchive(id: string): Promise<void> {
       if (await store.isListed(id)) throw new Error(`the history lists ${id}`);
       await removeArchive(id);
     },
@@ -126,16 +134,17 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
      */
     async claimCopy(
       copy: CopyToDelete,
-      verifyOtherCopy: (copy: CopyRecord) => Promise<void>,
+      verifyOtherCopy: (copy: DeletionCopyRow) => Promise<void>,
     ): Promise<boolean> {
-      if (await store.claimLeft(copy)) return true;
-      if ((await store.snapshot(copy.snapshotId)) === null) return false;
-      if (await verifyLocalArchive(copy.snapshotId).catch(() => false)) return store.claimBesideArchive(copy);
-      for (const other of await store.others(copy)) {
+      if (await store.claimCopyOfDeletedSnapshot(copy)) return true;
+      if ((await store.findSnapshot(copy.snapshotId)) === null) return false;
+      if (await verifyLocalArchive(copy.snapshotId).catch(() => false))
+        return store.claimIfArchiveIsLocal(copy);
+      for (const other of await store.listOtherGoodCopies(copy)) {
         const [read] = await Promise.allSettled([verifyOtherCopy(other)]);
         if (read.status === "rejected") continue;
         const location = verifiedCopies.get(other.id);
-        if (location !== null && (await store.claimBesideCopy(copy, other.id, location))) return true;
+        if (location !== null && (await store.claimIfOtherCopyIsGood(copy, other.id, location))) return true;
       }
       return false;
     },
@@ -154,8 +163,8 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
         throw createConflictError("The new copy hasn't been verified.");
       await getRemover(driver).remove(old.objectName, old.version);
     },
-    async removeTrial(driver: Driver, name: string, stored: StoredObject): Promise<void> {
-      if (!name.startsWith(trialPrefix)) throw new Error(`${name} is no trial`);
+    async removeTestObject(driver: Driver, name: string, stored: StoredObject): Promise<void> {
+      if (!name.startsWith(testObjectPrefix)) throw new Error(`${name} is no trial`);
       const { remove, endTrial } = getRemover(driver);
       await (endTrial?.(name, stored) ?? remove(name, stored.version)).catch((error: unknown) => {
         // A container that locks all objects also keeps test objects.
@@ -171,6 +180,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     removeLeftovers: async (
       driver: Driver,
       criteria: Pick<LeftoverCriteria, "isOwn" | "before">,
-    ): Promise<number> => (await getRemover(driver).tidyUp?.({ ...criteria, trialPrefix })) ?? 0,
+    ): Promise<number> =>
+      (await getRemover(driver).tidyUp?.({ ...criteria, trialPrefix: testObjectPrefix })) ?? 0,
   };
 }

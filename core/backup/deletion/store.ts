@@ -2,8 +2,8 @@ import type { Copy, Destination } from "#core/engine/db/generated/client.ts";
 import type { Database } from "#core/engine/db/index.ts";
 
 /** The settings used for reading a copy. If they change, the result is no longer valid. */
-export type Location = Pick<Destination, "id" | "sealedConfig" | "sealedKeys">;
-export type CopyRecord = Copy;
+export type CopyReadSettings = Pick<Destination, "id" | "sealedConfig" | "sealedKeys">;
+export type DeletionCopyRow = Copy;
 export type CopyToDelete = Pick<Copy, "id" | "snapshotId" | "state" | "objectName" | "version">;
 
 /** For destination "d": the settings haven't changed since a copy was read there. */
@@ -19,7 +19,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     (await prisma.$executeRawUnsafe(text, ...values)) === 1;
 
   return {
-    snapshot: (id: string) =>
+    findSnapshot: (id: string) =>
       prisma.snapshot.findUnique({
         where: { id },
         select: { id: true, state: true, awayAt: true, archiveSha256: true },
@@ -43,7 +43,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
      * Records that an archive exists only as this copy. Copies managed by another program are only accepted for that
      * program's own archives.
      */
-    markRemoteOnly: (copyId: string, location: Location, now: Date): Promise<boolean> =>
+    markRemoteOnly: (copyId: string, location: CopyReadSettings, now: Date): Promise<boolean> =>
       updateOneRow(
         `UPDATE "Snapshot" AS "s" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND NOT "pinned"
           AND EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "c"."destinationId"
@@ -57,7 +57,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     markLocal: (id: string) => prisma.snapshot.updateMany({ where: { id }, data: { awayAt: null } }),
 
     /** Marks a copy as deleted whose snapshot a user or a rule has deleted. */
-    claimLeft: (copy: CopyToDelete): Promise<boolean> =>
+    claimCopyOfDeletedSnapshot: (copy: CopyToDelete): Promise<boolean> =>
       updateOneRow(
         `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
@@ -66,7 +66,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         copy.state,
       ),
     /** Marks a copy as deleted whose archive is here, and was read a moment ago. */
-    claimBesideArchive: (copy: CopyToDelete): Promise<boolean> =>
+    claimIfArchiveIsLocal: (copy: CopyToDelete): Promise<boolean> =>
       updateOneRow(
         `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
           AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
@@ -76,7 +76,11 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         copy.state,
       ),
     /** Marks a copy as deleted if another one exists that was read completely. */
-    claimBesideCopy: (copy: CopyToDelete, otherId: string, location: Location): Promise<boolean> =>
+    claimIfOtherCopyIsGood: (
+      copy: CopyToDelete,
+      otherId: string,
+      location: CopyReadSettings,
+    ): Promise<boolean> =>
       updateOneRow(
         `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
@@ -91,7 +95,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         location.sealedKeys,
       ),
     /** Snapkeep's other copies of the same snapshot. */
-    others: ({ id, snapshotId }: CopyToDelete) =>
+    listOtherGoodCopies: ({ id, snapshotId }: CopyToDelete) =>
       prisma.copy.findMany({ where: { snapshotId, state: "good", isFound: false, NOT: { id } } }),
     isClaimed: async (id: string): Promise<boolean> =>
       (await prisma.copy.count({ where: { id, state: "expired" } })) > 0,

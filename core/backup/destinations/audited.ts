@@ -7,7 +7,7 @@ import type { Drivers } from "./drivers.ts";
 import type { DestinationRecord } from "./store.ts";
 
 /** The fields of a destination that the audit log shows. */
-export const auditFields = [
+export const destinationAuditFields = [
   "name",
   "kind",
   "location",
@@ -23,7 +23,7 @@ export const auditFields = [
 ];
 
 /** A destination for the audit log, with its location unless the key of its settings is lost. */
-export function toAudited(drivers: Drivers, record: DestinationRecord) {
+export function toAuditedDestination(drivers: Drivers, record: DestinationRecord) {
   const config = drivers.tryDecryptConfig(record);
   if (config === null) return record;
   return {

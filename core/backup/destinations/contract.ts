@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { keepRules, typedRules } from "#core/backup/retention/contract.ts";
+import { keepRules, rulesInUrl } from "#core/backup/retention/contract.ts";
 import { destinationKinds, driverConfig } from "#core/engine/storage/contract.ts";
 import { booleanInput } from "#core/kernel/flag.ts";
 import {
   coverageStates,
   databaseUses,
-  heldReasons,
+  destinationHoldReasons,
   listedCopyStates,
-  lostWith,
+  sharedLossKinds,
   restoreNeeds,
 } from "./names.ts";
 
@@ -61,7 +61,7 @@ export const chooseDatabaseInput = destinationRef.extend({
   getsDatabase: z.boolean(),
 });
 
-export const destination = z.object({
+export const destinationView = z.object({
   id: z.string(),
   name: z.string(),
   kind: z.enum(destinationKinds),
@@ -96,7 +96,7 @@ export const destination = z.object({
   fixed: z.string().nullable(),
   byName: z.string(),
   /** Whether the copies would be lost together with the archive disk or this host. null: neither. */
-  lostWith: z.enum(lostWith).nullable(),
+  lostWith: z.enum(sharedLossKinds).nullable(),
   /**
    * The folder's file system, as Linux names it: `nfs4`, `fuse.rclone`. null: unknown, or the destination isn't a
    * folder.
@@ -128,21 +128,21 @@ export const destination = z.object({
   /** The latest end of all locks. */
   lockedUntil: z.string().nullable(),
   /** Why Snapkeep writes nothing there, and its copies don't count. null: it is in use. */
-  hold: z.object({ reason: z.enum(heldReasons), text: z.string(), since: z.string() }).nullable(),
+  hold: z.object({ reason: z.enum(destinationHoldReasons), text: z.string(), since: z.string() }).nullable(),
   /** The last unresolved error. */
   fault: z.string().nullable(),
 });
-export type Destination = z.infer<typeof destination>;
+export type Destination = z.infer<typeof destinationView>;
 /**
  * Unsaved rules. With `outliveDays`, the rules are ignored, and copies are deleted that many days after their
  * snapshots.
  */
-export const keepPreviewInput = z.object({
+export const copyRulesPreviewInput = z.object({
   id: z.string().min(1).max(60),
-  ...typedRules,
+  ...rulesInUrl,
   outliveDays: z.coerce.number().int().min(0).max(3_650).optional(),
 });
-export type KeepPreviewInput = z.input<typeof keepPreviewInput>;
+export type CopyRulesPreviewInput = z.input<typeof copyRulesPreviewInput>;
 
 /** The key of the recovery kit, shown this once. */
 export const recoveryKit = z.object({ recoveryKey: z.string() });
@@ -152,7 +152,7 @@ export const confirmKitInput = z.object({
 });
 
 export const destinationList = z.object({
-  destinations: z.array(destination),
+  destinations: z.array(destinationView),
   /** The folder of the local archives. */
   archivesFolder: z.string(),
   /** false: Snapkeep's database is on PostgreSQL, and isn't backed up to destinations. */
@@ -161,12 +161,12 @@ export const destinationList = z.object({
 export type DestinationList = z.infer<typeof destinationList>;
 
 /** What would be left after the loss of this host. */
-export const coverage = z.object({
+export const copyCoverage = z.object({
   destinations: z.array(
     z.object({
       id: z.string(),
       name: z.string(),
-      lostWith: z.enum(lostWith).nullable(),
+      lostWith: z.enum(sharedLossKinds).nullable(),
       /** Whether its copies can only be decrypted with a recovery kit. */
       isSealed: z.boolean(),
     }),
@@ -210,7 +210,7 @@ export const coverage = z.object({
     }),
   ),
 });
-export type Coverage = z.infer<typeof coverage>;
+export type CopyCoverage = z.infer<typeof copyCoverage>;
 
 /** Whether everything could be restored after the loss of this host. */
 export const hostLossAnswer = z.object({
@@ -221,10 +221,10 @@ export const hostLossAnswer = z.object({
   help: z.object({ act: z.enum(["edit", "older", "retry"]), destinationId: z.string() }).nullable(),
 });
 export type HostLoss = z.infer<typeof hostLossAnswer>;
-export const answeredCoverage = coverage.extend({ answer: hostLossAnswer });
-export type AnsweredCoverage = z.infer<typeof answeredCoverage>;
+export const assessedCoverage = copyCoverage.extend({ answer: hostLossAnswer });
+export type AssessedCoverage = z.infer<typeof assessedCoverage>;
 
-export const copy = z.object({
+export const copyView = z.object({
   id: z.string(),
   destinationId: z.string(),
   destinationName: z.string(),
@@ -247,7 +247,7 @@ export const copy = z.object({
   isLockFinal: z.boolean(),
   text: z.string().nullable(),
 });
-export const copyPage = z.object({ rows: z.array(copy), nextCursor: z.string().nullable() });
+export const copyPage = z.object({ rows: z.array(copyView), nextCursor: z.string().nullable() });
 export type CopyPage = z.infer<typeof copyPage>;
 export const copyListInput = z.object({
   /** Commas separate several. */
@@ -262,4 +262,4 @@ export const copyListInput = z.object({
 });
 export type CopyListInput = z.input<typeof copyListInput>;
 export const copyRef = z.object({ id: z.string().min(1).max(200) });
-export const broughtBack = z.object({ snapshotId: z.string() });
+export const snapshotFromCopy = z.object({ snapshotId: z.string() });

@@ -34,6 +34,6 @@ it.each<[string, CopyListInput, Reach, string[]]>([
     listingTimes: createListingTimes(fixture.clock),
     backsUpDatabase: false,
   });
-  const { rows } = await service.page(copyListInput.parse(input), reach, true);
+  const { rows } = await service.listCopies(copyListInput.parse(input), reach, true);
   expect(rows.map(({ id }) => id).sort()).toEqual(ids);
 });

@@ -1,12 +1,12 @@
 import { formatDestinationLocation, toConfigFormFields } from "#core/engine/storage/contract.ts";
 import { toRestoreLocation } from "#core/engine/storage/index.ts";
 import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
-import type { Destination, HeldReason } from "./contract.ts";
+import type { Destination, DestinationHoldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { lostKeysText } from "./encryption/keys.ts";
 import { parseDestinationRules } from "./expiry/own-rules.ts";
 import type { ListingTimes } from "./listing/listing-times.ts";
-import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
+import { badCopyStates, type CopyState, type SharedLoss } from "./names.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { describeCopyFault, isOnHold } from "./views.ts";
 
@@ -15,18 +15,33 @@ const lostConfigText =
 
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
-  store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
-  drivers: Pick<Drivers, "isEncrypted" | "decryptKeys" | "tryDecryptConfig" | "noResponseText">;
+  store: Pick<
+    CopyStore,
+    | "countByState"
+    | "findLatestFault"
+    | "countOlderSnapshots"
+    | "countUnacceptedSnapshots"
+    | "readUnencryptedFiles"
+  >;
+  drivers: Pick<Drivers, "isEncrypted" | "decryptKeys" | "tryDecryptConfig" | "describeUnresponsive">;
   listingTimes: Pick<ListingTimes, "getSkippedFolders">;
   managed: ManagedSettings;
   /** For Snapkeep's database. */
   backups: {
     readBackupStatus(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">>;
   };
-  lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
+  detectSharedLoss: (record: DestinationRecord) => Promise<SharedLoss | null>;
   findMount: (folder: string) => Promise<{ type: string } | null>;
 }) {
-  const { store, drivers, listingTimes, managed, backups, lostWith: detectSharedLoss, findMount } = deps;
+  const {
+    store,
+    drivers,
+    listingTimes,
+    managed,
+    backups,
+    detectSharedLoss: detectSharedLoss,
+    findMount,
+  } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
     const {
       sealedConfig: _,
@@ -43,9 +58,9 @@ export function createDestinationView(deps: {
       heldSince,
       ...rest
     } = record;
-    const counts = await store.counts(record.id);
+    const counts = await store.countByState(record.id);
     const config = drivers.tryDecryptConfig(record);
-    const unencryptedFiles = await store.unencrypted(record.id);
+    const unencryptedFiles = await store.readUnencryptedFiles(record.id);
     const isDestinationOnHold = isOnHold(record);
     const lostText =
       config === null ? lostConfigText : drivers.decryptKeys(record)?.areLost ? lostKeysText : null;
@@ -74,8 +89,8 @@ export function createDestinationView(deps: {
       searchedAt: record.searchedAt?.toISOString() ?? null,
       skippedFolders: listingTimes.getSkippedFolders(record),
       bytes: Number(good?._sum.bytes ?? 0n),
-      older: await store.older(record),
-      unaccepted: await store.unaccepted(record.id),
+      older: await store.countOlderSnapshots(record),
+      unaccepted: await store.countUnacceptedSnapshots(record.id),
       copiedAt: good?._max.copiedAt?.toISOString() ?? null,
       checkedAt: good?._min.checkedAt?.toISOString() ?? null,
       lockedUntil: good?._max.lockedUntil?.toISOString() ?? null,
@@ -84,15 +99,15 @@ export function createDestinationView(deps: {
       hold: !isDestinationOnHold
         ? null
         : {
-            reason: heldFor as HeldReason,
+            reason: heldFor as DestinationHoldReason,
             text: heldText ?? "",
             since: (heldSince ?? new Date(0)).toISOString(),
           },
       fault:
         lostText ??
         heldText ??
-        drivers.noResponseText(record) ??
-        describeCopyFault(await store.newestFault(record.id), true),
+        drivers.describeUnresponsive(record) ??
+        describeCopyFault(await store.findLatestFault(record.id), true),
     };
   };
 }

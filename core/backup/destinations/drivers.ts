@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import { type DriverConfig, parseStoredDriverConfig } from "#core/engine/storage/contract.ts";
 import {
   createEncryptingDriver,
@@ -13,7 +13,7 @@ import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type DestinationKeys, lostKeys, readKeys, toDriverKeys } from "./encryption/keys.ts";
+import { type DestinationKeys, lostKeys, parseDestinationKeys, toDriverKeys } from "./encryption/keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
 export type Drivers = ReturnType<typeof createDrivers>;
@@ -28,7 +28,7 @@ export function createDrivers({
 }: {
   box: SecretBox;
   targets: TargetPolicy;
-  deletion: Pick<Deletion, "guardDriver">;
+  deletion: Pick<DeletionService, "guardDriver">;
   managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   isRehearsal: boolean;
 }) {
@@ -46,7 +46,7 @@ export function createDrivers({
   }: Pick<DestinationRecord, "id" | "sealedKeys">): DestinationKeys | null => {
     if (sealedKeys === null) return null;
     const text = tryDecryptSecret(box, sealedKeys, buildKeysContext(id));
-    return text === null ? lostKeys : readKeys(text);
+    return text === null ? lostKeys : parseDestinationKeys(text);
   };
   async function connect(config: DriverConfig, signal: AbortSignal) {
     const writableDriver = await openDriver(config, { targets, signal });
@@ -71,18 +71,18 @@ export function createDrivers({
     },
     tryDecryptConfig,
     /** The error text if the destination's folder doesn't respond right now, or null. */
-    noResponseText(destination: DestinationRecord): string | null {
+    describeUnresponsive(destination: DestinationRecord): string | null {
       const config = tryDecryptConfig(destination);
       return config?.kind === "folder" ? describeUnresponsiveFolder(config.path) : null;
     },
     /** Whether locks follow the retention rules. */
-    locksByRules(destination: DestinationRecord): boolean {
+    usesRuleBasedLocks(destination: DestinationRecord): boolean {
       const config = decryptConfig(destination);
       return "lockBy" in config && config.lockBy === "rules";
     },
     encryptKeys: (id: string, keys: DestinationKeys): string =>
       box.encrypt(JSON.stringify(keys), buildKeysContext(id)),
-    encrypt: (id: string, config: DriverConfig): string =>
+    encryptConfig: (id: string, config: DriverConfig): string =>
       box.encrypt(JSON.stringify(config), buildConfigContext(id)),
     /** Opens a location that no destination has yet. */
     async openUnsaved(config: DriverConfig, signal: AbortSignal): Promise<Driver> {

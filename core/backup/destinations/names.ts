@@ -24,13 +24,13 @@ export const restoreNeeds = ["kit", "secret", "kit and secret", "key"] as const;
 export type DatabaseChoice = "chosen" | "refused" | "inherited";
 
 type Scope = { clusterId: string | null; datacenter: string | null };
-export const isForAll = ({ clusterId, datacenter }: Scope): boolean =>
+export const isForAllClusters = ({ clusterId, datacenter }: Scope): boolean =>
   clusterId === null && datacenter === null;
 /** The database has data of all clusters, so a destination for a part of them only gets it by an administrator's choice. */
 export const isDatabaseRecipient = (
   destination: Scope & { databaseChoice: DatabaseChoice | null },
 ): boolean =>
-  isForAll(destination) ||
+  isForAllClusters(destination) ||
   destination.databaseChoice === "chosen" ||
   destination.databaseChoice === "inherited";
 
@@ -42,18 +42,18 @@ export const databaseUses = ["automatic", "chosen", "inherited", "left", "none"]
 export type DatabaseUse = (typeof databaseUses)[number];
 
 /** Why a destination is on hold. `outdated`: another instance uses it. */
-export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
-export type HeldReason = (typeof heldReasons)[number];
-export const describeHoldReason = (reason: HeldReason): string =>
+export const destinationHoldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
+export type DestinationHoldReason = (typeof destinationHoldReasons)[number];
+export const describeHoldReason = (reason: DestinationHoldReason): string =>
   reason === "unreachable" ? "Can't be used" : "Wrong location";
 /** `confirmed`: an administrator has confirmed the location. */
-export type HeldFor = HeldReason | "confirmed";
+export type DestinationHoldState = DestinationHoldReason | "confirmed";
 
 /**
  * How a folder's copies can be lost together with the archives. `disk`: same disk. `host`: another disk of this host.
  */
-export const lostWith = ["disk", "host"] as const;
-export type LostWith = (typeof lostWith)[number];
+export const sharedLossKinds = ["disk", "host"] as const;
+export type SharedLoss = (typeof sharedLossKinds)[number];
 
 /**
  * Compares a datacenter's copies in a destination with its snapshots. `good`: the latest copy to keep exists.
@@ -66,13 +66,13 @@ export type CoverageState = (typeof coverageStates)[number];
  * Only after midnight (plus one hour), it is certain which copy is the last one of a day. This lock covers daily copies
  * until then.
  */
-export const leastLockMs = 26 * hourMs;
+export const lockMsMin = 26 * hourMs;
 
 /** The end of a new copy's lock. @param from the start of its age. */
 export const computeInitialLockEnd = (
   now: number,
   { from, leastDays }: { from: number; leastDays: number },
-): number => Math.max(now + leastLockMs, from + leastDays * 24 * hourMs);
+): number => Math.max(now + lockMsMin, from + leastDays * 24 * hourMs);
 
 /** How long the work in one destination waits for another one. */
 export const destinationPatienceMs = 5_000;

@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { effect } from "#core/backup/retention/contract.ts";
+import { retentionEffect } from "#core/backup/retention/contract.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { canReadForeignMessages } from "#core/platform/access/contract.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
-import { auditFields } from "./audited.ts";
+import { destinationAuditFields } from "./audited.ts";
 import {
-  answeredCoverage,
-  broughtBack,
+  assessedCoverage,
+  snapshotFromCopy,
   chooseDatabaseInput,
   confirmKitInput,
   copyListInput,
@@ -18,7 +18,7 @@ import {
   copyRef,
   destinationList,
   destinationRef,
-  keepPreviewInput,
+  copyRulesPreviewInput,
   recoveryKit,
   saveDestinationInput,
   tryDestinationInput,
@@ -50,12 +50,12 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     "copies.coverage": defineOperation({
       api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
       sharesRun: true,
-      output: answeredCoverage,
+      output: assessedCoverage,
       permission: "snapshot.read",
       audit: "none",
       auditAction: "copy.coverage",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
-      run: ({ reach, caller }) => destinationService.coverage(reach, canReadForeignMessages(caller)),
+      run: ({ reach, caller }) => destinationService.readCoverage(reach, canReadForeignMessages(caller)),
     }),
     "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
@@ -66,7 +66,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "change",
       signIn: "recent",
       auditAction: "destination.set",
-      auditFields,
+      auditFields: destinationAuditFields,
       target: (_, { id, name }) =>
         id === undefined ? { ...destinationsTarget, label: name } : loadAuditTarget(id),
       before: (input, caller) =>
@@ -80,8 +80,8 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     "copies.preview": defineOperation({
       api: ["GET /destinations/{id}/preview", "Preview which copies new rules would delete"],
       uses: "preview",
-      input: keepPreviewInput,
-      output: effect,
+      input: copyRulesPreviewInput,
+      output: retentionEffect,
       permission: "destination.manage",
       audit: "none",
       auditAction: "destination.preview",
@@ -97,7 +97,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "change",
       signIn: "recent",
       auditAction: "destination.remove",
-      auditFields,
+      auditFields: destinationAuditFields,
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         context.changed(destinationService.toAudited(await destinationService.remove(id, context.tx)), null);
@@ -223,7 +223,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       target: (_, { name }) => ({ ...destinationsTarget, label: name }),
       detail: ({ config }) => formatDestinationLocation(config),
       run: async (_, { config }) => {
-        await destinationService.tryOut(config);
+        await destinationService.testUnsaved(config);
         return {};
       },
     }),
@@ -236,13 +236,13 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "copy.list",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
       run: (context, input) =>
-        destinationService.page(input, context.reach, canReadForeignMessages(context.caller)),
+        destinationService.listCopies(input, context.reach, canReadForeignMessages(context.caller)),
     }),
     "copies.bringBack": defineOperation({
       api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],
       uses: "fetch",
       input: copyRef,
-      output: broughtBack,
+      output: snapshotFromCopy,
       permission: "snapshot.upload",
       audit: "act",
       auditAction: "copy.bring_back",
@@ -252,7 +252,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
         return { kind: "copy", id, label: snapshotId, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, { id }) => ({
-        snapshotId: await destinationService.bringBack(id, context.subject, toStartedBy(context)),
+        snapshotId: await destinationService.addSnapshotFromCopy(id, context.subject, toStartedBy(context)),
       }),
     }),
   };

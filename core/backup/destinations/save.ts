@@ -13,7 +13,7 @@ import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
-import type { createOwnRules } from "./expiry/own-rules.ts";
+import type { createDestinationRules } from "./expiry/own-rules.ts";
 import { isDatabaseRecipient } from "./names.ts";
 import { assertNothingLeftBehind } from "./ownership/move.ts";
 import { assertNoOverlap } from "./ownership/no-overlap.ts";
@@ -22,12 +22,12 @@ import type { CopyStore, DestinationRecord } from "./store.ts";
 type SaveInput = z.output<typeof saveDestinationInput>;
 
 /** Saves the form of a destination, and decides what a changed location keeps of the old one. */
-export function createSave(deps: {
+export function createDestinationSaver(deps: {
   /** The folder of the local archives. */
   archivesFolder: string;
   store: CopyStore;
   drivers: Drivers;
-  own: ReturnType<typeof createOwnRules>;
+  own: ReturnType<typeof createDestinationRules>;
   clusters: ClusterService;
   managed: ManagedSettings;
   clock: SeenClock;
@@ -66,7 +66,7 @@ export function createSave(deps: {
       if (before === null || !isMoved || isSystem) return;
       await assertNothingLeftBehind(deps, before, {
         ...before,
-        sealedConfig: drivers.encrypt(before.id, config),
+        sealedConfig: drivers.encryptConfig(before.id, config),
       });
     },
 
@@ -78,7 +78,7 @@ export function createSave(deps: {
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
       const { savedConfig, config, isMoved } = resolveLocation(input, before);
       const id = before?.id ?? newDestinationId();
-      const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
+      const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encryptConfig(id, config);
       if (sealedConfig === undefined)
         throw new AppError({
           code: "invalid_input",
@@ -109,11 +109,11 @@ export function createSave(deps: {
         updatedAt: now,
         seenAt: new Date(clock.seenMs()),
       };
-      if (drivers.locksByRules(after)) await own.assertToLockBy(after);
+      if (drivers.usesRuleBasedLocks(after)) await own.assertHasRulesForLocks(after);
       await store.putDestination(after, tx);
       // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
       if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
-      if (isMoved) await store.readAllAgain(id, { isMoved }, tx);
+      if (isMoved) await store.markAllUnverified(id, { isMoved }, tx);
       // After a lost key, the old location is unknown.
       const mayBeMoved = isMoved || (before !== null && savedConfig === null && config !== undefined);
       // A destination that no longer gets the database keeps its warning, because a replica has the backups, too.

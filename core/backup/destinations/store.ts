@@ -3,7 +3,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { badCopyStates, type ListedCopyState } from "./names.ts";
-import { atOnce, newestFirst } from "./queries/copy-sql.ts";
+import { copyBatchSize, newestCopiesFirst } from "./queries/copy-sql.ts";
 import { buildBadCopiesSql, createCoverageStore } from "./queries/coverage-store.ts";
 import { createDestinationStore, type DestinationRecord } from "./queries/destination-store.ts";
 import { createExpiryStore } from "./queries/expiry-store.ts";
@@ -54,8 +54,8 @@ export function createCopyStore({ prisma, dialect }: Database) {
       return (await prisma.copy.updateMany({ where: { id, state }, data })).count > 0;
     },
     remove: (id: string) => prisma.copy.deleteMany({ where: { id } }),
-    of: (snapshotId: string) => prisma.copy.findMany({ where: { snapshotId } }),
-    counts: (destinationId: string) =>
+    listBySnapshot: (snapshotId: string) => prisma.copy.findMany({ where: { snapshotId } }),
+    countByState: (destinationId: string) =>
       prisma.copy.groupBy({
         by: ["state"],
         where: { destinationId },
@@ -64,34 +64,34 @@ export function createCopyStore({ prisma, dialect }: Database) {
         _min: { checkedAt: true },
         _max: { copiedAt: true, lockedUntil: true },
       }),
-    newestFault: (destinationId: string) =>
+    findLatestFault: (destinationId: string) =>
       prisma.copy.findFirst({
         where: {
           destinationId,
           NOT: { text: null },
           state: { in: ["waiting", "copying", "expired", ...badCopyStates] },
         },
-        orderBy: newestFirst,
+        orderBy: newestCopiesFirst,
         select: { text: true, said: true },
       }),
     /**
      * Bad copies, and those that should have been written before a time. A request to copy older snapshots restarts that
      * time.
      */
-    late: (before: Date) =>
+    listLateCopies: (before: Date) =>
       prisma.$queryRawUnsafe<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>(
         `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
         ${buildBadCopiesSql(
           dialect,
           `("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ?
           AND "updatedAt" < ? AND COALESCE("placedAt", "updatedAt") < ?`,
-        )} LIMIT ${atOnce}`,
+        )} LIMIT ${copyBatchSize}`,
         before,
         before,
         before,
       ),
     /** Copies whose lock could not be extended and ends before a time. */
-    unlocked: (before: Date) =>
+    listFailedLocks: (before: Date) =>
       prisma.copy.findMany({
         where: {
           state: "good",
@@ -100,7 +100,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
         },
         select: { clusterId: true, datacenter: true, text: true },
         orderBy: { attempts: "desc" },
-        take: atOnce,
+        take: copyBatchSize,
       }),
     /** Clears the failures to extend locks, when the destination no longer needs them. */
     async forgetLocks(destinationId: string): Promise<void> {
@@ -116,7 +116,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
         data: { attempts: 0, text: null, said: null },
       });
     },
-    async page(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
+    async listPage(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
       const rows = await prisma.copy.findMany({
         where: {
           AND: [
@@ -126,7 +126,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
             toReachFilter(reach),
           ],
         },
-        orderBy: newestFirst,
+        orderBy: newestCopiesFirst,
         take: limit + 1,
       });
       return rows.filter((row): row is ListedCopy => row.state !== "expired");

@@ -1,6 +1,6 @@
 import { toJson } from "#core/engine/db/index.ts";
 import { formatFullMessage } from "#core/kernel/errors.ts";
-import { type CopyPage, copy } from "./contract.ts";
+import { type CopyPage, copyView } from "./contract.ts";
 import type { CopyRecord, DestinationRecord, ListedCopy } from "./store.ts";
 
 export const isOnHold = ({ heldFor }: Pick<DestinationRecord, "heldFor">): boolean =>
@@ -15,7 +15,7 @@ export const describeCopyFault = (
     : formatFullMessage({ userMessage: fault.text, said: includesProviderText ? (fault.said ?? "") : "" });
 
 /** A good copy in a destination on hold doesn't count, and shows the reason. */
-export function toCopy(
+export function toCopyView(
   row: ListedCopy,
   holder: { record: DestinationRecord; isElsewhere: boolean } | undefined,
   /** Whether to include the error message of the storage provider. */
@@ -23,7 +23,7 @@ export function toCopy(
 ): CopyPage["rows"][number] {
   const destination = holder?.record;
   const isDestinationOnHold = destination !== undefined && isOnHold(destination);
-  return toJson(copy, {
+  return toJson(copyView, {
     ...row,
     destinationName: destination?.name ?? "",
     isElsewhere: holder?.isElsewhere ?? false,

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { noRules } from "./names.ts";
-import { withOwnClocks } from "./own-clocks.ts";
-import { planRetention, type Rules } from "./plan.ts";
+import { withSnapshotClocks } from "./own-clocks.ts";
+import { planRetention, type RetentionRules } from "./plan.ts";
 
 const begin = Date.parse("2027-01-04T12:20:00Z");
 
@@ -15,7 +15,7 @@ type Step = { hours: number; wrongMs: number; offHours: number };
  * Simulates steps with a snapshot and a retention run after each. @returns the remaining snapshots after each step, by
  * their true time
  */
-function live(steps: readonly Step[], rules: Rules): number[][] {
+function live(steps: readonly Step[], rules: RetentionRules): number[][] {
   let trueMs = begin;
   let seenMs = begin;
   let left: KeptSnapshot[] = [];
@@ -34,7 +34,7 @@ function live(steps: readonly Step[], rules: Rules): number[][] {
       archiveBytes: 1,
     } as const;
     left.push({ ...taken, ...rest });
-    const reasons = planRetention(withOwnClocks(left, { wallMs, seenMs }), rules, wallMs);
+    const reasons = planRetention(withSnapshotClocks(left, { wallMs, seenMs }), rules, wallMs);
     left = left.filter(({ id }) => (reasons.get(id)?.length ?? 0) > 0);
     return left.map(({ seenAt }) => seenAt);
   });

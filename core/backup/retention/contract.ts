@@ -75,7 +75,7 @@ export const retentionRef = z.object({ id: z.string().min(1).max(60) });
 
 const countInUrl = z.coerce.number().int().min(0).max(ruleMax).default(0);
 /** Rules in a URL, where numbers are text. */
-export const typedRules = {
+export const rulesInUrl = {
   last: countInUrl,
   hourly: countInUrl,
   daily: countInUrl,
@@ -86,7 +86,7 @@ export const typedRules = {
   timeZone: rules.timeZone,
 };
 /** An empty datacenter means all of them. */
-export const previewInput = z.object({
+export const retentionPreviewInput = z.object({
   clusterId: scopeFields.clusterId,
   datacenter: z
     .string()
@@ -94,14 +94,14 @@ export const previewInput = z.object({
     .max(200)
     .optional()
     .transform((name) => (name === undefined || name === "" ? null : name)),
-  ...typedRules,
+  ...rulesInUrl,
   cron: z.string().max(100),
 });
-export type PreviewInput = z.input<typeof previewInput>;
+export type RetentionPreviewInput = z.input<typeof retentionPreviewInput>;
 /** How the rules would affect existing snapshots. */
-export const effect = z.object({ kept: z.number(), deleted: z.number(), freedBytes: z.number() });
-export type Effect = z.infer<typeof effect>;
-export const preview = z.object({
+export const retentionEffect = z.object({ kept: z.number(), deleted: z.number(), freedBytes: z.number() });
+export type RetentionEffect = z.infer<typeof retentionEffect>;
+export const retentionPreview = z.object({
   /** A year of this schedule in which every run succeeds. null: the cron expression is invalid. */
   year: z
     .object({
@@ -115,13 +115,13 @@ export const preview = z.object({
       kept: z.array(z.object({ at: z.string(), by: z.array(z.enum(ruleNames)) })),
     })
     .nullable(),
-  now: effect,
+  now: retentionEffect,
   /** How many of the snapshots that stay now expire within a day, if all scheduled snapshots succeed. */
   expiring: z.number(),
   /** The size of the latest archives, to estimate the space for a year. */
   archiveBytes: z.number(),
 });
-export type RetentionPreview = z.infer<typeof preview>;
+export type RetentionPreview = z.infer<typeof retentionPreview>;
 
 export const whyKept = z.object({
   /** Whether anything is deleted there automatically. */
@@ -145,7 +145,7 @@ export const oldDatabaseView = z.object({ text: z.string(), since: z.string(), s
 export type OldDatabaseView = z.infer<typeof oldDatabaseView>;
 
 /** What retention keeps, and what it will delete next if all scheduled snapshots succeed. */
-export const outlook = z.object({
+export const retentionOutlookView = z.object({
   /** Every datacenter that has snapshots. */
   places: z.array(
     z.object({
@@ -175,7 +175,7 @@ export const outlook = z.object({
     }),
   ),
 });
-export type Outlook = z.infer<typeof outlook>;
+export type RetentionOutlookView = z.infer<typeof retentionOutlookView>;
 
 /** The snapshots that no rule deletes until an administrator releases them. */
 export const keptList = z.object({

@@ -1,9 +1,9 @@
 import { pluralize } from "#core/kernel/words.ts";
 import { createTimeZoneConverter } from "#core/kernel/zone.ts";
 import { ruleNames } from "./names.ts";
-import { type Candidate, type Periodic, type Rules, toPeriodNumber } from "./plan.ts";
+import { type RetentionCandidate, type PeriodicRule, type RetentionRules, toPeriodNumber } from "./plan.ts";
 
-const units: Record<Periodic, string> = {
+const units: Record<PeriodicRule, string> = {
   hourly: "hour",
   daily: "day",
   weekly: "week",
@@ -16,8 +16,8 @@ const units: Record<Periodic, string> = {
  * @param goodTimes the times of past and future good snapshots of its datacenter.
  */
 export function explainRetentionDeletion(
-  { takenAt, state }: Pick<Candidate, "takenAt" | "state">,
-  rules: Rules,
+  { takenAt, state }: Pick<RetentionCandidate, "takenAt" | "state">,
+  rules: RetentionRules,
   goodTimes: readonly number[],
 ): string {
   const zone = createTimeZoneConverter(rules.timeZone);
@@ -25,9 +25,9 @@ export function explainRetentionDeletion(
   // Any good snapshot of the same period replaces a stale one.
   const before = state === "stale" ? Math.max(...goodTimes.filter((time) => time < takenAt)) : Number.NaN;
   const neighborTimes = [next, before].filter(Number.isFinite);
-  const isLast = (rule: Periodic): boolean =>
+  const isLast = (rule: PeriodicRule): boolean =>
     neighborTimes.every((time) => toPeriodNumber(rule, time, zone) !== toPeriodNumber(rule, takenAt, zone));
-  const activeRules = ruleNames.filter((rule): rule is Periodic => rule !== "last" && rules[rule] > 0);
+  const activeRules = ruleNames.filter((rule): rule is PeriodicRule => rule !== "last" && rules[rule] > 0);
   const countingRule = activeRules.findLast(isLast);
   const replacingRule = activeRules.find((rule) => !isLast(rule));
   const latest =

@@ -3,11 +3,11 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { explainRetentionDeletion } from "./deletion-reason.ts";
 import { forecastDeletions } from "./forecast.ts";
 import { noRules } from "./names.ts";
-import { type Candidate, planRetention, type Rules } from "./plan.ts";
+import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 
-function taken(at: string | number, change: Partial<Candidate> = {}) {
+function taken(at: string | number, change: Partial<RetentionCandidate> = {}) {
   const takenAt = new Date(at).getTime();
   return {
     id: new Date(takenAt).toISOString().slice(5, 16),
@@ -22,7 +22,7 @@ function taken(at: string | number, change: Partial<Candidate> = {}) {
 }
 
 /** One per hour at :32, without those that the rules have deleted. */
-function hourly(hours: number, rules: Rules) {
+function hourly(hours: number, rules: RetentionRules) {
   const all = Array.from({ length: hours }, (_, ago) =>
     taken(Date.parse("2026-07-23T02:32Z") - ago * hourMs),
   );
@@ -90,7 +90,7 @@ it("without further runs, snapshots only expire by age, and the latest good one 
 
 it("explains why no rule keeps a snapshot", () => {
   const good = Array.from({ length: 24 * 60 }, (_, ago) => Date.parse("2026-07-23T03:32Z") - ago * hourMs);
-  const why = (at: string, rules: Partial<Rules>, state: Candidate["state"] = "verified") =>
+  const why = (at: string, rules: Partial<RetentionRules>, state: RetentionCandidate["state"] = "verified") =>
     explainRetentionDeletion(taken(at, { state }), { ...noRules, ...rules }, good);
   expect(why("2026-07-21T03:32Z", { last: 24, hourly: 48, daily: 30 })).toBe(
     "Not among the latest 48 hourly snapshots, and another one is kept for that day",

@@ -1,11 +1,11 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Candidate, planRetention, type Rules } from "./plan.ts";
+import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */
-export type Going = { id: string; at: number };
-export type Forecast = { ids: readonly string[]; first: readonly Going[] };
+export type PredictedDeletion = { id: string; at: number };
+export type DeletionForecast = { ids: readonly string[]; first: readonly PredictedDeletion[] };
 
-type ClockedCandidate = Candidate & { nowByItsClock: number };
+type ClockedCandidate = RetentionCandidate & { nowByItsClock: number };
 type ForecastOptions = {
   now: number;
   /** The end of the forecast. */
@@ -24,9 +24,9 @@ type ForecastOptions = {
  */
 export function forecastDeletions(
   candidates: readonly ClockedCandidate[],
-  rules: Rules,
+  rules: RetentionRules,
   { now, until, runs, most, before = Number.POSITIVE_INFINITY }: ForecastOptions,
-): Forecast {
+): DeletionForecast {
   const ageEnds = candidates.map(
     ({ takenAt, receivedAt, nowByItsClock }) =>
       now + Math.max(takenAt, receivedAt) + rules.leastDays * dayMs - nowByItsClock,
@@ -56,7 +56,7 @@ export function forecastDeletions(
     return existingSnapshots.filter(({ id }) => reasons.get(id)?.length === 0).map(({ id }) => id);
   };
 
-  const first: Going[] = [];
+  const first: PredictedDeletion[] = [];
   /** A deleted snapshot never returns, so a period with the same result at both ends needs no search. */
   const bisectExpiries = (
     from: number,
@@ -85,7 +85,7 @@ export function forecastDeletions(
   return { ids: finallyExpired, first: first.slice(0, most) };
 }
 
-const toCandidate = (takenAt: number): Candidate => ({
+const toCandidate = (takenAt: number): RetentionCandidate => ({
   id: `run ${takenAt}`,
   state: "verified",
   takenAt,

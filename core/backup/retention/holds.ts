@@ -12,23 +12,23 @@ const copyWaitMs = 14 * 24 * 3_600_000;
  * that were lost since, or the database may have forgotten why it is needed. `notice`: the loss is only a notice.
  * `outage`: it has writes that the datacenter may have lost.
  */
-export type Hold = "copy" | "failure" | "loss" | "notice" | "old database" | "outage";
+export type RetentionHold = "copy" | "failure" | "loss" | "notice" | "old database" | "outage";
 type Attempt = { state: SnapshotState } | null;
 type SnapshotTimes = Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt">;
 /** Whether a loss or an outage keeps a snapshot and its copies. */
-export type LossHolds = (
+export type LossHoldFinder = (
   scope: Scope,
   snapshot: Pick<SnapshotTimes, "id" | "takenAt">,
 ) => "loss" | "notice" | "outage" | null;
 
 export type SharedHoldDeps = {
   /** Reads the holds of one datacenter, or of all. */
-  lossHolds: (scope?: Scope) => Promise<LossHolds>;
+  loadLossHoldFinder: (scope?: Scope) => Promise<LossHoldFinder>;
   oldDatabase: Pick<OldDatabase, "read">;
 };
 export type HoldDeps = SharedHoldDeps & {
   /** Which of these snapshots, or of all with null, should have a copy somewhere and have none yet. */
-  waitingForFirstCopy: (ids: readonly string[] | null) => Promise<ReadonlySet<string>>;
+  listAwaitingFirstCopy: (ids: readonly string[] | null) => Promise<ReadonlySet<string>>;
   clock: SeenClock;
 };
 
@@ -40,12 +40,12 @@ export async function loadSharedHoldFinder(
   scope: Scope,
   attempt: Attempt,
   deps: SharedHoldDeps,
-): Promise<(snapshot: SnapshotTimes) => Hold[]> {
-  const findLossHold = await deps.lossHolds(scope);
+): Promise<(snapshot: SnapshotTimes) => RetentionHold[]> {
+  const findLossHold = await deps.loadLossHoldFinder(scope);
   const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
   return ({ id, takenAt, receivedAt, seenAt }) => {
     const lossHold = findLossHold(scope, { id, takenAt });
-    const holds: Hold[] = lossHold === null ? [] : [lossHold];
+    const holds: RetentionHold[] = lossHold === null ? [] : [lossHold];
     // An archive that is imported later can be from before, too.
     if (seenAt - Math.max(0, receivedAt - takenAt) <= oldUntil) holds.push("old database");
     if (attempt !== null && attempt.state !== "verified") holds.push("failure");
@@ -59,20 +59,20 @@ export async function loadSnapshotHolds(
   expiredSnapshots: readonly SnapshotTimes[],
   attempt: Attempt,
   deps: HoldDeps,
-): Promise<Map<string, Hold[]>> {
+): Promise<Map<string, RetentionHold[]>> {
   const listSharedHolds = await loadSharedHoldFinder(dc, attempt, deps);
   const recentSnapshots = expiredSnapshots.filter(({ seenAt }) => deps.clock.seenMs() - seenAt < copyWaitMs);
   const awaitingCopyIds =
     recentSnapshots.length === 0
       ? new Set()
-      : await deps.waitingForFirstCopy(recentSnapshots.map(({ id }) => id));
+      : await deps.listAwaitingFirstCopy(recentSnapshots.map(({ id }) => id));
   const holds = new Map(expiredSnapshots.map((snapshot) => [snapshot.id, listSharedHolds(snapshot)]));
   for (const { id } of recentSnapshots) if (awaitingCopyIds.has(id)) holds.get(id)?.push("copy");
   return holds;
 }
 
 /** Explains in a sentence why snapshots aren't deleted, or returns null. */
-export function describeRetentionHolds(holds: readonly Hold[], attempt: Attempt): string | null {
+export function describeRetentionHolds(holds: readonly RetentionHold[], attempt: Attempt): string | null {
   if (holds.includes("old database"))
     return "Snapkeep's database may be outdated. Earlier snapshots are kept until an administrator releases them.";
   if (holds.includes("failure") && attempt !== null)

@@ -1,11 +1,16 @@
 export { assertKeepsSomething } from "./assert-rules.ts";
-export { type LossHolds, loadSharedHoldFinder, type SharedHoldDeps } from "./holds.ts";
+export { type LossHoldFinder, loadSharedHoldFinder, type SharedHoldDeps } from "./holds.ts";
 export { createKeptOperations } from "./kept-operations.ts";
 export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";
-export { type Now, withOwnClocks } from "./own-clocks.ts";
-export { type Candidate, findGuaranteedKeepTime, planRetention, type Rules } from "./plan.ts";
+export { type ClockReadings, withSnapshotClocks } from "./own-clocks.ts";
+export {
+  type RetentionCandidate,
+  findGuaranteedKeepTime,
+  planRetention,
+  type RetentionRules,
+} from "./plan.ts";
 export { createRetentionService, type RetentionService } from "./service.ts";
 export { createRetentionStore } from "./store.ts";
 export { createSweep } from "./sweep.ts";

@@ -7,10 +7,10 @@ import type { OldDatabase } from "./old-database.ts";
 import type { RetentionStore } from "./store.ts";
 
 type Deps = {
-  retentionStore: Pick<RetentionStore, "destinationIds" | "kept">;
+  retentionStore: Pick<RetentionStore, "listDestinationIds" | "listKeptBeyondRules">;
   copyStore: {
-    accept: (destinationId: string, tx: Tx) => Promise<number>;
-    unaccepted: (destinationId: string) => Promise<number>;
+    acceptFoundSnapshots: (destinationId: string, tx: Tx) => Promise<number>;
+    countUnacceptedSnapshots: (destinationId: string) => Promise<number>;
   };
   oldDatabase: Pick<OldDatabase, "read" | "release">;
   /** Updates open pages and the alerts. */
@@ -25,10 +25,10 @@ async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promi
   const oldDatabaseFinding = await oldDatabase.read();
   // The list reads all snapshots and copies, and is usually empty.
   const unacceptedCounts = await Promise.all(
-    (await retentionStore.destinationIds()).map(copyStore.unaccepted),
+    (await retentionStore.listDestinationIds()).map(copyStore.countUnacceptedSnapshots),
   );
   if (oldDatabaseFinding === null && unacceptedCounts.every((count) => count === 0)) return emptyList;
-  const rows = await retentionStore.kept(
+  const rows = await retentionStore.listKeptBeyondRules(
     new Date(oldDatabaseFinding?.atMs ?? -1),
     new Date(oldDatabaseFinding?.seenMs ?? -1),
     rowsMax,
@@ -55,7 +55,8 @@ async function releaseKept({ retentionStore, copyStore, oldDatabase }: Deps, tx:
   const isOld = (await oldDatabase.read(tx)) !== null;
   if (isOld) await oldDatabase.release(tx);
   let acceptedCount = 0;
-  for (const id of await retentionStore.destinationIds()) acceptedCount += await copyStore.accept(id, tx);
+  for (const id of await retentionStore.listDestinationIds())
+    acceptedCount += await copyStore.acceptFoundSnapshots(id, tx);
   if (!isOld && acceptedCount === 0) throw createConflictError("No snapshots are waiting to be released.");
 }
 

@@ -42,7 +42,11 @@ export type OldDatabase = ReturnType<typeof createOldDatabase>;
 export function createOldDatabase(deps: {
   store: Pick<
     RetentionStore,
-    "countBefore" | "destinationIds" | "destinationInUse" | "oldDatabase" | "putOldDatabase"
+    | "countSnapshotsBefore"
+    | "listDestinationIds"
+    | "findDestinationUsedElsewhere"
+    | "readOldDatabase"
+    | "putOldDatabase"
   >;
   clock: SeenClock;
   log: Logger;
@@ -60,7 +64,7 @@ export function createOldDatabase(deps: {
   });
 
   async function readLastFinding(tx?: Tx): Promise<Finding | null> {
-    const text = await store.oldDatabase(tx);
+    const text = await store.readOldDatabase(tx);
     return text === null ? null : storedFinding.readOr(text, unreadable);
   }
   async function read(tx?: Tx): Promise<Finding | null> {
@@ -74,7 +78,7 @@ export function createOldDatabase(deps: {
     const { text, isCopy } = before?.isCopy
       ? before
       : { text: causeTexts[cause], isCopy: cause === "restored" || cause === "copied" };
-    const witnesses = cause === "copied" ? (before?.witnesses ?? (await store.destinationIds())) : [];
+    const witnesses = cause === "copied" ? (before?.witnesses ?? (await store.listDestinationIds())) : [];
     // A command only knows the running time that the server has last saved.
     const seenMs = Math.max(clock.seenMs(), before?.seenMs ?? 0);
     await store.putOldDatabase(JSON.stringify({ text, isCopy, witnesses, atMs: clock.nowMs(), seenMs }));
@@ -82,7 +86,7 @@ export function createOldDatabase(deps: {
   }
 
   /** Call it if a destination isn't as this database left it. Then only an administrator can end the hold. */
-  async function doubtMove(destinationId: string): Promise<void> {
+  async function ruleOutMove(destinationId: string): Promise<void> {
     const openFinding = await read();
     if (openFinding?.witnesses.includes(destinationId))
       await store.putOldDatabase(JSON.stringify({ ...openFinding, witnesses: [] }));
@@ -91,9 +95,9 @@ export function createOldDatabase(deps: {
   return {
     read,
     note,
-    doubtMove,
+    ruleOutMove,
     /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
-    async noteNewer(takenAt: Date): Promise<void> {
+    async noteNewerSnapshot(takenAt: Date): Promise<void> {
       const explainedMs = (await readLastFinding())?.atMs ?? Number.NEGATIVE_INFINITY;
       if (takenAt.getTime() > explainedMs && takenAt.getTime() <= clock.nowMs()) await note("newer copies");
     },
@@ -103,18 +107,18 @@ export function createOldDatabase(deps: {
       if (openFinding?.isCopy) await store.putOldDatabase(JSON.stringify({ ...openFinding, isCopy: false }));
     },
     /** @returns null if nothing waits for a release. */
-    async view(): Promise<OldDatabaseView | null> {
+    async readView(): Promise<OldDatabaseView | null> {
       const openFinding = await read();
       if (openFinding === null) return null;
       const since = new Date(openFinding.atMs);
-      const snapshots = await store.countBefore(since, new Date(openFinding.seenMs));
+      const snapshots = await store.countSnapshotsBefore(since, new Date(openFinding.seenMs));
       return snapshots === 0 ? null : { text: openFinding.text, since: since.toISOString(), snapshots };
     },
     /** @throws AppError `conflict` if nothing is kept, or if another instance needs the copies. */
     async release(tx: Tx): Promise<void> {
       const openFinding = await read(tx);
       if (openFinding === null) throw createConflictError("No snapshots are waiting to be released.");
-      const name = await store.destinationInUse(tx);
+      const name = await store.findDestinationUsedElsewhere(tx);
       if (name !== null)
         throw createConflictError(
           `Another instance is using ${name}, and needs its copies. In a test instance, remove that destination first. Otherwise, stop the other instance and confirm the location.`,

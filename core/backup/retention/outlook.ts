@@ -3,55 +3,55 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import type { Outlook, outlookInput } from "./contract.ts";
+import type { RetentionOutlookView, outlookInput } from "./contract.ts";
 import { explainRetentionDeletion } from "./deletion-reason.ts";
 import { forecastDeletions } from "./forecast.ts";
 import { describeRetentionHolds, type HoldDeps, loadSnapshotHolds } from "./holds.ts";
-import type { Held, RetentionService } from "./service.ts";
+import type { RetentionDatacenter, RetentionService } from "./service.ts";
 
 const horizonMs = 24 * 3_600_000;
 
 export type OutlookDeps = HoldDeps & {
-  retention: Pick<RetentionService, "computeGracePeriodEnd" | "prepareCandidateLoader" | "datacenters">;
-  snapshots: Pick<SnapshotService, "keptDatacenters" | "lastAttempts">;
+  retention: Pick<RetentionService, "computeGracePeriodEnd" | "prepareCandidateLoader" | "listDatacenters">;
+  snapshots: Pick<SnapshotService, "sumKeptByDatacenter" | "findLatestAttempts">;
   /** When the snapshots of each datacenter will be taken automatically, up to a time. */
-  runsUntil: (until: Date) => Promise<(dc: Datacenter) => readonly number[]>;
+  loadRunTimesUntil: (until: Date) => Promise<(dc: Datacenter) => readonly number[]>;
 };
 export type RetentionOutlook = ReturnType<typeof createOutlook>;
 
-type Row = Outlook["rows"][number];
+type Row = RetentionOutlookView["rows"][number];
 
 /** Shows what retention keeps of each datacenter, and what it will delete within a day. */
 export function createOutlook(deps: OutlookDeps) {
   const { retention, snapshots, clock } = deps;
 
   /** Loads the inputs that all datacenters share. */
-  async function loadSharedInputs(datacenters: readonly Held[]) {
+  async function loadSharedInputs(datacenters: readonly RetentionDatacenter[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
-    const lossHolds = deps.lossHolds();
+    const lossHolds = deps.loadLossHoldFinder();
     const oldDatabaseFinding = deps.oldDatabase.read();
-    const awaitingCopyIds = deps.waitingForFirstCopy(null);
+    const awaitingCopyIds = deps.listAwaitingFirstCopy(null);
     const [loadCandidates, getRunTimes, attempts] = await Promise.all([
       retention.prepareCandidateLoader(datacenters.filter(({ retention }) => retention?.enabled)),
-      deps.runsUntil(new Date(until)),
-      snapshots.lastAttempts(datacenters),
+      deps.loadRunTimesUntil(new Date(until)),
+      snapshots.findLatestAttempts(datacenters),
       lossHolds,
       oldDatabaseFinding,
       awaitingCopyIds,
     ]);
     const holdDeps = {
       clock: deps.clock,
-      lossHolds: () => lossHolds,
+      loadLossHoldFinder: () => lossHolds,
       oldDatabase: { read: () => oldDatabaseFinding },
-      waitingForFirstCopy: () => awaitingCopyIds,
+      listAwaitingFirstCopy: () => awaitingCopyIds,
     };
     return { now, until, candidatesOf: loadCandidates, runsOf: getRunTimes, attempts, holdDeps };
   }
 
   /** @param before later deletions aren't shown, because other datacenters have enough earlier ones */
   async function loadUpcomingDeletions(
-    dc: Held,
+    dc: RetentionDatacenter,
     {
       now,
       until,
@@ -102,15 +102,20 @@ export function createOutlook(deps: OutlookDeps) {
     };
   }
 
-  const listReachableDatacenters = async (reach: Reach): Promise<Held[]> =>
-    (await retention.datacenters()).filter((dc) => isPartlyInReach(reach, dc));
+  const listReachableDatacenters = async (reach: Reach): Promise<RetentionDatacenter[]> =>
+    (await retention.listDatacenters()).filter((dc) => isPartlyInReach(reach, dc));
 
-  async function loadStorageSummaries(datacenters: readonly Held[]): Promise<Outlook["places"]> {
-    const storedTotals = await snapshots.keptDatacenters();
+  async function loadStorageSummaries(
+    datacenters: readonly RetentionDatacenter[],
+  ): Promise<RetentionOutlookView["places"]> {
+    const storedTotals = await snapshots.sumKeptByDatacenter();
     return datacenters.map((dc) => toDatacenter(dc, storedTotals));
   }
 
-  async function withForecast({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
+  async function readWithForecast(
+    { limit }: z.output<typeof outlookInput>,
+    reach: Reach,
+  ): Promise<RetentionOutlookView> {
     const visibleDatacenters = await listReachableDatacenters(reach);
     const shared = await loadSharedInputs(visibleDatacenters);
     let count = 0;
@@ -135,8 +140,8 @@ export function createOutlook(deps: OutlookDeps) {
   }
 
   return {
-    withForecast,
-    stored: async (reach: Reach) => loadStorageSummaries(await listReachableDatacenters(reach)),
+    readWithForecast,
+    listStoredTotals: async (reach: Reach) => loadStorageSummaries(await listReachableDatacenters(reach)),
   };
 }
 
@@ -151,9 +156,9 @@ function pickFirstRows(rows: readonly Row[], limit: number): Row[] {
 }
 
 function toDatacenter(
-  { clusterId, clusterName, datacenter, retention }: Held,
-  storedTotals: Awaited<ReturnType<SnapshotService["keptDatacenters"]>>,
-): Outlook["places"][number] {
+  { clusterId, clusterName, datacenter, retention }: RetentionDatacenter,
+  storedTotals: Awaited<ReturnType<SnapshotService["sumKeptByDatacenter"]>>,
+): RetentionOutlookView["places"][number] {
   const totals = storedTotals.find(
     (entry) => entry.clusterId === clusterId && entry.datacenter === datacenter,
   );

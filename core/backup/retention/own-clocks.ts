@@ -1,10 +1,10 @@
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
-import type { Candidate } from "./plan.ts";
+import type { RetentionCandidate } from "./plan.ts";
 
 /** A larger difference means that the clock was set, because no clock drifts that far. */
 const clockChangeMsMin = 60_000;
 
-export type Now = {
+export type ClockReadings = {
   /** The current wall-clock time. */
   wallMs: number;
   /** Snapkeep's running time, see core/engine/db/seen-time.ts. */
@@ -15,7 +15,7 @@ export type Now = {
  * What a clock that showed `atMs` at the running time `seenAtMs` would show now, if it was never set and only ran while
  * Snapkeep did.
  */
-export function projectClockToNow(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now): number {
+export function projectClockToNow(atMs: number, seenAtMs: number, { wallMs, seenMs }: ClockReadings): number {
   const ownMs = atMs + seenMs - seenAtMs;
   return Math.abs(ownMs - wallMs) < clockChangeMsMin ? wallMs : ownMs;
 }
@@ -24,12 +24,12 @@ export function projectClockToNow(atMs: number, seenAtMs: number, { wallMs, seen
  * Judges each snapshot by the clock that dated it. While Snapkeep runs, the wall clock and the measured time advance
  * together. While it is stopped, only the wall clock advances. If the wall clock lost time, it was set back.
  */
-export function withOwnClocks<
+export function withSnapshotClocks<
   Row extends Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt" | "isFile">,
 >(
   rows: readonly Row[],
-  { wallMs, seenMs }: Now,
-): (Row & Required<Pick<Candidate, "clockSetBacks" | "nowByItsClock">>)[] {
+  { wallMs, seenMs }: ClockReadings,
+): (Row & Required<Pick<RetentionCandidate, "clockSetBacks" | "nowByItsClock">>)[] {
   const byArrival = rows.toSorted((a, b) => b.seenAt - a.seenAt);
   const setBacks = new Map<string, number>();
   /** The first arrival after each set-back of the clock, beginning with the latest set-back. */

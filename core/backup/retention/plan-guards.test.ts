@@ -1,29 +1,37 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
-import { projectClockToNow, withOwnClocks } from "./own-clocks.ts";
-import { type Candidate, findGuaranteedKeepTime, planRetention, type Rules } from "./plan.ts";
+import { projectClockToNow, withSnapshotClocks } from "./own-clocks.ts";
+import {
+  type RetentionCandidate,
+  findGuaranteedKeepTime,
+  planRetention,
+  type RetentionRules,
+} from "./plan.ts";
 
 /** A Saturday. */
 const now = Date.parse("2026-12-19T12:30Z");
-type Given = Partial<Candidate> & { takenAt: number };
-const at = (text: string, change: Partial<Candidate> = {}): Given => ({
+type Given = Partial<RetentionCandidate> & { takenAt: number };
+const at = (text: string, change: Partial<RetentionCandidate> = {}): Given => ({
   takenAt: Date.parse(`${text}Z`),
   ...change,
 });
-const ago = (ms: number, change: Partial<Candidate> = {}): Given => ({ takenAt: now - ms, ...change });
-const days = (count: number, change: Partial<Candidate> = {}) => ago(count * dayMs, change);
+const ago = (ms: number, change: Partial<RetentionCandidate> = {}): Given => ({
+  takenAt: now - ms,
+  ...change,
+});
+const days = (count: number, change: Partial<RetentionCandidate> = {}) => ago(count * dayMs, change);
 const stale = { state: "stale" } as const;
 const scripted = { isScripted: true } as const;
 const corrupt = { state: "corrupt" } as const;
 
-function reasonsOf(given: Given[], rules: Partial<Rules>) {
+function reasonsOf(given: Given[], rules: Partial<RetentionRules>) {
   const usual = { state: "verified", pinned: false, isProven: false } as const;
   const all = given.map((one, index) => ({ id: String(index), receivedAt: one.takenAt, ...usual, ...one }));
   return [...planRetention(all, { ...noRules, ...rules }, now).values()];
 }
 /** The reasons of each snapshot, or `-` if it is deleted. */
-const wordsOf = (given: Given[], rules: Partial<Rules> = {}) =>
+const wordsOf = (given: Given[], rules: Partial<RetentionRules> = {}) =>
   reasonsOf(given, rules)
     .map((reasons) => reasons.map(({ by }) => by).join("+") || "-")
     .join(" ");
@@ -106,7 +114,7 @@ describe("a rule", () => {
   });
 
   const setBack = { clockSetBacks: 1, nowByItsClock: now + 5 * dayMs };
-  it.each<[string, Partial<Rules>, Given[], string]>([
+  it.each<[string, Partial<RetentionRules>, Given[], string]>([
     [
       "counts only good ones as the last",
       { last: 2 },
@@ -220,7 +228,7 @@ describe("a rule", () => {
   );
 });
 
-it.each<[string, Given, Partial<Rules>, string | null]>([
+it.each<[string, Given, Partial<RetentionRules>, string | null]>([
   ["its hour is over", at("2026-12-19T10:59"), { hourly: 5 }, "2026-12-19T15:00"],
   ["a snapshot of its hour can still finish", at("2026-12-19T11:00"), { hourly: 5 }, null],
   ["its day is over", at("2026-12-18T10:00"), { daily: 7 }, "2026-12-25T00:00"],
@@ -315,12 +323,12 @@ describe("the clock that dated a snapshot", () => {
     ],
   ])("%s", (_, rows, setBacks) => {
     expect(
-      withOwnClocks(rows, { wallMs: now, seenMs: now }).map(({ clockSetBacks }) => clockSetBacks),
+      withSnapshotClocks(rows, { wallMs: now, seenMs: now }).map(({ clockSetBacks }) => clockSetBacks),
     ).toEqual(setBacks);
   });
 
   it("is, for an upload, the clock at the time of its arrival", () => {
-    const [one] = withOwnClocks([came(1, -dayMs, 0)], { wallMs: now, seenMs: now });
+    const [one] = withSnapshotClocks([came(1, -dayMs, 0)], { wallMs: now, seenMs: now });
     expect(one?.nowByItsClock).toBe(now - dayMs);
   });
 });

@@ -2,11 +2,16 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { noRules } from "./names.ts";
-import { type Candidate, findGuaranteedKeepTime, planRetention, type Rules } from "./plan.ts";
+import {
+  type RetentionCandidate,
+  findGuaranteedKeepTime,
+  planRetention,
+  type RetentionRules,
+} from "./plan.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
 
-const snapshot = (takenAt: number, change: Partial<Candidate> = {}): Candidate => ({
+const snapshot = (takenAt: number, change: Partial<RetentionCandidate> = {}): RetentionCandidate => ({
   id: new Date(takenAt).toISOString(),
   state: "verified",
   takenAt,
@@ -15,12 +20,16 @@ const snapshot = (takenAt: number, change: Partial<Candidate> = {}): Candidate =
   isProven: false,
   ...change,
 });
-const at = (text: string, change: Partial<Candidate> = {}) => snapshot(Date.parse(text), change);
-const keptOf = (all: readonly Candidate[], rules: Partial<Rules>, atMs = now): string[] =>
+const at = (text: string, change: Partial<RetentionCandidate> = {}) => snapshot(Date.parse(text), change);
+const keptOf = (all: readonly RetentionCandidate[], rules: Partial<RetentionRules>, atMs = now): string[] =>
   [...planRetention(all, { ...noRules, ...rules }, atMs)].flatMap(([id, reasons]) =>
     reasons.length > 0 ? [id] : [],
   );
-const reasonsOf = (all: readonly Candidate[], one: Candidate, rules: Partial<Rules> = {}) =>
+const reasonsOf = (
+  all: readonly RetentionCandidate[],
+  one: RetentionCandidate,
+  rules: Partial<RetentionRules> = {},
+) =>
   planRetention(all, { ...noRules, ...rules }, now)
     .get(one.id)
     ?.map(({ by }) => by);
@@ -64,7 +73,7 @@ describe("the rules", () => {
 
   it("guarantee to keep a snapshot once its period is over, or while it is below the minimum age", () => {
     const [night, evening] = [at("2026-12-18T02:00Z"), at("2026-12-18T23:00Z")];
-    const certain = (one: Candidate, some: Partial<Rules>, atMs = now) => {
+    const certain = (one: RetentionCandidate, some: Partial<RetentionRules>, atMs = now) => {
       const until = findGuaranteedKeepTime(
         planRetention([night, evening], { ...noRules, ...some }, atMs).get(one.id) ?? [],
       );
@@ -143,7 +152,7 @@ it("a snapshot stays at least until its certain date, whatever happens later", (
   fc.assert(
     fc.property(rules, steps, (some, quarters) => {
       let atMs = Date.parse("2026-01-01T00:07:00Z");
-      let left: Candidate[] = [];
+      let left: RetentionCandidate[] = [];
       const promised = new Map<string, number>();
       for (const quarter of quarters) {
         atMs += quarter * 900_000;
@@ -168,8 +177,8 @@ it("deleting after each snapshot has the same result as deleting once at the end
   fc.assert(
     fc.property(rules, steps, (some, quarters) => {
       let atMs = Date.parse("2026-01-01T00:07:00Z");
-      const all: Candidate[] = [];
-      let left: Candidate[] = [];
+      const all: RetentionCandidate[] = [];
+      let left: RetentionCandidate[] = [];
       for (const quarter of quarters) {
         atMs += quarter * 900_000;
         all.push(snapshot(atMs));

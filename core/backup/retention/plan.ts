@@ -16,10 +16,10 @@ function toMonthNumber(local: number): number {
   return month;
 }
 
-export type Rules = Record<RuleName, number> & { leastDays: number; timeZone: string };
+export type RetentionRules = Record<RuleName, number> & { leastDays: number; timeZone: string };
 
 /** The properties of a snapshot with an archive that the rules need. Times in ms since 1970. */
-export type Candidate = {
+export type RetentionCandidate = {
   id: string;
   state: "verified" | "stale" | "corrupt";
   takenAt: number;
@@ -47,43 +47,47 @@ export type Candidate = {
  * Why a snapshot stays. `until`: the earliest deletion if all scheduled snapshots succeed; null: unknown. `isCertain`:
  * it stays until then in any case, because its period is over. Only an older archive that is added later can replace it.
  */
-export type Reason = { by: RuleName | GuardName; until: number | null; isCertain: boolean };
+export type KeepReason = { by: RuleName | GuardName; until: number | null; isCertain: boolean };
 
 /** How long after its period a snapshot can still be verified. */
 const lateMs = 3_600_000;
 
-export type Periodic = Exclude<RuleName, "last">;
+export type PeriodicRule = Exclude<RuleName, "last">;
 type Period = {
   /** The number of the period that a time is in, by the clocks of the zone. */
-  of: (local: number) => number;
+  toNumber: (local: number) => number;
   /** When a period of a number begins there. */
-  begin: (period: number) => number;
+  toStartMs: (period: number) => number;
   longestMs: number;
 };
-const periods: Record<Periodic, Period> = {
+const periods: Record<PeriodicRule, Period> = {
   hourly: {
-    of: (local) => Math.floor(local / hourMs),
-    begin: (hour) => hour * hourMs,
+    toNumber: (local) => Math.floor(local / hourMs),
+    toStartMs: (hour) => hour * hourMs,
     longestMs: hourMs,
   },
-  daily: { of: (local) => Math.floor(local / dayMs), begin: (day) => day * dayMs, longestMs: dayMs },
+  daily: {
+    toNumber: (local) => Math.floor(local / dayMs),
+    toStartMs: (day) => day * dayMs,
+    longestMs: dayMs,
+  },
   // 1 January 1970 was a Thursday; weeks begin on Monday.
   weekly: {
-    of: (local) => Math.floor((local / dayMs + 3) / 7),
-    begin: (week) => (week * 7 - 3) * dayMs,
+    toNumber: (local) => Math.floor((local / dayMs + 3) / 7),
+    toStartMs: (week) => (week * 7 - 3) * dayMs,
     longestMs: 7 * dayMs,
   },
-  monthly: { of: toMonthNumber, begin: toMonthStartMs, longestMs: 31 * dayMs },
+  monthly: { toNumber: toMonthNumber, toStartMs: toMonthStartMs, longestMs: 31 * dayMs },
   yearly: {
-    of: (local) => Math.floor(toMonthNumber(local) / 12),
-    begin: (year) => Date.UTC(year, 0),
+    toNumber: (local) => Math.floor(toMonthNumber(local) / 12),
+    toStartMs: (year) => Date.UTC(year, 0),
     longestMs: 366 * dayMs,
   },
 };
 /** The number of the period that a time is in, by the clocks of a zone. */
-export const toPeriodNumber = (rule: Periodic, utc: number, zone: TimeZoneConverter): number =>
-  periods[rule].of(zone.toLocal(utc));
-const countClockSetBacks = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
+export const toPeriodNumber = (rule: PeriodicRule, utc: number, zone: TimeZoneConverter): number =>
+  periods[rule].toNumber(zone.toLocal(utc));
+const countClockSetBacks = ({ clockSetBacks = 0 }: RetentionCandidate): number => clockSetBacks;
 
 /**
  * Returns the reasons of each snapshot of a datacenter to stay. Snapshots without a reason are deleted. The simulator,
@@ -93,10 +97,10 @@ const countClockSetBacks = ({ clockSetBacks = 0 }: Candidate): number => clockSe
  * An upload never displaces a snapshot that Snapkeep took: whatever would stay without the uploads stays with them, too.
  */
 export function planRetention(
-  candidates: readonly Candidate[],
-  rules: Rules,
+  candidates: readonly RetentionCandidate[],
+  rules: RetentionRules,
   now: number,
-): Map<string, readonly Reason[]> {
+): Map<string, readonly KeepReason[]> {
   const reasons = collectKeepReasons(candidates, rules, now);
   if (!candidates.some(({ isUpload }) => isUpload)) return reasons;
   const takenSnapshots = candidates.filter(({ isUpload }) => !isUpload);
@@ -109,18 +113,18 @@ export function planRetention(
 }
 
 function collectKeepReasons(
-  candidates: readonly Candidate[],
-  rules: Rules,
+  candidates: readonly RetentionCandidate[],
+  rules: RetentionRules,
   now: number,
-): Map<string, readonly Reason[]> {
-  const reasons = new Map<string, Reason[]>(candidates.map(({ id }) => [id, []]));
+): Map<string, readonly KeepReason[]> {
+  const reasons = new Map<string, KeepReason[]>(candidates.map(({ id }) => [id, []]));
   // Ages only count Snapkeep's running time. Future downtime is unknown, so `until` is the earliest possible deletion.
   const keep: Keep = ({ id, nowByItsClock = now }, by, until = null, isCertain = false) =>
     void reasons
       .get(id)
       ?.push({ by, until: until === null ? null : until + Math.min(0, now - nowByItsClock), isCertain });
 
-  const counted: Candidate[] = [];
+  const counted: RetentionCandidate[] = [];
   for (const snapshot of candidates) {
     const { nowByItsClock = now } = snapshot;
     if (snapshot.pinned) keep(snapshot, "pinned");
@@ -146,10 +150,15 @@ function collectKeepReasons(
   return reasons;
 }
 
-type Keep = (snapshot: Candidate, by: Reason["by"], until?: number | null, isCertain?: boolean) => void;
+type Keep = (
+  snapshot: RetentionCandidate,
+  by: KeepReason["by"],
+  until?: number | null,
+  isCertain?: boolean,
+) => void;
 
 /** Until when a snapshot will certainly stay. null: new snapshots can replace it at any time. */
-export function findGuaranteedKeepTime(reasons: readonly Reason[]): number | null {
+export function findGuaranteedKeepTime(reasons: readonly KeepReason[]): number | null {
   const times = reasons
     .filter(({ isCertain }) => isCertain)
     .map(({ until }) => until)
@@ -158,7 +167,7 @@ export function findGuaranteedKeepTime(reasons: readonly Reason[]): number | nul
 }
 
 /** Always keeps the latest good, proven and full snapshots, and all that are newer than any good one. */
-function keepLatest(counted: readonly Candidate[], keep: Keep): void {
+function keepLatest(counted: readonly RetentionCandidate[], keep: Keep): void {
   const latestGoodIndex = counted.findIndex(({ state }) => state === "verified");
   for (const snapshot of latestGoodIndex === -1 ? counted : counted.slice(0, latestGoodIndex))
     keep(snapshot, "alone");
@@ -174,7 +183,7 @@ function keepLatest(counted: readonly Candidate[], keep: Keep): void {
  * Keeps the latest snapshots. Those of scripts in one hour count as one, the latest of them, so that a script in a loop
  * can't displace the history. The others of that hour stay while they are among the very latest.
  */
-function keepLast(verified: readonly Candidate[], limit: number, keep: Keep): void {
+function keepLast(verified: readonly RetentionCandidate[], limit: number, keep: Keep): void {
   const counted = new Set<string>();
   for (const [at, snapshot] of verified.entries()) {
     const key = snapshot.isScripted
@@ -197,19 +206,20 @@ const wrongPeriods = 2;
  * same. So a few periods that the running time doesn't confirm displace no older one.
  */
 function keepPeriods(
-  counted: readonly Candidate[],
-  rule: Periodic,
+  counted: readonly RetentionCandidate[],
+  rule: PeriodicRule,
   { limit, zone, keep, now }: { limit: number; zone: TimeZoneConverter; keep: Keep; now: number },
 ): void {
-  const { of, begin, longestMs } = periods[rule];
-  const toPeriod = (utc: number): number => of(zone.toLocal(utc));
-  const computeAgeMs = ({ takenAt, nowByItsClock = now }: Candidate): number => nowByItsClock - takenAt;
+  const { toNumber, toStartMs, longestMs } = periods[rule];
+  const toPeriod = (utc: number): number => toNumber(zone.toLocal(utc));
+  const computeAgeMs = ({ takenAt, nowByItsClock = now }: RetentionCandidate): number =>
+    nowByItsClock - takenAt;
   /** The periods with a kept snapshot, by the running time. */
   const keptPeriods = new Set<number>();
   let count = 0;
   const setBacks = counted.reduce((highest, snapshot) => Math.max(highest, countClockSetBacks(snapshot)), 0);
   let oldestMs = 0;
-  let periodSnapshot: Candidate | null = null;
+  let periodSnapshot: RetentionCandidate | null = null;
   let period = Number.NaN;
   const closePeriod = () => {
     if (periodSnapshot === null) return;
@@ -220,7 +230,7 @@ function keepPeriods(
     count += 1;
     oldestMs = Math.max(oldestMs, computeAgeMs(periodSnapshot));
     const openPeriod = toPeriod((periodSnapshot.nowByItsClock ?? now) - lateMs);
-    keep(periodSnapshot, rule, zone.toUtc(begin(period + limit)), period < openPeriod);
+    keep(periodSnapshot, rule, zone.toUtc(toStartMs(period + limit)), period < openPeriod);
   };
   for (const snapshot of counted) {
     // Most of a long history is too old for the rule, and asking the zone is slow.

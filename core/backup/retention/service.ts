@@ -17,10 +17,10 @@ import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { assertKeepsSomething } from "./assert-rules.ts";
 import type {
-  previewInput,
+  retentionPreviewInput,
   Retention,
   RetentionList,
   RetentionPreview,
@@ -30,30 +30,32 @@ import type {
 import { forecastDeletions } from "./forecast.ts";
 import type { SharedHoldDeps } from "./holds.ts";
 import { graceMs } from "./names.ts";
-import { projectClockToNow, withOwnClocks } from "./own-clocks.ts";
-import { planRetention, type Reason, type Rules } from "./plan.ts";
+import { projectClockToNow, withSnapshotClocks } from "./own-clocks.ts";
+import { planRetention, type KeepReason, type RetentionRules } from "./plan.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
-import type { RetentionRecord, RetentionStore, RunRecord } from "./store.ts";
+import type { RetentionRecord, RetentionStore, RetentionRunRecord } from "./store.ts";
 import { explainWhyKept } from "./words.ts";
 
 export type RetentionServiceDeps = {
   store: RetentionStore;
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "get" | "listKeptSnapshots" | "datacenters">;
+  snapshots: Pick<SnapshotService, "get" | "listKeptSnapshots" | "listDatacenters">;
   /**
    * For each of some datacenters, the latest snapshot with the usual number of records, and the latest one that
    * doesn't even lack a few. A slow drain is restored from them.
    */
-  loadFullSnapshotFinder: (listDatacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
-  lossHolds: SharedHoldDeps["lossHolds"];
+  loadFullSnapshotFinder: (
+    listDatacenters: readonly Datacenter[],
+  ) => Promise<(dc: Datacenter) => FullSnapshotIds>;
+  loadLossHoldFinder: SharedHoldDeps["loadLossHoldFinder"];
   managed: ManagedSettings;
   clock: SeenClock;
 };
-export type Full = { latest: string | null; withoutLoss: string | null };
+export type FullSnapshotIds = { latest: string | null; withoutLoss: string | null };
 export type RetentionService = ReturnType<typeof createRetentionService>;
 
 /** A datacenter with snapshots, and its retention rules. */
-export type Held = {
+export type RetentionDatacenter = {
   clusterId: string;
   clusterName: string;
   datacenter: string;
@@ -65,17 +67,22 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   const { store, clusters, snapshots, managed, clock } = deps;
 
   /** Leaves out snapshots of removed clusters, which have no rules. */
-  async function listDatacenters(): Promise<Held[]> {
+  async function listDatacenters(): Promise<RetentionDatacenter[]> {
     const [retentions, names, snapshotDatacenters] = await Promise.all([
       store.list(),
-      clusters.names(),
-      snapshots.datacenters(),
+      clusters.readNames(),
+      snapshots.listDatacenters(),
     ]);
     return snapshotDatacenters.flatMap(({ clusterId, datacenter }) => {
       const clusterName = names.get(clusterId);
       if (clusterName === undefined) return [];
       return [
-        { clusterId, clusterName, datacenter, retention: holdsFor(retentions, { clusterId, datacenter }) },
+        {
+          clusterId,
+          clusterName,
+          datacenter,
+          retention: findApplicableSetting(retentions, { clusterId, datacenter }),
+        },
       ];
     });
   }
@@ -85,14 +92,14 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     const findFullSnapshots = await deps.loadFullSnapshotFinder(listDatacenters);
     return async (dc: Datacenter) => {
       const { latest, withoutLoss } = findFullSnapshots(dc);
-      return withOwnClocks(await snapshots.listKeptSnapshots(dc), now).map((row) =>
+      return withSnapshotClocks(await snapshots.listKeptSnapshots(dc), now).map((row) =>
         Object.assign(row, { isFull: row.id === latest, lacksNone: row.id === withoutLoss }),
       );
     };
   }
 
   /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
-  async function judge(dc: Datacenter, rules: Rules) {
+  async function loadKeepReasons(dc: Datacenter, rules: RetentionRules) {
     const now = readClocks(clock);
     const loadCandidates = await prepareCandidateLoader([dc], now);
     const rows = await loadCandidates(dc);
@@ -101,9 +108,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   /** Like `loadKeepReasons`, and also says whether a loss keeps each snapshot. */
-  async function judgeWithLosses(dc: Datacenter, rules: Rules) {
-    const findLossHold = await deps.lossHolds(dc);
-    return (await judge(dc, rules)).map((judgement) => ({
+  async function judgeWithLosses(dc: Datacenter, rules: RetentionRules) {
+    const findLossHold = await deps.loadLossHoldFinder(dc);
+    return (await loadKeepReasons(dc, rules)).map((judgement) => ({
       ...judgement,
       hold: findLossHold(dc, judgement.row),
     }));
@@ -118,9 +125,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   return {
-    datacenters: listDatacenters,
+    listDatacenters: listDatacenters,
     prepareCandidateLoader,
-    judge,
+    loadKeepReasons,
     computeGracePeriodEnd,
 
     /**
@@ -132,14 +139,14 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const effectiveRules =
         datacenter === null
           ? retentions.find((retention) => retention.clusterId === clusterId && retention.datacenter === null)
-          : holdsFor(retentions, { clusterId, datacenter });
+          : findApplicableSetting(retentions, { clusterId, datacenter });
       return effectiveRules?.enabled ? effectiveRules : null;
     },
 
     async list(reach: Reach): Promise<RetentionList> {
       const snapshotDatacenters = (await listDatacenters()).filter((dc) => isPartlyInReach(reach, dc));
-      const names = await clusters.names();
-      const lastRuns = await store.lastRuns(snapshotDatacenters);
+      const names = await clusters.readNames();
+      const lastRuns = await store.findLastRuns(snapshotDatacenters);
       const usedRetentionIds = new Set(snapshotDatacenters.map(({ retention }) => retention?.id));
       return {
         retentions: (await store.list()).flatMap((record) => {
@@ -201,7 +208,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     },
 
     /** Previews unsaved rules. */
-    async preview(input: z.output<typeof previewInput>, reach: Reach): Promise<RetentionPreview> {
+    async preview(input: z.output<typeof retentionPreviewInput>, reach: Reach): Promise<RetentionPreview> {
       const { clusterId, datacenter, cron, timeZone } = input;
       const rules = { ...input, timeZone: isTimeZone(timeZone) ? timeZone : "UTC" };
       const now = clock.nowMs();
@@ -250,7 +257,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       };
     },
 
-    async why(id: string): Promise<WhyKept> {
+    async explainWhyKept(id: string): Promise<WhyKept> {
       const { clusterId, datacenter } = await snapshots.get(id);
       const ownDatacenter = (await listDatacenters()).find(
         (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
@@ -280,7 +287,7 @@ export const sumKeptBytes = (rows: readonly KeptSnapshot[]): number =>
 
 const readClocks = (clock: SeenClock) => ({ wallMs: clock.nowMs(), seenMs: clock.seenMs() });
 
-const toView = ({ by, until }: Reason) => ({
+const toView = ({ by, until }: KeepReason) => ({
   by,
   until: until === null ? null : new Date(until).toISOString(),
 });
@@ -306,7 +313,7 @@ function toRetention(
   };
 }
 
-function toRun(run: RunRecord | null): RetentionList["places"][number]["lastRun"] {
+function toRun(run: RetentionRunRecord | null): RetentionList["places"][number]["lastRun"] {
   if (run === null) return null;
   const { at, deleted, freedBytes, kept, text } = run;
   return { at: at.toISOString(), deleted, freedBytes: Number(freedBytes), kept, text };

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { startThread } from "#core/kernel/start-thread.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { type Simulated, simulateRetentionYear } from "./simulate.ts";
+import { type SimulatedYear, simulateRetentionYear } from "./simulate.ts";
 
 /** Up to this number, simulating is faster than starting a thread. */
 const fewSnapshots = 200;
@@ -9,7 +9,7 @@ const fewSnapshots = 200;
 /** Simulates in a thread if it would block other requests. */
 export async function simulateInThread(
   ...year: Parameters<typeof simulateRetentionYear>
-): Promise<Simulated> {
+): Promise<SimulatedYear> {
   const [, { last, hourly }] = year;
   if (Math.max(last, hourly) <= fewSnapshots) return simulateRetentionYear(...year);
   const thread = startThread("year-thread", "core/backup/retention/year-thread.ts", { workerData: year });

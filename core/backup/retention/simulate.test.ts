@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { listNextRunTimes } from "#core/kernel/cron.ts";
 import { noRules } from "./names.ts";
-import { planRetention, type Rules } from "./plan.ts";
+import { planRetention, type RetentionRules } from "./plan.ts";
 import { simulateRetentionYear } from "./simulate.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
-const year = (cron: string, rules: Partial<Rules> = {}) =>
+const year = (cron: string, rules: Partial<RetentionRules> = {}) =>
   simulateRetentionYear({ cron, timeZone: "UTC" }, { ...noRules, ...rules }, now);
 
 it.each([

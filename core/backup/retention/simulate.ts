@@ -2,11 +2,11 @@ import { listRunsOfPastYear, type CronSchedule } from "#core/kernel/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { createTimeZoneConverter } from "#core/kernel/zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
-import { type Candidate, planRetention, type Rules } from "./plan.ts";
+import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
 
 const quarterMs = 15 * minuteMs;
 
-export type Simulated = {
+export type SimulatedYear = {
   /** Runs in a year. */
   runs: number;
   /** How many of them would stay. */
@@ -21,12 +21,12 @@ export type Simulated = {
 /** Simulates what the rules keep after a year of a schedule without failures. Both use the schedule's time zone. */
 export function simulateRetentionYear(
   table: CronSchedule,
-  rules: Omit<Rules, "timeZone">,
+  rules: Omit<RetentionRules, "timeZone">,
   now: number,
-): Simulated {
+): SimulatedYear {
   const { runs, leftOut, times } = listPastYearRuns(now, table, rules);
   const candidates = times.map(
-    (takenAt): Candidate => ({
+    (takenAt): RetentionCandidate => ({
       id: String(takenAt),
       state: "verified",
       takenAt,
@@ -52,7 +52,7 @@ export function simulateRetentionYear(
 function listPastYearRuns(
   now: number,
   table: CronSchedule,
-  { last, hourly, leastDays }: Omit<Rules, "timeZone">,
+  { last, hourly, leastDays }: Omit<RetentionRules, "timeZone">,
 ) {
   const zone = createTimeZoneConverter(table.timeZone);
   const localNowMs = zone.toLocal(now);

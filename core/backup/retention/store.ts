@@ -3,7 +3,7 @@ import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 
 export type RetentionRecord = Retention;
-export type RunRecord = RetentionRun;
+export type RetentionRunRecord = RetentionRun;
 export type RetentionStore = ReturnType<typeof createRetentionStore>;
 
 type KeptRow = {
@@ -33,16 +33,16 @@ export function createRetentionStore({ prisma, dialect }: Database) {
       tx.retention.upsert({ where: { id: row.id }, create: row, update: row }),
     remove: (id: string, tx: Tx) => tx.retention.delete({ where: { id } }),
 
-    oldDatabase: (tx: Tx = prisma) => readSetting(tx, oldDatabaseKey),
+    readOldDatabase: (tx: Tx = prisma) => readSetting(tx, oldDatabaseKey),
     putOldDatabase: (text: string, tx: Tx = prisma) => writeSetting(tx, oldDatabaseKey, text),
-    destinationIds: async () =>
+    listDestinationIds: async () =>
       (await prisma.destination.findMany({ select: { id: true } })).map(({ id }) => id),
     /** The name of a destination that another instance with this database is using, or null. */
-    destinationInUse: async (tx: Tx): Promise<string | null> =>
+    findDestinationUsedElsewhere: async (tx: Tx): Promise<string | null> =>
       (await tx.destination.findFirst({ where: { heldFor: "outdated" }, select: { name: true } }))?.name ??
       null,
     /** The number of Snapkeep's own snapshots from before a time that have an archive or a copy. */
-    async countBefore(at: Date, seenAt: Date): Promise<number> {
+    async countSnapshotsBefore(at: Date, seenAt: Date): Promise<number> {
       const [row] = await prisma.$queryRaw<{ count: bigint }[]>`
         SELECT COUNT(*) AS "count" FROM (
           SELECT "id" FROM "Snapshot" WHERE "state" IN ('verified', 'stale', 'corrupt') AND "foundIn" IS NULL
@@ -55,7 +55,7 @@ export function createRetentionStore({ prisma, dialect }: Database) {
      * The snapshots from before a time, and the unknown ones with Snapkeep's names in destinations. Each row has the
      * totals.
      */
-    kept: (at: Date, seenAt: Date, limit: number) => prisma.$queryRaw<KeptRow[]>`
+    listKeptBeyondRules: (at: Date, seenAt: Date, limit: number) => prisma.$queryRaw<KeptRow[]>`
       SELECT "id", MAX("clusterName") AS "clusterName", MAX("datacenter") AS "datacenter", MAX("takenAt") AS "takenAt",
         MAX("bytes") AS "bytes", MAX("foundIn") AS "foundIn",
         (SELECT COUNT(*) FROM "Snapshot" WHERE "Snapshot"."id" = "kept"."id") AS "inHistory",
@@ -73,7 +73,7 @@ export function createRetentionStore({ prisma, dialect }: Database) {
 
     createRun: (row: Prisma.RetentionRunUncheckedCreateInput) => prisma.retentionRun.create({ data: row }),
     /** The latest run of each datacenter, by `toScopeKey`. */
-    async lastRuns(datacenters: readonly Datacenter[]): Promise<Map<string, RunRecord>> {
+    async findLastRuns(datacenters: readonly Datacenter[]): Promise<Map<string, RetentionRunRecord>> {
       const idRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "run"."id" FROM ${dialect.elements("?", "dc")} JOIN "RetentionRun" AS "run" ON "run"."id" = (
           SELECT "id" FROM "RetentionRun" WHERE "clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1

@@ -29,10 +29,13 @@ async function fixtureWith(others: Record<string, SnapshotChange>) {
   const sweep = createSweep({
     ...fixture,
     // The database promises no order, but usually returns the oldest first.
-    retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
-    waitingForFirstCopy: fixture.copies.waitingForFirst,
+    retention: {
+      ...retention,
+      loadKeepReasons: async (...given) => (await retention.loadKeepReasons(...given)).reverse(),
+    },
+    listAwaitingFirstCopy: fixture.copies.listAwaitingFirstCopy,
     searchLosses: async () => (await hooks.search()) !== false,
-    restoringDatacenters: async () => new Set(restoring),
+    listRestoringDatacenters: async () => new Set(restoring),
     unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
     async remove(id) {
       await snapshots.remove(id);
@@ -340,7 +343,7 @@ describe("on a full disk", () => {
   it("no space counts as missing while the archive disk isn't mounted", async () => {
     const fixture = await fixtureWith(three);
     await inTurn(full, unmount)(fixture);
-    expect(await fixture.snapshots.missingBytes(true)).toBe(0);
+    expect(await fixture.snapshots.readBytesToFree(true)).toBe(0);
   });
 });
 

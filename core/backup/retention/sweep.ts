@@ -8,8 +8,8 @@ import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
-import { describeRetentionHolds, type Hold, type HoldDeps, loadSnapshotHolds } from "./holds.ts";
-import type { Held, RetentionService } from "./service.ts";
+import { describeRetentionHolds, type RetentionHold, type HoldDeps, loadSnapshotHolds } from "./holds.ts";
+import type { RetentionDatacenter, RetentionService } from "./service.ts";
 import type { RetentionRecord, RetentionStore } from "./store.ts";
 
 const checkEveryMs = 600_000;
@@ -22,40 +22,43 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 
 export type SweepDeps = HoldDeps & {
   store: RetentionStore;
-  retention: Pick<RetentionService, "computeGracePeriodEnd" | "judge" | "datacenters">;
-  snapshots: Pick<SnapshotService, "missingBytes" | "missingReserve" | "newestAttempt" | "pinsThatEnded">;
+  retention: Pick<RetentionService, "computeGracePeriodEnd" | "loadKeepReasons" | "listDatacenters">;
+  snapshots: Pick<
+    SnapshotService,
+    "readBytesToFree" | "readMissingReserveBytes" | "findLatestAttempt" | "listExpiredPins"
+  >;
   /** Run the operations as Snapkeep itself, with their audit entries. */
   remove: (id: string, request: RequestContext) => Promise<unknown>;
   unpin: (id: string, request: RequestContext) => Promise<unknown>;
   /** Ends the holds that are no longer needed, before each round. */
   endHolds?: () => Promise<void>;
   /** Datacenters with a running restore, by `toScopeKey`. */
-  restoringDatacenters: () => Promise<ReadonlySet<string>>;
+  listRestoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Searches the new snapshots of a datacenter for losses. @returns false if that isn't possible yet */
-  searchLosses: (dc: Held) => Promise<boolean>;
+  searchLosses: (dc: RetentionDatacenter) => Promise<boolean>;
   log: Logger;
 };
 
 type SweepResult = { deleted: number; freedBytes: number; kept: number; text: string | null };
-type DatacenterSweep = { held: Held; rules: RetentionRecord; swept: SweepResult };
+type DatacenterSweep = { held: RetentionDatacenter; rules: RetentionRecord; swept: SweepResult };
 
 /** Deletes the snapshots that no rule keeps, one datacenter after the other, and records the result. */
 export function createSweep(deps: SweepDeps) {
   const { store, retention, snapshots, clock, log } = deps;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let holdsIgnoredAt = new Date(0);
-  const isRestoring = async (dc: Held): Promise<boolean> =>
-    (await deps.restoringDatacenters()).has(toScopeKey(dc));
+  const isRestoring = async (dc: RetentionDatacenter): Promise<boolean> =>
+    (await deps.listRestoringDatacenters()).has(toScopeKey(dc));
 
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());
-    for (const id of await snapshots.pinsThatEnded())
+    for (const id of await snapshots.listExpiredPins())
       await deps.unpin(id, createSystemRequest()).catch((error: unknown) => {
         log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
       });
     await deps.endHolds?.().catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
     const rounds: DatacenterSweep[] = [];
-    for (const dc of await retention.datacenters()) {
+    for (const dc of await retention.listDatacenters()) {
       const rules = dc.retention;
       if (signal.aborted || rules === null || !rules.enabled || retention.computeGracePeriodEnd(rules) > now)
         continue;
@@ -72,7 +75,7 @@ export function createSweep(deps: SweepDeps) {
 
   /** Deletes the snapshots that only a notice keeps before the disk is full, so that they never make a new snapshot fail. */
   async function keepReserve(rounds: readonly DatacenterSweep[]): Promise<void> {
-    let missingBytes = await snapshots.missingReserve();
+    let missingBytes = await snapshots.readMissingReserveBytes();
     for (const round of rounds)
       if (missingBytes > 0) missingBytes -= await sweep(round, ["notice"], missingBytes);
   }
@@ -82,14 +85,14 @@ export function createSweep(deps: SweepDeps) {
    * ignored, one kind after the other, until the next snapshot fits.
    */
   async function freeDiskSpace(rounds: readonly DatacenterSweep[]): Promise<void> {
-    const attempts = await Promise.all(rounds.map(({ held }) => snapshots.newestAttempt(held)));
+    const attempts = await Promise.all(rounds.map(({ held }) => snapshots.findLatestAttempt(held)));
     // A quota doesn't show in the free space.
     const hasFailed = attempts.some(
       (attempt) => attempt?.failureCode === "storage_full" && attempt.takenAt > holdsIgnoredAt,
     );
-    let missingBytes = await snapshots.missingBytes(hasFailed);
+    let missingBytes = await snapshots.readBytesToFree(hasFailed);
     if (missingBytes <= 0) return;
-    const holdsToIgnoreInOrder: readonly (readonly Hold[])[] = [
+    const holdsToIgnoreInOrder: readonly (readonly RetentionHold[])[] = [
       ["notice"],
       ["notice", "copy"],
       ["notice", "copy", "failure"],
@@ -106,7 +109,7 @@ export function createSweep(deps: SweepDeps) {
    */
   async function sweep(
     round: DatacenterSweep,
-    ignoredHolds: readonly Hold[],
+    ignoredHolds: readonly RetentionHold[],
     bytesToFree = Number.POSITIVE_INFINITY,
   ): Promise<number> {
     try {
@@ -120,19 +123,19 @@ export function createSweep(deps: SweepDeps) {
 
   async function deleteExpired(
     { held, rules, swept }: DatacenterSweep,
-    ignoredHolds: readonly Hold[],
+    ignoredHolds: readonly RetentionHold[],
     bytesToFree: number,
   ): Promise<number> {
     const failuresById = new Map<string, string>();
     let freedBytes = 0;
     for (;;) {
-      const judged = await retention.judge(held, rules);
+      const judged = await retention.loadKeepReasons(held, rules);
       const expiredSnapshots = judged
         .filter(({ row, reasons }) => reasons.length === 0 && !failuresById.has(row.id))
         .map(({ row }) => row);
       // Search for losses first: a newer snapshot may lack records that only an expired one still has.
       if (expiredSnapshots.length > 0 && !(await deps.searchLosses(held))) return freedBytes;
-      const attempt = await snapshots.newestAttempt(held);
+      const attempt = await snapshots.findLatestAttempt(held);
       const holds = await loadSnapshotHolds(held, expiredSnapshots, attempt, deps);
       const snapshotsToDelete = expiredSnapshots.filter(
         ({ id, archiveBytes }) =>
@@ -173,11 +176,11 @@ export function createSweep(deps: SweepDeps) {
 
   /** Doesn't record runs without a change. */
   async function recordRun(
-    { clusterId, clusterName, datacenter }: Held,
+    { clusterId, clusterName, datacenter }: RetentionDatacenter,
     swept: SweepResult,
     at: Date,
   ): Promise<void> {
-    const before = (await store.lastRuns([{ clusterId, datacenter }])).get(
+    const before = (await store.findLastRuns([{ clusterId, datacenter }])).get(
       toScopeKey({ clusterId, datacenter }),
     );
     if (swept.deleted === 0 && swept.text === (before?.text ?? null)) return;

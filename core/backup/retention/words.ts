@@ -1,6 +1,6 @@
 import { formatAndList } from "#core/kernel/words.ts";
 import type { GuardName, RuleName } from "./names.ts";
-import type { Reason } from "./plan.ts";
+import type { KeepReason } from "./plan.ts";
 
 const guardTexts: Record<Exclude<GuardName, "age">, string> = {
   pinned: "it is pinned",
@@ -22,10 +22,10 @@ const ruleLabels: Record<RuleName | "age", string> = {
   age: "the minimum age",
 };
 
-const isRule = (by: Reason["by"]): by is RuleName | "age" => !(by in guardTexts);
+const isRule = (by: KeepReason["by"]): by is RuleName | "age" => !(by in guardTexts);
 
 /** Explains why a snapshot stays: `Kept until at least 7 Mar 2027 because of the daily rule.` */
-export function explainWhyKept(reasons: readonly Pick<Reason, "by" | "until">[]): string {
+export function explainWhyKept(reasons: readonly Pick<KeepReason, "by" | "until">[]): string {
   if (reasons.length === 0) return "No retention rule keeps it. It will be deleted soon.";
   const guards = reasons
     .map(({ by }) => by)

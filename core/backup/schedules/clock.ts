@@ -4,17 +4,17 @@ import { newRequestId } from "#core/kernel/ids.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { endInterruptedRun, runOnce, type ScheduleRunDeps } from "./run.ts";
-import type { Planned, ScheduleService } from "./service.ts";
+import { endInterruptedRun, performScheduledRun, type ScheduleRunDeps } from "./run.ts";
+import type { DatacenterWithSchedule, ScheduleService } from "./service.ts";
 import {
   computeNextStart,
   createRunIdAllocator,
   findDueSlot,
   findExpectedSlot,
-  type Missed,
-  type Slot,
+  type MissedSlots,
+  type ScheduleSlot,
 } from "./slots.ts";
-import type { NewRun, RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
+import type { NewScheduleRun, ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
 
 const checkEveryMs = 250;
 /** A new datacenter is added to the plan within this time. A changed schedule is added at once. */
@@ -26,23 +26,23 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 
 export type ScheduleClockDeps = Omit<ScheduleRunDeps, "stopping"> & {
   store: ScheduleStore;
-  schedules: Pick<ScheduleService, "datacenters">;
+  schedules: Pick<ScheduleService, "listDatacenters">;
   /** Datacenters with a running restore, by `toScopeKey`. A snapshot would contain a mixture of two states. */
-  restoringDatacenters: () => Promise<ReadonlySet<string>>;
+  listRestoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Only for tests. */
   everyMs?: number | undefined;
 };
 
 /** A datacenter with its schedule and the time of its next check. */
-type PlanEntry = Planned & {
-  schedule: ScheduleRecord;
+type PlanEntry = DatacenterWithSchedule & {
+  schedule: SnapshotScheduleRecord;
   atMs: number;
   /** The next run, if known. */
   startsAt: Date | null;
   /** The latest time that was handled. undefined: not read yet. */
   lastDueAt: Date | undefined;
 };
-type DueRun = { dueEntry: PlanEntry; slot: Slot; missed: Missed | null; next: Date | null };
+type DueRun = { dueEntry: PlanEntry; slot: ScheduleSlot; missed: MissedSlots | null; next: Date | null };
 
 function setNextStart(entry: PlanEntry, next: Date | null): void {
   entry.startsAt = next;
@@ -75,7 +75,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   /** New entries are checked immediately, because a run may already be due. */
   async function makePlan(previousPlan: ReadonlyMap<string, PlanEntry>, nowMs: number) {
     const next = new Map<string, PlanEntry>();
-    for (const { schedule, ...dc } of await schedules.datacenters()) {
+    for (const { schedule, ...dc } of await schedules.listDatacenters()) {
       if (!schedule?.enabled) continue;
       const key = toScopeKey(dc);
       const before = previousPlan.get(key);
@@ -133,7 +133,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
           : findExpectedSlot(schedule, datacenter, { startsAt: entry.startsAt, now });
       if (expected !== null)
         return { dueEntry: entry, slot: expected.slot, missed: null, next: expected.next };
-      entry.lastDueAt ??= (await store.lastRun(schedule.id, datacenter, now))?.dueAt ?? beforeAnyRun;
+      entry.lastDueAt ??= (await store.findLastRun(schedule.id, datacenter, now))?.dueAt ?? beforeAnyRun;
       const due = findDueSlot(schedule, datacenter, { now, lastDueAt: entry.lastDueAt });
       const next = computeNextStart(schedule, datacenter, now);
       if (due === null) setNextStart(entry, next);
@@ -147,7 +147,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
 
   /** Writes all runs that are due in one transaction, because separate ones would delay the last of many. */
   async function startDueRuns(datacenters: readonly PlanEntry[], now: Date): Promise<void> {
-    const restoring = await deps.restoringDatacenters();
+    const restoring = await deps.listRestoringDatacenters();
     // During a restore, the run stays due until a newer one replaces it.
     const notRestoring = datacenters.filter((entry) => !restoring.has(toScopeKey(entry)));
     const due: DueRun[] = [];
@@ -157,8 +157,8 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     const createdRuns = await store.transaction(async (tx) => {
       const slots = due.flatMap(({ slot, missed }) => (missed === null ? [slot] : [slot, missed]));
       const allocateRunId = createRunIdAllocator(await store.listRunsForSlots(slots, tx), clock.seenMs());
-      const openRuns = await store.openRuns(tx);
-      const rows: NewRun[] = [];
+      const openRuns = await store.listOpenRuns(tx);
+      const rows: NewScheduleRun[] = [];
       for (const { dueEntry, slot, missed } of due) {
         const { clusterId, clusterName, datacenter, schedule } = dueEntry;
         const seenAt = new Date(clock.seenMs());
@@ -209,8 +209,8 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
 
   /** Only reads the database if a retry may be due. */
   async function retryDueRuns(now: Date): Promise<void> {
-    const waiting = (await store.openRuns()).filter(({ state }) => state === "retrying");
-    const getRetryTimeMs = ({ nextTryAt }: RunRecord): number =>
+    const waiting = (await store.listOpenRuns()).filter(({ state }) => state === "retrying");
+    const getRetryTimeMs = ({ nextTryAt }: ScheduleRunRecord): number =>
       Math.min(nextTryAt?.getTime() ?? 0, now.getTime() + longestWaitMs);
     const due = waiting.filter((run) => getRetryTimeMs(run) <= now.getTime());
     tryAgainAtMs = Math.min(
@@ -224,7 +224,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
         await store.updateRun(run.id, { state: "failed", nextTryAt: null, finishedAt: now });
         continue;
       }
-      if ((await deps.restoringDatacenters()).has(toScopeKey(run))) {
+      if ((await deps.listRestoringDatacenters()).has(toScopeKey(run))) {
         tryAgainAtMs = now.getTime();
         continue;
       }
@@ -233,8 +233,8 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     }
   }
 
-  function startRun(run: RunRecord, schedule: ScheduleRecord): void {
-    const work = runOnce(runDeps, run, schedule)
+  function startRun(run: ScheduleRunRecord, schedule: SnapshotScheduleRecord): void {
+    const work = performScheduledRun(runDeps, run, schedule)
       .catch((error: unknown) =>
         log.info({ err: error, runId: run.id }, "run will continue after the next start"),
       )
@@ -254,16 +254,16 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
 
   return {
     /** The last check on the monotonic clock. */
-    lastCheckMs: (): number => last?.monotonicMs ?? clock.monotonicMs(),
+    getLastCheckMs: (): number => last?.monotonicMs ?? clock.monotonicMs(),
     /** Checks once, like the timer. */
-    look: tick,
+    checkNow: tick,
     /** A schedule was changed. */
     reschedule(): void {
       plannedAtMs = Number.NEGATIVE_INFINITY;
     },
     /** Runs once at start, after the snapshots were handled: finishes runs of ended processes. */
     async cleanUpAfterCrash(): Promise<number> {
-      const interruptedRuns = (await store.openRuns()).filter(({ state }) => state === "running");
+      const interruptedRuns = (await store.listOpenRuns()).filter(({ state }) => state === "running");
       for (const run of interruptedRuns) await endInterruptedRun(runDeps, run);
       return interruptedRuns.length;
     },
@@ -280,7 +280,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
 
 /** Earlier than any run. */
 const beforeAnyRun = new Date(0);
-const describeSkipReason = ({ dueAt }: RunRecord): string =>
+const describeSkipReason = ({ dueAt }: ScheduleRunRecord): string =>
   `The ${dueAt.toISOString().slice(11, 16)} UTC snapshot was still running.`;
 const missedText = "Snapkeep wasn't running, a restore was in progress, or the clock was changed.";
 /** If the clock is set back, a retry in minutes must not be delayed by days. */

@@ -9,10 +9,10 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createScheduleClock } from "./clock.ts";
-import { createScheduleStore, type ScheduleRecord } from "./store.ts";
+import { createScheduleStore, type SnapshotScheduleRecord } from "./store.ts";
 
 const begin = Date.parse("2027-01-01T12:10:00Z");
-const schedule: ScheduleRecord = {
+const schedule: SnapshotScheduleRecord = {
   id: "h-1",
   clusterId: "c-1",
   datacenter: "dc1",
@@ -52,17 +52,17 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
       const start = () =>
         createScheduleClock({
           store,
-          schedules: { datacenters: async () => [dc] },
+          schedules: { listDatacenters: async () => [dc] },
           take: async () => {
             taken.add(trueMs);
             return { id: String(trueMs) };
           },
           snapshots: {
-            ended: async (id) =>
+            waitUntilEnded: async (id) =>
               ({ id, state: "verified", failureCode: null, failureText: null }) as SnapshotDetail,
             findByRequest: async () => null,
           },
-          restoringDatacenters: async () => new Set<string>(),
+          listRestoringDatacenters: async () => new Set<string>(),
           clock: { nowMs: () => trueMs + wrongMs, monotonicMs: () => trueMs, seenMs: () => trueMs },
           log: createLogger("silent"),
         });
@@ -71,11 +71,11 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
         wrongMs = wrong * hourMs;
         if (isStart) clock = start();
         for (let hour = 0; hour < hours; hour += 1) {
-          await clock.look();
+          await clock.checkNow();
           await clock.stop();
           trueMs += hourMs;
           const isDue = [2, 14].includes(new Date(trueMs + wrongMs).getUTCHours());
-          await clock.look();
+          await clock.checkNow();
           await clock.stop();
           if (isDue) expect(taken, new Date(trueMs + wrongMs).toISOString()).toContain(trueMs);
         }

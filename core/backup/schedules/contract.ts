@@ -114,11 +114,11 @@ export const removeScheduleInput = z.object({
 });
 
 /** The unsaved schedule of a form. */
-export const previewInput = z.object({
+export const schedulePreviewInput = z.object({
   cron: z.string().max(100),
   timeZone: z.string().max(100).default("UTC"),
 });
-export const preview = z.object({
+export const schedulePreview = z.object({
   words: z.string(),
   next: z.array(z.string()),
   /** The longest time between two runs, if the schedule is valid. */
@@ -126,7 +126,7 @@ export const preview = z.object({
   /** Why it can't be saved, and the invalid field. */
   problem: z.object({ field: z.string(), text: z.string() }).nullable(),
 });
-export type Preview = z.infer<typeof preview>;
+export type SchedulePreview = z.infer<typeof schedulePreview>;
 
 export const runListInput = z.object({
   clusterId: z.string().max(60).optional(),

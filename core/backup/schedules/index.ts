@@ -1,7 +1,7 @@
 export { createScheduleClock } from "./clock.ts";
 export { computeRpoMinutes } from "./objective.ts";
-export { createObjectiveHistory, type ObjectiveRecord } from "./objective-history.ts";
-export { createObjectives } from "./objectives-in-force.ts";
+export { createRpoHistory, type RpoRecord } from "./objective-history.ts";
+export { createCurrentRpoResolver } from "./objectives-in-force.ts";
 export { createScheduleOperations } from "./operations.ts";
 export { createScheduleService } from "./service.ts";
 export { createScheduleStore } from "./store.ts";

@@ -9,14 +9,14 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createScheduleClock } from "./clock.ts";
-import { createScheduleStore, type ScheduleRecord, type ScheduleStore } from "./store.ts";
+import { createScheduleStore, type SnapshotScheduleRecord, type ScheduleStore } from "./store.ts";
 
 const stepMs = hourMs;
 const days = 35;
 /** Both zones change their clocks in each of these periods. */
 const begins = ["2027-03-05T14:00:00Z", "2027-10-15T14:00:00Z"];
 
-function planned(datacenter: string, cron: string, timeZone: string, begin: number): ScheduleRecord {
+function planned(datacenter: string, cron: string, timeZone: string, begin: number): SnapshotScheduleRecord {
   return {
     id: `h-${datacenter}`,
     clusterId: "c-1",
@@ -67,7 +67,7 @@ afterEach(async () => {
 });
 
 /** Simulates a period with its own clock. `troubles` define the state of Consul and the results of snapshots. */
-async function live(schedules: readonly ScheduleRecord[], begin: number, end: number) {
+async function live(schedules: readonly SnapshotScheduleRecord[], begin: number, end: number) {
   let nowMs = begin;
   const warnings: string[] = [];
   const verified: { datacenter: string; atMs: number }[] = [];
@@ -81,7 +81,7 @@ async function live(schedules: readonly ScheduleRecord[], begin: number, end: nu
     createScheduleClock({
       store,
       schedules: {
-        datacenters: async () =>
+        listDatacenters: async () =>
           schedules.map((schedule) => ({
             clusterId: "c-1",
             clusterName: "one",
@@ -101,10 +101,10 @@ async function live(schedules: readonly ScheduleRecord[], begin: number, end: nu
         return { id };
       },
       snapshots: {
-        ended: async (id) => ({ ...state, id }) as SnapshotDetail,
+        waitUntilEnded: async (id) => ({ ...state, id }) as SnapshotDetail,
         findByRequest: async () => null,
       },
-      restoringDatacenters: async () => new Set(isIn("restore") ? ["c-1/berlin", "c-1/york"] : []),
+      listRestoringDatacenters: async () => new Set(isIn("restore") ? ["c-1/berlin", "c-1/york"] : []),
       clock: { nowMs: () => nowMs, monotonicMs: () => nowMs, seenMs: () => nowMs },
       log: createLogger("warn", { write: (line: string) => void warnings.push(line) }),
     });
@@ -128,7 +128,7 @@ async function live(schedules: readonly ScheduleRecord[], begin: number, end: nu
         waiting.delete(id);
         end();
       }
-    await clock.look();
+    await clock.checkNow();
     if (waiting.size === 0) await clock.stop();
   }
   return { verified, warnings, isIn };

@@ -8,7 +8,7 @@ export const runStates = ["running", "retrying", "verified", "stale", "failed", 
 export type RunState = (typeof runStates)[number];
 
 /** States without a good snapshot, which users should check. */
-export const badStates: readonly RunState[] = ["retrying", "stale", "failed", "missed", "skipped"];
+export const badRunStates: readonly RunState[] = ["retrying", "stale", "failed", "missed", "skipped"];
 
 export const spreadSecondsMax = 3_600;
 

@@ -4,24 +4,24 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const settingKey = "schedules.objectiveHistory";
 const rpoRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
-export type ObjectiveRecord = z.infer<typeof rpoRecord>;
+export type RpoRecord = z.infer<typeof rpoRecord>;
 /** By `toScopeKey`, in the order of writing. Removed datacenters stay, because reports still cover them. */
-export type ObjectiveHistory = Readonly<Record<string, readonly ObjectiveRecord[]>>;
+export type RpoHistory = Readonly<Record<string, readonly RpoRecord[]>>;
 const storedHistory = defineStoredJson("the history of RPOs", z.record(z.string(), z.array(rpoRecord)));
 
 /** The RPOs that alerts have used, so that a report can judge the past by them. */
-export function createObjectiveHistory(db: Database) {
+export function createRpoHistory(db: Database) {
   // Every page reads it, and it rarely changes.
-  let parsed: { text: string | null; history: ObjectiveHistory } = { text: null, history: {} };
+  let parsed: { text: string | null; history: RpoHistory } = { text: null, history: {} };
   return {
-    async read(): Promise<ObjectiveHistory> {
+    async read(): Promise<RpoHistory> {
       const text = await readSetting(db.prisma, settingKey);
       if (text !== parsed.text) parsed = { text, history: storedHistory.readOr(text, {}) };
       return parsed.history;
     },
 
     /** Adds the RPOs that differ from the last record of their datacenter, or are its first. */
-    async extend(history: ObjectiveHistory, current: ReadonlyMap<string, ObjectiveRecord[]>): Promise<void> {
+    async extend(history: RpoHistory, current: ReadonlyMap<string, RpoRecord[]>): Promise<void> {
       const changed = [...current]
         .filter(([key, records]) => history[key]?.at(-1)?.minutes !== records.at(-1)?.minutes)
         .map(([key, records]) => [key, [...(history[key] ?? []), ...records]]);

@@ -7,12 +7,12 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
 import { computeLongestGapMinutes, computeRpoMinutes } from "./objective.ts";
-import { createObjectiveHistory, type ObjectiveRecord } from "./objective-history.ts";
+import { createRpoHistory, type RpoRecord } from "./objective-history.ts";
 import { computeNextStart } from "./slots.ts";
-import type { ScheduleRecord, ScheduleStore } from "./store.ts";
+import type { SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
 
 const settingKey = "schedules.objectives";
 const currentRpo = z.object({
@@ -23,7 +23,7 @@ const currentRpo = z.object({
 type CurrentRpo = z.infer<typeof currentRpo>;
 /** By `toScopeKey`, for the datacenters whose RPO follows a schedule. */
 type CurrentRpos = Record<string, CurrentRpo>;
-export const storedObjectives = defineStoredJson(
+export const storedCurrentRpos = defineStoredJson(
   "the RPOs that follow schedules",
   z.record(z.string(), currentRpo),
 );
@@ -34,20 +34,23 @@ type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; 
  * Gives datacenters the RPO that applies now. A schedule can't meet a shorter RPO before its first run, so the previous
  * one is stored, and applies until then. A change therefore neither raises an alert nor hides one.
  */
-export function createObjectives({ db, store, clock, log }: Deps) {
-  const history = createObjectiveHistory(db);
+export function createCurrentRpoResolver({ db, store, clock, log }: Deps) {
+  const history = createRpoHistory(db);
   // Pages and alerts must work on a full disk, too. The next call tries again.
   const warn = (error: unknown): void => log.warn({ err: error }, "RPOs could not be saved");
 
   /** When an RPO that is new now began. The wait for a first run also ends while Snapkeep is stopped. */
-  function computeRpoStartMs(firstRun: CurrentRpo["firstRun"], schedule: ScheduleRecord | null): number {
+  function computeRpoStartMs(
+    firstRun: CurrentRpo["firstRun"],
+    schedule: SnapshotScheduleRecord | null,
+  ): number {
     if (firstRun === undefined || firstRun.savedMs !== schedule?.updatedAt.getTime()) return clock.nowMs();
     return Math.min(clock.nowMs(), firstRun.atMs + runAllowanceMinutes * minuteMs);
   }
 
   async function resolveCurrentRpo(
     dc: DatacenterHealth,
-    schedule: ScheduleRecord,
+    schedule: SnapshotScheduleRecord,
     minutes: number,
     before: CurrentRpo,
   ): Promise<CurrentRpo> {
@@ -70,7 +73,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   async function withCurrentRpo(
     dc: DatacenterHealth,
     cluster: ClusterView,
-    schedule: ScheduleRecord | null,
+    schedule: SnapshotScheduleRecord | null,
     rpos: CurrentRpos,
   ): Promise<DatacenterHealth> {
     const key = toScopeKey(dc);
@@ -97,15 +100,15 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   ): Promise<DatacenterHealth[]> => {
     // First, so that a call with outdated schedules can't record them after newer ones.
     const recorded = await history.read();
-    const current = new Map<string, ObjectiveRecord[]>();
+    const current = new Map<string, RpoRecord[]>();
     const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
-    const rpos = storedObjectives.readOr(before, {});
+    const rpos = storedCurrentRpos.readOr(before, {});
     const byId = new Map(clusters.map((cluster) => [cluster.id, cluster]));
     const withRpos: DatacenterHealth[] = [];
     for (const dc of datacenters) {
       const cluster = byId.get(dc.clusterId);
-      const schedule = holdsFor(schedules.get(dc.clusterId) ?? [], dc);
+      const schedule = findApplicableSetting(schedules.get(dc.clusterId) ?? [], dc);
       const awaitedRun = cluster?.objectiveFollows ? rpos[toScopeKey(dc)]?.firstRun : undefined;
       const health = cluster === undefined ? dc : await withCurrentRpo(dc, cluster, schedule, rpos);
       withRpos.push(health);

@@ -6,8 +6,8 @@ import { pickScope } from "#core/kernel/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
-  preview,
-  previewInput,
+  schedulePreview,
+  schedulePreviewInput,
   recentRuns,
   removeScheduleInput,
   runListInput,
@@ -66,7 +66,7 @@ export function createScheduleOperations(deps: {
       output: scheduleRunPage,
       ...readDefaults,
       auditAction: "schedule.runs",
-      run: (context, input) => schedules.runs(input, context.reach),
+      run: (context, input) => schedules.listRuns(input, context.reach),
     }),
     "schedules.recent": defineOperation({
       api: ["GET /schedules/recent", "Summarize the scheduled runs of the last 30 days"],
@@ -74,13 +74,13 @@ export function createScheduleOperations(deps: {
       output: recentRuns,
       ...readDefaults,
       auditAction: "schedule.recent",
-      run: (context) => schedules.recent(context.reach),
+      run: (context) => schedules.readRecentRuns(context.reach),
     }),
     "schedules.preview": defineOperation({
       api: ["GET /schedules/preview", "Describe a cron expression and its next runs"],
       uses: "preview",
-      input: previewInput,
-      output: preview,
+      input: schedulePreviewInput,
+      output: schedulePreview,
       ...readDefaults,
       auditAction: "schedule.preview",
       run: async (_, input) => schedules.preview(input),

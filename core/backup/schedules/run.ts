@@ -6,14 +6,14 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { retryUntilDone } from "#core/platform/jobs/index.ts";
-import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
+import type { ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
 
 /** The pauses before each retry. The first covers a restart of Consul, and the last leaves time for a repair. */
 const waitsMs = [60_000, 5 * 60_000, 15 * 60_000];
 
 export type ScheduleRunDeps = {
   store: ScheduleStore;
-  snapshots: Pick<SnapshotService, "ended" | "findByRequest">;
+  snapshots: Pick<SnapshotService, "waitUntilEnded" | "findByRequest">;
   /** Runs the operation `snapshots.take` as Snapkeep itself, with its audit entries. */
   take: (input: TakeInput, request: RequestContext) => Promise<{ id: string }>;
   clock: SeenClock;
@@ -23,13 +23,13 @@ export type ScheduleRunDeps = {
 };
 
 type SnapshotResult = Pick<SnapshotDetail, "id" | "state" | "failureCode" | "failureText">;
-type RunResult = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapshotId" | "text">>;
+type RunResult = Partial<Pick<ScheduleRunRecord, "state" | "attempts" | "nextTryAt" | "snapshotId" | "text">>;
 
 /** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
-export async function runOnce(
+export async function performScheduledRun(
   deps: ScheduleRunDeps,
-  run: RunRecord,
-  schedule: ScheduleRecord,
+  run: ScheduleRunRecord,
+  schedule: SnapshotScheduleRecord,
 ): Promise<void> {
   const request = {
     ...createSystemRequest(),
@@ -50,13 +50,13 @@ export async function runOnce(
 
 async function attemptSnapshot(
   { snapshots, take }: ScheduleRunDeps,
-  { clusterId, datacenter }: RunRecord,
-  { maxStaleMs }: ScheduleRecord,
+  { clusterId, datacenter }: ScheduleRunRecord,
+  { maxStaleMs }: SnapshotScheduleRecord,
   { mode, request }: { mode: "consistent" | "stale"; request: RequestContext },
 ): Promise<SnapshotResult> {
   try {
     const { id } = await take({ clusterId, datacenter, mode, maxStaleMs }, request);
-    return await snapshots.ended(id);
+    return await snapshots.waitUntilEnded(id);
   } catch (error) {
     const { code, userMessage } = toAppError(error);
     return { id: "", state: "failed", failureCode: code, failureText: userMessage };
@@ -64,7 +64,7 @@ async function attemptSnapshot(
 }
 
 /** After a restart, saves the result of a run that was in progress when Snapkeep stopped. */
-export async function endInterruptedRun(deps: ScheduleRunDeps, run: RunRecord): Promise<void> {
+export async function endInterruptedRun(deps: ScheduleRunDeps, run: ScheduleRunRecord): Promise<void> {
   const snapshot = run.requestId === null ? null : await deps.snapshots.findByRequest(run.requestId);
   const neverStarted = { id: "", state: "failed", failureCode: "stopping", failureText: null } as const;
   await saveResult(deps, run, snapshot ?? neverStarted);
@@ -72,7 +72,7 @@ export async function endInterruptedRun(deps: ScheduleRunDeps, run: RunRecord): 
 
 async function saveResult(
   { store, clock, log, stopping }: ScheduleRunDeps,
-  run: RunRecord,
+  run: ScheduleRunRecord,
   snapshotResult: SnapshotResult,
 ): Promise<void> {
   const now = new Date(clock.nowMs());
@@ -95,7 +95,7 @@ async function saveResult(
 }
 
 function toRunResult(
-  run: RunRecord,
+  run: ScheduleRunRecord,
   { state, failureCode, failureText }: SnapshotResult,
   now: Date,
 ): RunResult {

@@ -4,9 +4,9 @@ import { daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fi
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { runListInput, type SaveScheduleInput, saveScheduleInput } from "./contract.ts";
-import { runOnce } from "./run.ts";
+import { performScheduledRun } from "./run.ts";
 import { createScheduleService } from "./service.ts";
-import { createScheduleStore, type ScheduleRecord } from "./store.ts";
+import { createScheduleStore, type SnapshotScheduleRecord } from "./store.ts";
 
 type ScheduleChange = Partial<SaveScheduleInput>;
 const newFixture = prepareRetentionFixtures();
@@ -19,8 +19,8 @@ async function fixtureWith(change: ScheduleChange = {}) {
   await prisma.schedule.deleteMany();
   await fixture.addCluster("c");
   const store = createScheduleStore(fixture.db);
-  const seen = (clusterId: string) => (clusterId === "c" ? ["dc1"] : []);
-  const service = createScheduleService({ ...fixture, store, health: { seen } });
+  const listDatacenterNames = (clusterId: string) => (clusterId === "c" ? ["dc1"] : []);
+  const service = createScheduleService({ ...fixture, store, health: { listDatacenterNames } });
   const save = (more: ScheduleChange) =>
     service.save(saveScheduleInput.parse({ ...dc1, cron: "0 3 * * *", ...more }), "ada", prisma);
   const { after: schedule } = await save(change);
@@ -47,14 +47,14 @@ it.each([
     const { service } = await fixtureWith({ datacenter });
     const reach = [{ ...dc1, datacenter: own }];
     const { schedules, places } = await service.list(reach);
-    const recent = await service.recent(reach);
-    const { rows } = await service.runs(runListInput.parse({}), reach);
+    const recent = await service.readRecentRuns(reach);
+    const { rows } = await service.listRuns(runListInput.parse({}), reach);
     for (const list of [schedules, places, recent.places, recent.bad, rows]) expect(list).toHaveLength(count);
     expect(recent).toMatchObject({ count, badCount: count });
   },
 );
 
-it.each<[string, boolean, number, Partial<ScheduleRecord>]>([
+it.each<[string, boolean, number, Partial<SnapshotScheduleRecord>]>([
   ["is on", true, 1, {}],
   ["is off", false, 1, { enabled: false }],
   ["is of a removed cluster", false, 0, { clusterId: "d", datacenter: "dc2" }],
@@ -64,13 +64,13 @@ it.each<[string, boolean, number, Partial<ScheduleRecord>]>([
   const { schedules, places } = await service.list(null);
   expect(schedules).toHaveLength(count);
   expect(places.map(({ nextAt }) => nextAt !== null)).toEqual([promises]);
-  expect((await service.runsUntil(daysAgo(-1)))(dc1)).toHaveLength(Number(promises));
+  expect((await service.loadRunTimesUntil(daysAgo(-1)))(dc1)).toHaveLength(Number(promises));
 });
 
 it("a datacenter keeps its own schedule when its cluster gets one", async () => {
   const { save, service } = await fixtureWith();
   await save({ datacenter: null, cron: "0 * * * *" });
-  expect((await service.runsUntil(daysAgo(-1)))(dc1)).toHaveLength(1);
+  expect((await service.loadRunTimesUntil(daysAgo(-1)))(dc1)).toHaveLength(1);
 });
 
 it.each<[string, boolean, RegExp, ScheduleChange]>([
@@ -104,7 +104,7 @@ async function runWith(snapshot: SnapshotChange, change: ScheduleChange, attempt
     return { id: "s" };
   };
   const deps = { ...fixture, take, stopping: AbortSignal.timeout(2_000) };
-  await runOnce(deps, { ...fixture.run, attempts }, fixture.schedule);
+  await performScheduledRun(deps, { ...fixture.run, attempts }, fixture.schedule);
   return { modes, run: await fixture.prisma.scheduleRun.findFirstOrThrow() };
 }
 

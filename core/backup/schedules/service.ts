@@ -19,9 +19,9 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import {
-  type Preview,
+  type SchedulePreview,
   type RecentRuns,
   type runListInput,
   type Schedule,
@@ -32,26 +32,26 @@ import {
   type saveScheduleInput,
   scheduleRun,
 } from "./contract.ts";
-import { badStates } from "./names.ts";
+import { badRunStates } from "./names.ts";
 import { computeLongestGapMinutes } from "./objective.ts";
 import { computeNextStart, computeStaggerMs } from "./slots.ts";
-import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
+import type { ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
 
 export type ScheduleServiceDeps = {
   store: ScheduleStore;
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "seen">;
+  health: Pick<HealthMonitor, "listDatacenterNames">;
   managed: ManagedSettings;
   clock: SeenClock;
 };
 
 export type ScheduleService = ReturnType<typeof createScheduleService>;
 /** A datacenter with its effective schedule. */
-export type Planned = {
+export type DatacenterWithSchedule = {
   clusterId: string;
   clusterName: string;
   datacenter: string;
-  schedule: ScheduleRecord | null;
+  schedule: SnapshotScheduleRecord | null;
 };
 
 const previewTimes = 5;
@@ -61,7 +61,7 @@ const recentMs = 30 * 24 * 3_600_000;
 const badRunsMax = 1_000;
 
 /** Datacenters with the same timing have the same runs, which are slow to calculate. */
-const toTimingKey = (schedule: ScheduleRecord, datacenter: string): string =>
+const toTimingKey = (schedule: SnapshotScheduleRecord, datacenter: string): string =>
   `${schedule.cron} ${schedule.timeZone} ${computeStaggerMs(schedule, datacenter)}`;
 
 /** Manages schedules. `clock.ts` runs them. */
@@ -69,30 +69,32 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   const getNow = (): Date => new Date(clock.nowMs());
 
   /** Every known or scheduled datacenter, with its effective schedule. */
-  const listDatacenters = async (): Promise<Planned[]> =>
-    assignSchedules(await store.list(), await clusters.names());
+  const listDatacenters = async (): Promise<DatacenterWithSchedule[]> =>
+    assignSchedules(await store.list(), await clusters.readNames());
 
   function assignSchedules(
-    schedules: readonly ScheduleRecord[],
+    schedules: readonly SnapshotScheduleRecord[],
     clusterNames: ReadonlyMap<string, string>,
-  ): Planned[] {
+  ): DatacenterWithSchedule[] {
     return [...clusterNames].flatMap(([clusterId, clusterName]) => {
       const scheduledDatacenters = schedules
         .filter((candidate) => candidate.clusterId === clusterId)
         .map(({ datacenter }) => datacenter)
         .filter((datacenter) => datacenter !== null);
-      return [...new Set([...health.seen(clusterId), ...scheduledDatacenters])]
+      return [...new Set([...health.listDatacenterNames(clusterId), ...scheduledDatacenters])]
         .sort(compareNames)
         .map((datacenter) => {
-          const schedule = holdsFor(schedules, { clusterId, datacenter });
+          const schedule = findApplicableSetting(schedules, { clusterId, datacenter });
           return { clusterId, clusterName, datacenter, schedule };
         });
     });
   }
 
-  async function loadLastAndNextRuns(planned: readonly Planned[]): Promise<ScheduledDatacenter[]> {
+  async function loadLastAndNextRuns(
+    planned: readonly DatacenterWithSchedule[],
+  ): Promise<ScheduledDatacenter[]> {
     const from = getNow();
-    const lastRuns = await store.lastRuns(planned, from);
+    const lastRuns = await store.findLastRuns(planned, from);
     const getNextStart = memoizeByKey(toTimingKey, (schedule, datacenter) =>
       computeNextStart(schedule, datacenter, from),
     );
@@ -108,9 +110,9 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     });
   }
 
-  async function loadRunHistories(planned: readonly Planned[]): Promise<RecentRuns["places"]> {
+  async function loadRunHistories(planned: readonly DatacenterWithSchedule[]): Promise<RecentRuns["places"]> {
     const scheduled = planned.filter(({ schedule }) => schedule !== null);
-    const runsLookup = await store.latestRuns(scheduled, getNow(), marksMax);
+    const runsLookup = await store.listLatestRuns(scheduled, getNow(), marksMax);
     const sizes = await store.readSizesAndDurations(
       [...runsLookup.values()].map(([run]) => run?.snapshotId).filter((id) => id != null),
     );
@@ -126,10 +128,10 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   }
 
   return {
-    datacenters: listDatacenters,
+    listDatacenters: listDatacenters,
 
     /** When the snapshots of each datacenter will begin, up to a time. */
-    async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
+    async loadRunTimesUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
       const schedules = await store.list();
       const from = getNow();
       const runsLookup = memoizeByKey(toTimingKey, (schedule, datacenter) => {
@@ -140,18 +142,18 @@ export function createScheduleService({ store, clusters, health, managed, clock 
         );
       });
       return (dc) => {
-        const schedule = holdsFor(schedules, dc);
+        const schedule = findApplicableSetting(schedules, dc);
         return schedule?.enabled ? runsLookup(schedule, dc.datacenter) : [];
       };
     },
 
-    async recent(reach: Reach): Promise<RecentRuns> {
+    async readRecentRuns(reach: Reach): Promise<RecentRuns> {
       const since = new Date(clock.nowMs() - recentMs);
       const visibleDatacenters = (await listDatacenters()).filter((dc) => isPartlyInReach(reach, dc));
       const [count, badCount, bad, marks] = await Promise.all([
-        store.countSince(since, null, reach),
-        store.countSince(since, badStates, reach),
-        store.runsSince(since, badStates, badRunsMax, reach),
+        store.countRunsSince(since, null, reach),
+        store.countRunsSince(since, badRunStates, reach),
+        store.listRunsSince(since, badRunStates, badRunsMax, reach),
         loadRunHistories(visibleDatacenters),
       ]);
       return { places: marks, count, badCount, bad: groupSimilarRuns(bad.map(toRun)) };
@@ -159,7 +161,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async list(reach: Reach): Promise<ScheduleList> {
       const records = await store.list();
-      const names = await clusters.names();
+      const names = await clusters.readNames();
       const visibleDatacenters = assignSchedules(records, names).filter((dc) => isPartlyInReach(reach, dc));
       const describeCronCached = memoizeByKey((cron: string) => cron, describeCron);
       const usedScheduleIds = new Set(visibleDatacenters.map(({ schedule }) => schedule?.id));
@@ -180,7 +182,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       return { schedules, places: await loadLastAndNextRuns(visibleDatacenters) };
     },
 
-    async find(id: string): Promise<ScheduleRecord> {
+    async find(id: string): Promise<SnapshotScheduleRecord> {
       const schedule = await store.find(id);
       if (schedule === null) throw createNotFoundError("schedule");
       return schedule;
@@ -192,7 +194,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       const before = await store.findByScope(input.clusterId, input.datacenter, tx);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       if (before !== null) managed.assertNotManaged(before.id);
-      const after: ScheduleRecord = {
+      const after: SnapshotScheduleRecord = {
         ...input,
         id: before?.id ?? newScheduleId(),
         byName,
@@ -209,19 +211,19 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       return store.remove(id, tx);
     },
 
-    async runs(input: z.output<typeof runListInput>, reach: Reach): Promise<ScheduleRunPage> {
+    async listRuns(input: z.output<typeof runListInput>, reach: Reach): Promise<ScheduleRunPage> {
       const { clusterId, datacenter, cursor, limit } = input;
       const filter = {
         ...(clusterId === undefined ? {} : { clusterId }),
         ...(datacenter === undefined ? {} : { datacenter }),
       };
-      const runRecords = await store.runs(filter, parseTimeCursor(cursor), limit, reach);
+      const runRecords = await store.listRuns(filter, parseTimeCursor(cursor), limit, reach);
       const { rows, nextCursor } = toTimePage(runRecords, limit, ({ dueAt }) => dueAt);
       return { rows: rows.map(toRun), nextCursor };
     },
 
     /** Previews an unsaved schedule as words and times. */
-    preview(table: CronSchedule): Preview {
+    preview(table: CronSchedule): SchedulePreview {
       try {
         assertCronSchedule(table, getNow());
         const next = listNextRunTimes(table, getNow(), previewTimes).map((time) => time.toISOString());
@@ -240,7 +242,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 }
 
 function toSchedule(
-  { createdAt: _, ...record }: ScheduleRecord,
+  { createdAt: _, ...record }: SnapshotScheduleRecord,
   clusterName: string,
 ): Omit<Schedule, "fixed" | "words"> {
   return {
@@ -250,7 +252,7 @@ function toSchedule(
   };
 }
 
-const toRun = (run: RunRecord): ScheduleRun => toJson(scheduleRun, run);
+const toRun = (run: ScheduleRunRecord): ScheduleRun => toJson(scheduleRun, run);
 
 type BadRunGroup = RecentRuns["bad"][number];
 

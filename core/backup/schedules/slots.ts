@@ -6,8 +6,8 @@ const missedMax = 100;
 
 type ScheduleTiming = { id: string; cron: string; timeZone: string; spreadSeconds: number; updatedAt: Date };
 /** A scheduled time with the ID of its run. */
-export type Slot = { id: string; dueAt: Date };
-export type Missed = Slot & { times: number };
+export type ScheduleSlot = { id: string; dueAt: Date };
+export type MissedSlots = ScheduleSlot & { times: number };
 
 /** A constant delay per datacenter, so that its snapshots keep their distance. */
 export function computeStaggerMs({ id, spreadSeconds }: ScheduleTiming, datacenter: string): number {
@@ -33,7 +33,7 @@ export function findExpectedSlot(
   schedule: ScheduleTiming,
   datacenter: string,
   { startsAt, now }: { startsAt: Date; now: Date },
-): { slot: Slot; next: Date | null } | null {
+): { slot: ScheduleSlot; next: Date | null } | null {
   const next = computeNextStart(schedule, datacenter, startsAt);
   if (next !== null && next <= now) return null;
   const dueAt = addMs(startsAt, -computeStaggerMs(schedule, datacenter));
@@ -49,12 +49,12 @@ export function findDueSlot(
   schedule: ScheduleTiming,
   datacenter: string,
   { now, lastDueAt }: { now: Date; lastDueAt: Date | null },
-): { slot: Slot; missed: Missed | null } | null {
+): { slot: ScheduleSlot; missed: MissedSlots | null } | null {
   const dueAt = findLatestDueTime(schedule, addMs(now, -computeStaggerMs(schedule, datacenter)));
   // If a schedule was saved while the clock was ahead, it starts immediately, not when that time comes.
   const savedAt = schedule.updatedAt > now ? new Date(0) : schedule.updatedAt;
   if (dueAt === null || dueAt <= savedAt || (lastDueAt !== null && dueAt <= lastDueAt)) return null;
-  const toSlot = (time: Date): Slot => ({ id: toSlotId(schedule.id, datacenter, time), dueAt: time });
+  const toSlot = (time: Date): ScheduleSlot => ({ id: toSlotId(schedule.id, datacenter, time), dueAt: time });
   const since = lastDueAt !== null && lastDueAt > savedAt ? lastDueAt : savedAt;
   const isNew = since.getTime() === 0;
   const { count, newest } = isNew
@@ -86,7 +86,7 @@ export function createRunIdAllocator(
       newestMs: Math.max(newestMs, seenAt?.getTime() ?? 0),
     });
   }
-  return ({ id }: Slot): string | null => {
+  return ({ id }: ScheduleSlot): string | null => {
     const runs = byTime.get(id);
     if (runs === undefined) return id;
     return seenMs - runs.newestMs < sameRunWindowMs ? null : `${id}+${runs.count}`;

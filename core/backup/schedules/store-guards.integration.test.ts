@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { createScheduleStore, type NewRun } from "./store.ts";
+import { createScheduleStore, type NewScheduleRun } from "./store.ts";
 
 const newFixture = prepareDeletionFixtures();
 const dueAt = daysAgo(2);
 
-async function fixtureWithRun(change: Partial<NewRun>) {
+async function fixtureWithRun(change: Partial<NewScheduleRun>) {
   const { db } = await newFixture();
   const { prisma } = db;
   await prisma.scheduleRun.deleteMany();
@@ -15,7 +15,7 @@ async function fixtureWithRun(change: Partial<NewRun>) {
   return { prisma, store: createScheduleStore(db) };
 }
 
-it.each<[string, number, Partial<NewRun>]>([
+it.each<[string, number, Partial<NewScheduleRun>]>([
   ["is old and has ended", 0, {}],
   ["is running", 1, { state: "running" }],
   ["will be repeated", 1, { state: "retrying" }],
@@ -30,9 +30,9 @@ it.each([
   ["dc2", 0],
 ])("with a run in %s, a viewer of dc1 sees %i runs", async (datacenter, count) => {
   const { store } = await fixtureWithRun({ datacenter });
-  expect(await store.countSince(dueAt, null, [dc1])).toBe(count);
-  expect(await store.runsSince(dueAt, ["failed"], 1, [dc1])).toHaveLength(count);
-  expect(await store.runs({}, null, 1, [dc1])).toHaveLength(count);
+  expect(await store.countRunsSince(dueAt, null, [dc1])).toBe(count);
+  expect(await store.listRunsSince(dueAt, ["failed"], 1, [dc1])).toHaveLength(count);
+  expect(await store.listRuns({}, null, 1, [dc1])).toHaveLength(count);
 });
 
 it.each([

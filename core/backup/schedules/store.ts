@@ -5,15 +5,15 @@ import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { RunState } from "./names.ts";
-import type { Slot } from "./slots.ts";
+import type { ScheduleSlot } from "./slots.ts";
 
-export type ScheduleRecord = Schedule;
-export type RunRecord = ScheduleRun;
-export type NewRun = Prisma.ScheduleRunCreateManyInput;
+export type SnapshotScheduleRecord = Schedule;
+export type ScheduleRunRecord = ScheduleRun;
+export type NewScheduleRun = Prisma.ScheduleRunCreateManyInput;
 export type ScheduleStore = ReturnType<typeof createScheduleStore>;
 
 type Scheduled = Datacenter & { schedule: { id: string } | null };
-type ShortRun = Pick<RunRecord, "id" | "state" | "times" | "snapshotId"> & { dueAt: string };
+type ShortRun = Pick<ScheduleRunRecord, "id" | "state" | "times" | "snapshotId"> & { dueAt: string };
 
 const newestFirst = [{ dueAt: "desc" as const }, { id: "desc" as const }];
 const buildSinceFilter = (dueAt: Date, states: readonly RunState[] | null) => ({
@@ -57,13 +57,16 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
     find: (id: string, tx: Tx = prisma) => tx.schedule.findUnique({ where: { id } }),
     findByScope: (clusterId: string, datacenter: string | null, tx: Tx) =>
       tx.schedule.findFirst({ where: { clusterId, datacenter } }),
-    put: (row: ScheduleRecord, tx: Tx) =>
+    put: (row: SnapshotScheduleRecord, tx: Tx) =>
       tx.schedule.upsert({ where: { id: row.id }, create: row, update: row }),
     remove: (id: string, tx: Tx) => tx.schedule.delete({ where: { id } }),
 
-    createRuns: (rows: NewRun[], tx: Tx) => tx.scheduleRun.createManyAndReturn({ data: rows }),
+    createRuns: (rows: NewScheduleRun[], tx: Tx) => tx.scheduleRun.createManyAndReturn({ data: rows }),
     /** Existing runs at these times. */
-    async listRunsForSlots(slots: readonly Slot[], tx: Tx): Promise<Pick<RunRecord, "id" | "seenAt">[]> {
+    async listRunsForSlots(
+      slots: readonly ScheduleSlot[],
+      tx: Tx,
+    ): Promise<Pick<ScheduleRunRecord, "id" | "seenAt">[]> {
       const dueAt = { in: [...new Set(slots.map((slot) => slot.dueAt.getTime()))].map((ms) => new Date(ms)) };
       return tx.scheduleRun.findMany({
         where: { dueAt },
@@ -74,16 +77,20 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
     updateRun: (id: string, data: Prisma.ScheduleRunUncheckedUpdateInput, tx: Tx = prisma) =>
       tx.scheduleRun.update({ where: { id }, data }),
     /** Runs in progress. */
-    openRuns: (tx: Tx = prisma) => tx.scheduleRun.findMany({ where: openRunFilter, orderBy: newestFirst }),
+    listOpenRuns: (tx: Tx = prisma) =>
+      tx.scheduleRun.findMany({ where: openRunFilter, orderBy: newestFirst }),
     /** The latest run up to a time. A wrong clock may have left later ones. */
-    lastRun: (scheduleId: string, datacenter: string, upTo: Date) =>
+    findLastRun: (scheduleId: string, datacenter: string, upTo: Date) =>
       prisma.scheduleRun.findFirst({
         where: { scheduleId, datacenter, dueAt: { lte: upTo } },
         orderBy: newestFirst,
       }),
-    latestRuns: listLatestRuns,
+    listLatestRuns: listLatestRuns,
     /** The same as `findLastRun` for many datacenters, by `toScopeKey`. */
-    async lastRuns(datacenters: readonly Scheduled[], upTo: Date): Promise<Map<string, RunRecord>> {
+    async findLastRuns(
+      datacenters: readonly Scheduled[],
+      upTo: Date,
+    ): Promise<Map<string, ScheduleRunRecord>> {
       const ids = [...(await listLatestRuns(datacenters, upTo, 1)).values()].flat().map(({ id }) => id);
       const runs = await prisma.scheduleRun.findMany({ where: { id: { in: ids } } });
       return new Map(runs.map((run) => [toScopeKey(run), run]));
@@ -108,15 +115,15 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
       });
       return snapshot !== null;
     },
-    countSince: (dueAt: Date, states: readonly RunState[] | null, reach: Reach) =>
+    countRunsSince: (dueAt: Date, states: readonly RunState[] | null, reach: Reach) =>
       prisma.scheduleRun.count({ where: { AND: [buildSinceFilter(dueAt, states), toReachFilter(reach)] } }),
-    runsSince: (dueAt: Date, states: readonly RunState[], take: number, reach: Reach) =>
+    listRunsSince: (dueAt: Date, states: readonly RunState[], take: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
         where: { AND: [buildSinceFilter(dueAt, states), toReachFilter(reach)] },
         orderBy: newestFirst,
         take,
       }),
-    runs: (filter: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
+    listRuns: (filter: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
         where: { AND: [filter, toCursorFilter("dueAt", before), toReachFilter(reach)] },
         orderBy: newestFirst,

@@ -12,17 +12,17 @@ import {
 } from "./candidates.ts";
 import type { NewFiles } from "./create-data-folder.ts";
 import { databaseName } from "./held.ts";
-import { NotSigned, type Reading } from "./read-part.ts";
+import { BadSignatureError, type SeriesReading } from "./read-part.ts";
 import {
   describeRestoreError,
   formatBackupTime,
   isDiskFull,
   type ReadDatabase,
-  readDatabase,
-  readFiles,
+  restoreSeriesDatabase,
+  restoreSeriesFiles,
 } from "./read-series.ts";
 import { sortSeriesForRestore } from "./restore-order.ts";
-import { changesName, groupIntoSeries, type Series, shortenInstallationId } from "./series.ts";
+import { changesName, groupIntoSeries, type BackupSeries, shortenInstallationId } from "./series.ts";
 import type { DestinationContents } from "./with-hidden.ts";
 
 /** What the user says about the backup to restore. */
@@ -68,7 +68,11 @@ export async function chooseSeries(
     hasKit: identities.length > 0,
     hasKey: key !== null,
   };
-  const { candidates, wanted: wantedInstallation, passedOver } = selectCandidateSeries(allSeries, criteria);
+  const {
+    candidates,
+    wanted: wantedInstallation,
+    describeSkippedSeries,
+  } = selectCandidateSeries(allSeries, criteria);
   const faults: string[] = [];
   const createNoUsableBackupError = (): AppError => {
     const installationText = wantedInstallation === null ? "" : ` of installation ${wantedInstallation}`;
@@ -78,18 +82,18 @@ export async function chooseSeries(
         ? `No backup${installationText} in ${where} is complete.`
         : `${where} has no backup${installationText}${timeText}.`;
     return createInvalidInputError(
-      [title, ...faults, ...passedOver(null), ...describeOtherOwners(allSeries, null)].join(" "),
+      [title, ...faults, ...describeSkippedSeries(null), ...describeOtherOwners(allSeries, null)].join(" "),
     );
   };
   if (candidates.length === 0) throw createNoUsableBackupError();
 
   /** @returns null if the series can't be used. */
-  async function tryDatabase(reading: Reading): Promise<ReadDatabase | null> {
+  async function tryDatabase(reading: SeriesReading): Promise<ReadDatabase | null> {
     const { series } = reading;
     if (series.isEncrypted && !criteria.hasKit) throw createKitRequiredError(where, faults, candidates);
     const name = `The ${formatSeriesTimes([series])} backup`;
     try {
-      const read = await readDatabase(reading);
+      const read = await restoreSeriesDatabase(reading);
       const backupInstallation = read?.installation == null ? null : shortenInstallationId(read.installation);
       if (
         backupInstallation === null ||
@@ -103,7 +107,7 @@ export async function chooseSeries(
     } catch (error) {
       if (isDiskFull(error) || (isAppError(error) && error.code === "storage_failed")) throw error;
       faults.push(
-        `${name} ${error instanceof NotSigned ? otherKeyText : `can't be used: ${describeRestoreError(error)}`}`,
+        `${name} ${error instanceof BadSignatureError ? otherKeyText : `can't be used: ${describeRestoreError(error)}`}`,
       );
     }
     return null;
@@ -121,7 +125,7 @@ export async function chooseSeries(
           await newFiles.drop(databaseName);
           continue;
         }
-        const files = await readFiles(reading, read);
+        const files = await restoreSeriesFiles(reading, read);
         const lines = [
           describeFoundBackups(allSeries, series, new Date(read.about.at), !byFileTime.includes(series)),
           ...describeSkippedNewerBackup(
@@ -130,7 +134,7 @@ export async function chooseSeries(
             selectCandidateSeries(byFileTime, criteria).candidates,
           ),
           ...describeOtherOwners(allSeries, series),
-          ...passedOver(series),
+          ...describeSkippedSeries(series),
           ...faults,
           ...read.faults,
           ...files.faults,
@@ -150,13 +154,13 @@ const wasHiddenText =
 const otherKeyText =
   "isn't signed with the key in SNAPKEEP_SECRET: it was changed, or needs another key. If the key was rotated, set the key that was in use then. If it is lost, also set SNAPKEEP_KEY_LOST=true.";
 
-const isSameOwner = ({ owner }: Series, other: Series): boolean =>
+const isSameOwner = ({ owner }: BackupSeries, other: BackupSeries): boolean =>
   owner === null || owner.instance === other.owner?.instance;
 
 /** A wrong clock, or a copy that didn't preserve the times of its files, gives one backup two different times. */
 function describeFoundBackups(
-  allSeries: readonly Series[],
-  restored: Series,
+  allSeries: readonly BackupSeries[],
+  restored: BackupSeries,
   restoredAt: Date,
   isRedated: boolean,
 ): string {
@@ -170,9 +174,9 @@ function describeFoundBackups(
 
 /** Names the backup that the files' times would have chosen. It is the latest one if its clock was behind all the time. */
 function describeSkippedNewerBackup(
-  restored: Series,
-  candidates: readonly Series[],
-  byFileTime: readonly Series[],
+  restored: BackupSeries,
+  candidates: readonly BackupSeries[],
+  byFileTime: readonly BackupSeries[],
 ): string[] {
   const remaining = candidates.slice(candidates.indexOf(restored));
   const [first = restored] = byFileTime.flatMap(({ id }) => remaining.filter((series) => series.id === id));
@@ -186,7 +190,7 @@ function describeSkippedNewerBackup(
 function createKitRequiredError(
   where: string,
   faults: readonly string[],
-  candidates: readonly Series[],
+  candidates: readonly BackupSeries[],
 ): AppError {
   const unencryptedSeries = candidates.filter(({ isEncrypted }) => !isEncrypted);
   const older = `To restore an older backup that isn't encrypted, add --at with its time: ${formatSeriesTimes(unencryptedSeries)}.`;

@@ -3,7 +3,7 @@ import { openDriver, resolveBucketRegion } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { groupIntoSeries } from "./series.ts";
-import { listWithHidden } from "./with-hidden.ts";
+import { listWithDeletedObjects } from "./with-hidden.ts";
 
 /**
  * Opens the first of these locations that has a backup, even an unusable one: the next location can belong to another
@@ -17,7 +17,7 @@ export async function findBackups(configs: readonly DriverConfig[], targets: Tar
   for (const config of configs) {
     const where = formatDestinationLocation(config);
     const { signal } = new AbortController();
-    const contents = await listWithHidden(
+    const contents = await listWithDeletedObjects(
       await openDriver(await resolveBucketRegion(config, targets), { targets, signal }),
     );
     if (groupIntoSeries(contents.listed).length > 0) {

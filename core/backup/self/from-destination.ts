@@ -9,9 +9,9 @@ import { pluralize } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
-import { databaseName, keyName } from "./held.ts";
+import { databaseName, keyFileName } from "./held.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
-import { restoredKey, serializeRestoredNote } from "./restored.ts";
+import { databaseRestoredKey, serializeRestoredNote } from "./restored.ts";
 
 export type DestinationRestore = ChosenBackup & {
   dataFolder: string;
@@ -44,7 +44,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
       const note = serializeRestoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
-      writeSettingToCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
+      writeSettingToCopy(newFiles.temporaryPath(databaseName), databaseRestoredKey, note);
       return restored;
     },
   );
@@ -58,7 +58,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     ],
     dataFolder,
     replaced,
-    hasKey: names.includes(keyName),
+    hasKey: names.includes(keyFileName),
     laterCopies: countLaterCopies(contents.listed, new Date(backup.at)) - hiddenCopies,
   };
 }

@@ -4,22 +4,22 @@ import { stat } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { anchorsName, listCompleteFiles } from "./held.ts";
-import type { HeldFile } from "./series.ts";
+import type { BackupFile } from "./series.ts";
 
 /** The folders whose files go to destinations: archived audit entries, and the files of partial restores. */
 const sentFolders = ["audit", "recoveries"];
 
 /** Earlier versions also sent the temporary snapshots with which a restore is compared. */
-export const isSentName = (name: string): boolean => sentFolders.includes(path.posix.dirname(name));
+export const isSentToDestinations = (name: string): boolean => sentFolders.includes(path.posix.dirname(name));
 /** Whether a file contains values of Consul: those that a partial restore writes and replaces. */
-export const hasValues = (name: string): boolean => name.endsWith(".plan");
-export const isAuditName = (name: string): boolean => name.startsWith("audit/");
+export const containsConsulValues = (name: string): boolean => name.endsWith(".plan");
+export const isAuditFileName = (name: string): boolean => name.startsWith("audit/");
 
 /** @returns a function that lists the files beside the database. The checksum of each is calculated once. */
-export function createHeldFiles(dataFolder: string): () => Promise<HeldFile[]> {
+export function createBackupFileLister(dataFolder: string): () => Promise<BackupFile[]> {
   const checksums = new Map<string, string>();
   return async () => {
-    const backupFiles: HeldFile[] = [];
+    const backupFiles: BackupFile[] = [];
     for (const folder of sentFolders) {
       for (const file of await listCompleteFiles(path.join(dataFolder, folder))) {
         const name = `${folder}/${file}`;

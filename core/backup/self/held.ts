@@ -6,22 +6,22 @@ import path from "node:path";
  * comparisons, drills, locks, the count of starts, and copies of the database from before an upgrade.
  */
 export const databaseName = "snapkeep.db";
-export const keyName = "secret.key";
-export const sumsName = "SHA256SUMS";
+export const keyFileName = "secret.key";
+export const checksumsFileName = "SHA256SUMS";
 export const anchorsName = "audit/anchors.jsonl";
 export const archivesName = "archives";
 /**
  * Archived audit entries, comparisons after restores, and the plans and results that are needed to undo partial
  * restores.
  */
-export const heldFolders = ["audit", "restores/checks", "recoveries"] as const;
+export const backupFolders = ["audit", "restores/checks", "recoveries"] as const;
 
 const allowedNamePattern = new RegExp(
-  `^(${databaseName}|${keyName}|${sumsName}|(${[archivesName, ...heldFolders].join("|")})/[\\w][\\w.:-]*)$`,
+  `^(${databaseName}|${keyFileName}|${checksumsFileName}|(${[archivesName, ...backupFolders].join("|")})/[\\w][\\w.:-]*)$`,
 );
 
 /** Whether a name is allowed in a backup. Others could point outside the data folder. */
-export const isHeldName = (name: string): boolean => allowedNamePattern.test(name);
+export const isAllowedBackupName = (name: string): boolean => allowedNamePattern.test(name);
 
 /** Complete files in a folder; empty if it doesn't exist. */
 export async function listCompleteFiles(folder: string): Promise<string[]> {
@@ -32,6 +32,6 @@ export async function listCompleteFiles(folder: string): Promise<string[]> {
   return entries
     .filter((entry) => entry.isFile() && !entry.name.endsWith("partial"))
     .map(({ name }) => name)
-    .filter((name) => isHeldName(path.posix.join(archivesName, name)))
+    .filter((name) => isAllowedBackupName(path.posix.join(archivesName, name)))
     .sort();
 }

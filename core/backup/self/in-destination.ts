@@ -1,5 +1,5 @@
 import path from "node:path";
-import { backupPrefix, type Deletion } from "#core/backup/deletion/index.ts";
+import { backupPrefix, type DeletionService } from "#core/backup/deletion/index.ts";
 import type { createDrivers, createOwnership, DestinationRecord } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
@@ -8,28 +8,34 @@ import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { createHeldFiles, hasValues } from "./held-files.ts";
+import { createBackupFileLister, containsConsulValues } from "./held-files.ts";
 import { isLastPartKnown, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
-import { formatSeriesOwner, newSeries, toFileObjectName } from "./series.ts";
-import { selectUnwantedObjects, type Wanted } from "./unwanted.ts";
-import { isComplete, isFull, type WritingDeps, type Written, writePart } from "./write-series.ts";
+import { formatSeriesOwner, createSeriesId, toFileObjectName } from "./series.ts";
+import { selectUnwantedObjects, type ExpectedBackupContents } from "./unwanted.ts";
+import {
+  isSeriesComplete,
+  isSeriesFull,
+  type WritingDeps,
+  type WrittenSeries,
+  writePart,
+} from "./write-series.ts";
 
 export type InDestinationDeps = WritingDeps & {
   drivers: Pick<ReturnType<typeof createDrivers>, "computeRecoveryKitId" | "isEncrypted">;
-  ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
-  deletion: Pick<Deletion, "removeBackup">;
+  ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "checkHoldReason">;
+  deletion: Pick<DeletionService, "removeBackup">;
   db: Database;
-  oldDatabase: Pick<OldDatabase, "doubtMove">;
+  oldDatabase: Pick<OldDatabase, "ruleOutMove">;
   log: Logger;
 };
 type Visit = { destination: DestinationRecord; driver: Driver; owner: OwnSeries };
 
 /** Brings the backups in one destination up to date. @param folder where parts are packed. */
-export function createInDestination(deps: InDestinationDeps, folder: string) {
+export function createDestinationBackupWriter(deps: InDestinationDeps, folder: string) {
   const { drivers, ownership, clock, log } = deps;
-  const listBackupFiles = createHeldFiles(deps.dataFolder);
-  const writtenSeries = new Map<string, Written & { terms: string }>();
+  const listBackupFiles = createBackupFileLister(deps.dataFolder);
+  const writtenSeries = new Map<string, WrittenSeries & { terms: string }>();
 
   /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
   const toSeriesTerms = (destination: DestinationRecord): string =>
@@ -42,7 +48,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
 
   /** An unmounted location would fill the disk below it, and look like a destination with other contents. */
   const checkOnHold = async ({ destination, driver }: Visit): Promise<boolean> =>
-    (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
+    (await ownership.checkHoldReason(destination, driver, { atOnce: true })) !== null;
 
   async function planBackupContents({ destination, owner }: Visit) {
     const isEncrypted = drivers.isEncrypted(destination);
@@ -51,9 +57,9 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     const kit = drivers.computeRecoveryKitId(destination);
     const localFiles = await listBackupFiles();
     const files = localFiles
-      .filter(({ name }) => getsValues || !hasValues(name))
+      .filter(({ name }) => getsValues || !containsConsulValues(name))
       .map((file) => (kit === null ? file : { ...file, kit }));
-    const expectedContents: Omit<Wanted, "current"> = {
+    const expectedContents: Omit<ExpectedBackupContents, "current"> = {
       getsValues,
       local: localFiles,
       nowMs: clock.nowMs(),
@@ -67,7 +73,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   async function removeUnwanted(
     { destination, driver }: Visit,
     listed: readonly ListedObject[],
-    expectedContents: Wanted,
+    expectedContents: ExpectedBackupContents,
   ) {
     if (!ownership.mayDelete(destination)) return;
     for (const name of selectUnwantedObjects(listed, expectedContents))
@@ -85,14 +91,20 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   ) {
     const terms = `${toSeriesTerms(destination)} ${formatSeriesOwner(owner)}`;
     const currentSeries = writtenSeries.get(destination.id);
-    if (currentSeries?.terms === terms && !isFull(currentSeries)) {
-      if (isComplete(currentSeries, listed)) return currentSeries;
+    if (currentSeries?.terms === terms && !isSeriesFull(currentSeries)) {
+      if (isSeriesComplete(currentSeries, listed)) return currentSeries;
       log.warn(
         { destination: destination.name },
         "a part of the database's backup is gone; starting a new one",
       );
     }
-    return { series: newSeries(new Date(clock.nowMs()), owner), isEncrypted, parts: [], sums: null, terms };
+    return {
+      series: createSeriesId(new Date(clock.nowMs()), owner),
+      isEncrypted,
+      parts: [],
+      sums: null,
+      terms,
+    };
   }
 
   return {
@@ -107,7 +119,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       const { isEncrypted, files, expectedContents } = await planBackupContents(visit);
       const listed = await listBackupObjects(driver);
       if (!(await isLastPartKnown(deps.db, destination.id, listed)))
-        await deps.oldDatabase.doubtMove(destination.id);
+        await deps.oldDatabase.ruleOutMove(destination.id);
       const before = continueOrStartSeries(visit, listed, isEncrypted);
       const isNew = before.parts.length === 0;
       // Deleting comes first, because a full disk gets no space otherwise.

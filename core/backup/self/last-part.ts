@@ -1,7 +1,7 @@
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import type { ListedObject } from "#core/engine/storage/index.ts";
 import { groupIntoSeries, toPartObjectName } from "./series.ts";
-import type { Written } from "./write-series.ts";
+import type { WrittenSeries } from "./write-series.ts";
 
 const toLastPartKey = (destinationId: string): string => `backup.last-part:${destinationId}`;
 
@@ -9,7 +9,7 @@ const toLastPartKey = (destinationId: string): string => `backup.last-part:${des
 export const noteLastPart = (
   { prisma }: Database,
   destinationId: string,
-  { series, parts, isEncrypted }: Written,
+  { series, parts, isEncrypted }: WrittenSeries,
 ) =>
   writeSetting(prisma, toLastPartKey(destinationId), toPartObjectName(series, parts.length - 1, isEncrypted));
 

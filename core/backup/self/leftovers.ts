@@ -2,7 +2,7 @@ import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { rehearsalFileName } from "#core/kernel/rehearsal.ts";
-import { archivesName, databaseName, heldFolders, keyName } from "./held.ts";
+import { archivesName, databaseName, backupFolders, keyFileName } from "./held.ts";
 import { changesName } from "./series.ts";
 
 /** The suffix of unverified files. A restore deletes no file without it. */
@@ -20,12 +20,12 @@ export const toSqliteSidecarPaths = (database: string): string[] =>
  * @param archives the archive folder; null if this restore doesn't write there
  */
 export async function removeUnfinished(dataFolder: string, archives: string | null): Promise<void> {
-  const names = [databaseName, keyName, changesName, rehearsalFileName].map(
+  const names = [databaseName, keyFileName, changesName, rehearsalFileName].map(
     (name) => name + unfinishedSuffix,
   );
   for (const name of [...names, ...toSqliteSidecarPaths(databaseName + unfinishedSuffix)])
     await rm(path.join(dataFolder, name), { force: true });
-  const folders = [archivesName, ...heldFolders].map((name) => path.join(dataFolder, name));
+  const folders = [archivesName, ...backupFolders].map((name) => path.join(dataFolder, name));
   for (const folder of new Set(archives === null ? folders : [...folders, archives]))
     for (const name of (await readdir(folder).catch(nullIfMissing)) ?? [])
       if (name.endsWith(unfinishedSuffix)) await rm(path.join(folder, name));

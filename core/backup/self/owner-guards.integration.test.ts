@@ -4,11 +4,12 @@ import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { isLastPartKnown, noteLastPart } from "./last-part.ts";
-import { isOwnSeries, readOwner } from "./owner.ts";
+import { isOwnSeries, readOrCreateSeriesOwner } from "./owner.ts";
 import { toPartObjectName } from "./series.ts";
 
 const newFixture = prepareRetentionFixtures();
-const ownerOf = (r: RetentionFixture) => readOwner({ ...r, store: r.copies, hasBackups: async () => true });
+const ownerOf = (r: RetentionFixture) =>
+  readOrCreateSeriesOwner({ ...r, store: r.copies, hasBackups: async () => true });
 const restore: Step<RetentionFixture> = (r) => r.oldDatabase.note("restored").then(() => ownerOf(r));
 const release: Step<RetentionFixture> = (r) => refusal(r.oldDatabase.release(r.db.prisma));
 
@@ -35,7 +36,11 @@ it.each([
   await fixture.db.prisma.setting.deleteMany({ where: { key: "backup.owner" } });
   if (stored !== null) await writeSetting(fixture.db.prisma, "backup.owner", stored);
   await fixture.addDestinations({ a: {} });
-  const owner = await readOwner({ ...fixture, store: fixture.copies, hasBackups: async () => hasBackups });
+  const owner = await readOrCreateSeriesOwner({
+    ...fixture,
+    store: fixture.copies,
+    hasBackups: async () => hasBackups,
+  });
   const series = { owner: null, begunAt: new Date(fixture.clock.nowMs()) };
   expect(isOwnSeries(series, owner, await fixture.destination("a"))).toBe(isOwn);
 });

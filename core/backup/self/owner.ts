@@ -5,7 +5,7 @@ import type { DatabaseChoice } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type Owner, type Series, shortenInstallationId } from "./series.ts";
+import { type SeriesOwner, type BackupSeries, shortenInstallationId } from "./series.ts";
 
 const settingKey = "backup.owner";
 /** Stands for this installation under a version whose series had no owner. */
@@ -22,15 +22,15 @@ const storedOwner = defineStoredJson("the owner of its database backups", stored
 type Stored = z.infer<typeof stored>;
 
 /** `before`: the instances whose series this one has taken over. */
-export type OwnSeries = Owner & { before: readonly string[] };
+export type OwnSeries = SeriesOwner & { before: readonly string[] };
 
 /**
  * Names the owner of new series. A database that was restored or copied becomes a new instance, because its original
  * may still need its series. They are taken over when an administrator releases the earlier snapshots.
  */
-export async function readOwner(deps: {
+export async function readOrCreateSeriesOwner(deps: {
   db: Database;
-  store: Pick<CopyStore, "installation">;
+  store: Pick<CopyStore, "readOrCreateInstallationId">;
   oldDatabase: Pick<OldDatabase, "read">;
   /** Whether any destination has had a backup of this database. */
   hasBackups: () => Promise<boolean>;
@@ -46,7 +46,7 @@ export async function readOwner(deps: {
     await writeSetting(prisma, settingKey, JSON.stringify(savedOwner));
   }
   return {
-    installation: shortenInstallationId(await deps.store.installation(randomUUID)),
+    installation: shortenInstallationId(await deps.store.readOrCreateInstallationId(randomUUID)),
     instance: savedOwner.instance,
     before: findingMs === null ? savedOwner.before : [],
   };
@@ -54,7 +54,7 @@ export async function readOwner(deps: {
 
 /** Whether this instance can delete a series in a destination. */
 export function isOwnSeries(
-  { owner, begunAt }: Pick<Series, "owner" | "begunAt">,
+  { owner, begunAt }: Pick<BackupSeries, "owner" | "begunAt">,
   ownSeries: OwnSeries,
   destination: { createdAt: Date; databaseChoice: DatabaseChoice | null },
 ): boolean {

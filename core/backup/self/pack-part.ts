@@ -4,13 +4,13 @@ import type { DatabaseImage } from "#core/engine/db/index.ts";
 import { hasMatchingKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { addAnchors } from "./add-anchors.ts";
-import { databaseName, keyName } from "./held.ts";
+import { databaseName, keyFileName } from "./held.ts";
 import {
   aboutName,
   blockBytes,
   changesName,
-  type HeldFile,
-  type PartAbout,
+  type BackupFile,
+  type PartDescription,
   signatureName,
 } from "./series.ts";
 import { createTarFile } from "./tar-file.ts";
@@ -38,7 +38,7 @@ export async function packPart({
 }: {
   file: string;
   image: DatabaseImage;
-  files: readonly HeldFile[];
+  files: readonly BackupFile[];
   before: Buffer | null;
   isEncrypted: boolean;
   sign: (sums: ReadonlyMap<string, string>) => string;
@@ -65,7 +65,7 @@ export async function packPart({
     }
   }
   if (before !== null && changed.length === 0) return null;
-  const about: PartAbout = {
+  const about: PartDescription = {
     format: 1,
     version,
     at: new Date(clock.nowMs()).toISOString(),
@@ -81,7 +81,7 @@ export async function packPart({
     await addAnchors(tar, dataFolder, image.lastEntry);
     // Never in an unencrypted backup: the key would decrypt everything in the database beside it.
     if (isEncrypted && hasMatchingKeyFile(dataFolder, image.keyMark))
-      await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
+      await tar.addBytes(keyFileName, await readFile(toKeyFilePath(dataFolder)));
     const bytes = changed.reduce((sum, block) => sum + getBlockEnd(block) - block * blockBytes, 0);
     await tar.add(before === null ? databaseName : changesName, bytes, readBlocks(changed, read));
     await tar.addBytes(signatureName, Buffer.from(sign(tar.sums)));

@@ -17,26 +17,26 @@ import { refusal } from "#testing/refusal.ts";
 import { chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
-import { databaseName, keyName, sumsName } from "./held.ts";
-import { readDatabase, readFiles } from "./read-series.ts";
+import { databaseName, keyFileName, checksumsFileName } from "./held.ts";
+import { restoreSeriesDatabase, restoreSeriesFiles } from "./read-series.ts";
 import { restoreBackup } from "./restore.ts";
 import {
   aboutName,
   changesName,
   groupIntoSeries,
-  newSeries,
-  type PartAbout,
+  createSeriesId,
+  type PartDescription,
   signatureName,
   signBackupPart,
   toFileObjectName,
   toPartObjectName,
 } from "./series.ts";
-import { isComplete } from "./write-series.ts";
+import { isSeriesComplete } from "./write-series.ts";
 
 /** How a part differs from one that Snapkeep writes. `replaced` files change after it was signed. */
 type PartChange = {
   number?: number;
-  about?: Partial<PartAbout>;
+  about?: Partial<PartDescription>;
   files?: Record<string, Buffer>;
   replaced?: Record<string, Buffer>;
   signedAs?: { series?: string; part?: number };
@@ -46,7 +46,7 @@ type PartChange = {
 const secret = "a key for tests, and for nothing else";
 const key = createSecretBox(secret);
 const now = new Date("2030-01-01T00:00:00Z");
-const id = newSeries(now, { installation: "11111111", instance: "22222222" });
+const id = createSeriesId(now, { installation: "11111111", instance: "22222222" });
 const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 /** The checksum of a database that has one block. */
 const sumOf = (bytes: Buffer) => sha256(Buffer.from(sha256(bytes), "hex"));
@@ -54,7 +54,7 @@ const database = new Sqlite(":memory:").exec(`CREATE TABLE "Setting" ("key", "va
 const other = Buffer.from("other bytes");
 
 function pack(part: number, { about, files, replaced, signedAs, signedBy = key }: PartChange) {
-  const facts: PartAbout = {
+  const facts: PartDescription = {
     format: 1,
     version: "1.0.0",
     at: now.toISOString(),
@@ -90,9 +90,9 @@ async function restore(parts: PartChange[], beside: Record<string, Buffer> = {})
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}) });
   return createDataFolder({ env, withArchives: false }, async (newFiles) => {
     const reading = { driver, series, newFiles, key, until: now, onBytes: () => {} };
-    const read = await readDatabase(reading);
+    const read = await restoreSeriesDatabase(reading);
     if (read === null) throw new Error("The series is too new.");
-    return { lastPart: read.about.lastEntry, names: (await readFiles(reading, read)).names };
+    return { lastPart: read.about.lastEntry, names: (await restoreSeriesFiles(reading, read)).names };
   });
 }
 
@@ -104,7 +104,7 @@ it.each<[string, string | RegExp, PartChange]>([
   ["had another position", "isn't signed", { signedAs: { part: 1 } }],
   ["has another database", "isn't signed", { replaced: { [databaseName]: other } }],
   ["has got anchors since", "isn't signed", { replaced: { "audit/anchors.jsonl": other } }],
-  ["has an instance key without encryption", "contains secret.key", { files: { [keyName]: other } }],
+  ["has an instance key without encryption", "contains secret.key", { files: { [keyFileName]: other } }],
   ["says that it only has changes", "isn't part 0", { about: { blocks: [0] } }],
   ["has another checksum", "match its checksum", { about: { sum: sumOf(other) } }],
   [
@@ -129,7 +129,7 @@ it.each<[number, string, PartChange]>([
 it.each([
   ["is intact", true, "audit/audit-1-2.jsonl.gz", database],
   ["is damaged", false, "audit/audit-1-2.jsonl.gz", other],
-  ["has the name of the instance key", false, keyName, database],
+  ["has the name of the instance key", false, keyFileName, database],
 ])("a file beside the database that %s is restored: %s", async (...[, isRestored, name, bytes]) => {
   const file = { name, sha256: sha256(database) };
   const { names } = await restore([{ about: { files: [file] } }], { [toFileObjectName(file, false)]: bytes });
@@ -143,7 +143,9 @@ it.each([
   [{ name: "other" }, false],
 ])("a series whose part is listed with %j is continued: %s", (change, isContinued) => {
   const listed = { name: toPartObjectName(id, 0, false), bytes: 10, changedAt: now, ...change };
-  expect(isComplete({ series: id, isEncrypted: false, parts: [10], sums: null }, [listed])).toBe(isContinued);
+  expect(isSeriesComplete({ series: id, isEncrypted: false, parts: [10], sums: null }, [listed])).toBe(
+    isContinued,
+  );
 });
 
 type BackupChange = {
@@ -167,7 +169,7 @@ const foreign = new Sqlite(database)
   .exec(`INSERT INTO "Setting" VALUES ('installation', '33333333')`)
   .serialize();
 const foreignMarker = JSON.stringify({ installation: "33333333", destination: "a", number: "1" });
-const laterId = newSeries(new Date("2030-01-02T00:00:00Z"), {
+const laterId = createSeriesId(new Date("2030-01-02T00:00:00Z"), {
   installation: "11111111",
   instance: "22222222",
 });
@@ -269,7 +271,7 @@ const hour = (hours: number) => new Date(now.getTime() + hours * hourMs);
 async function restoreAmong(backups: Dated[], choice: Partial<SeriesChoice> = {}) {
   const folder = folderWith({});
   for (const { inside, files, installation = "11111111" } of backups) {
-    const series = newSeries(hour(Number(inside[0])), { installation, instance: "22222222" });
+    const series = createSeriesId(hour(Number(inside[0])), { installation, instance: "22222222" });
     for (const [part, hours] of inside.entries()) {
       const file = path.join(folder, toPartObjectName(series, part, false));
       const content =
@@ -328,7 +330,9 @@ it.each<[string, string | RegExp, string[], FileChange]>([
 ])("a backup file that %s gets %s, and leaves %j", async (_, outcome, names, change) => {
   const { files = whole, listed = whole, withArchives = true } = change;
   const sums = Object.entries(listed).map(([name, bytes]) => `${sha256(bytes)}  ${name}\n`);
-  const tar = gunzipSync(await repack([...Object.entries(files), [sumsName, Buffer.from(sums.join(""))]]));
+  const tar = gunzipSync(
+    await repack([...Object.entries(files), [checksumsFileName, Buffer.from(sums.join(""))]]),
+  );
   const file = path.join(folderWith({ tar }), "tar");
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}) });
   expect(await refusal(restoreBackup({ env, file, withArchives, onBytes: () => {} }))).toMatch(outcome);

@@ -6,23 +6,23 @@ import { createGunzip } from "node:zlib";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { NewFiles } from "./create-data-folder.ts";
-import { anchorsName, databaseName, keyName } from "./held.ts";
+import { anchorsName, databaseName, keyFileName } from "./held.ts";
 import {
   aboutName,
   blockBytes,
   changesName,
-  type Part,
-  type PartAbout,
-  partAbout,
-  type Series,
+  type BackupPart,
+  type PartDescription,
+  partDescription,
+  type BackupSeries,
   signatureName,
   signBackupPart,
 } from "./series.ts";
 import { readTarEntries } from "./tar-entries.ts";
 
-export type Reading = {
+export type SeriesReading = {
   driver: Driver;
-  series: Series;
+  series: BackupSeries;
   newFiles: NewFiles;
   /** The instance key that must have signed each part; null: signatures aren't checked. */
   key: Pick<SecretBox, "sign"> | null;
@@ -31,20 +31,24 @@ export type Reading = {
   onBytes: (bytes: number) => void;
 };
 /** `beside`: the small files of the part. */
-export type ReadPart = { about: PartAbout; beside: ReadonlyMap<string, Buffer> };
+export type ReadPart = { about: PartDescription; beside: ReadonlyMap<string, Buffer> };
 
 /** A part was changed, or written with another instance key. */
-export class NotSigned extends Error {
+export class BadSignatureError extends Error {
   override message = "it isn't signed with the key in SNAPKEEP_SECRET";
 }
 
 const computeSha256 = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
-const parseAbout = (content: Buffer): PartAbout => partAbout.parse(JSON.parse(content.toString("utf8")));
+const parseAbout = (content: Buffer): PartDescription =>
+  partDescription.parse(JSON.parse(content.toString("utf8")));
 const readGzippedTar = (source: Readable) =>
   readTarEntries(pipeline(source, createGunzip(), () => undefined));
 
 /** Reads only the start of a part, so its signature isn't checked. @throws if it is unreadable */
-export async function readAbout(driver: Driver, { name }: Part): Promise<PartAbout | null> {
+export async function readPartDescription(
+  driver: Driver,
+  { name }: BackupPart,
+): Promise<PartDescription | null> {
   const source = await driver.open(name);
   for await (const entry of source === null ? [] : readGzippedTar(source))
     return entry.header.name === aboutName ? parseAbout(await buffer(entry)) : null;
@@ -53,8 +57,8 @@ export async function readAbout(driver: Driver, { name }: Part): Promise<PartAbo
 
 /** Reads a whole part before it changes the database. @returns null if it is later than the chosen time. */
 export async function applyPart(
-  reading: Reading,
-  { name: objectName, part }: Part,
+  reading: SeriesReading,
+  { name: objectName, part }: BackupPart,
 ): Promise<ReadPart | null> {
   const { driver, series, newFiles, key, until } = reading;
   const source = await driver.open(objectName);
@@ -63,12 +67,12 @@ export async function applyPart(
   const smallFileNames = [
     aboutName,
     anchorsName,
-    series.isEncrypted && keyName,
+    series.isEncrypted && keyFileName,
     series.owner !== null && signatureName,
   ];
   const beside = new Map<string, Buffer>();
   const sums = new Map<string, string>();
-  let about: PartAbout | null = null;
+  let about: PartDescription | null = null;
   for await (const entry of readGzippedTar(source)) {
     const { name } = entry.header;
     if (name === (part === 0 ? databaseName : changesName)) {
@@ -86,7 +90,7 @@ export async function applyPart(
   if (about === null) throw new Error(`${objectName} doesn't say what it is`);
   const signature = key === null ? null : signBackupPart(key, { series: series.id, part }, sums);
   if (signature !== null && !isSameSignature(Buffer.from(signature), beside.get(signatureName)))
-    throw new NotSigned();
+    throw new BadSignatureError();
   if (!sums.has(part === 0 ? databaseName : changesName) || (part === 0) !== (about.blocks === null))
     throw new Error(`${objectName} isn't part ${part} of a backup`);
   if (about.blocks !== null) await applyChanges(newFiles, about, about.blocks);
@@ -96,7 +100,11 @@ export async function applyPart(
 const isSameSignature = (expected: Buffer, other: Buffer | undefined): boolean =>
   expected.length === other?.length && timingSafeEqual(expected, other);
 
-async function applyChanges(newFiles: NewFiles, about: PartAbout, blocks: readonly number[]): Promise<void> {
+async function applyChanges(
+  newFiles: NewFiles,
+  about: PartDescription,
+  blocks: readonly number[],
+): Promise<void> {
   const database = await open(newFiles.temporaryPath(databaseName), "r+");
   const changes = await open(newFiles.temporaryPath(changesName), "r");
   try {

@@ -4,10 +4,10 @@ import { Readable } from "node:stream";
 import { examineDatabaseCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
-import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
-import { isSentName } from "./held-files.ts";
-import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
-import { blockBytes, changesName, type PartAbout, toFileObjectName } from "./series.ts";
+import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./held.ts";
+import { isSentToDestinations } from "./held-files.ts";
+import { applyPart, type SeriesReading, type ReadPart } from "./read-part.ts";
+import { blockBytes, changesName, type PartDescription, toFileObjectName } from "./series.ts";
 
 type AppliedParts = ReadPart & { count: number; fault: string | null };
 export type ReadDatabase = ReadPart & { installation: string | null; faults: string[] };
@@ -16,7 +16,7 @@ export type ReadDatabase = ReadPart & { installation: string | null; faults: str
  * Writes the latest undamaged database of a series.
  * @returns null if the series begins after the chosen time. @throws if not even its first part is usable.
  */
-export async function readDatabase(reading: Reading): Promise<ReadDatabase | null> {
+export async function restoreSeriesDatabase(reading: SeriesReading): Promise<ReadDatabase | null> {
   const appliedParts = await applyParts(reading, reading.series.parts.length);
   if (appliedParts === null) return null;
   const { damage, installation } = await examineDatabase(reading, appliedParts.about);
@@ -41,7 +41,7 @@ export async function readDatabase(reading: Reading): Promise<ReadDatabase | nul
 }
 
 /** Applies the first parts, up to an unreadable one. */
-async function applyParts(reading: Reading, partsMax: number): Promise<AppliedParts | null> {
+async function applyParts(reading: SeriesReading, partsMax: number): Promise<AppliedParts | null> {
   for (const name of [databaseName, changesName]) await reading.newFiles.drop(name);
   let last: AppliedParts | null = null;
   for (const [at, part] of reading.series.parts.slice(0, partsMax).entries()) {
@@ -61,8 +61,8 @@ async function applyParts(reading: Reading, partsMax: number): Promise<AppliedPa
 }
 
 async function examineDatabase(
-  { newFiles }: Reading,
-  about: PartAbout,
+  { newFiles }: SeriesReading,
+  about: PartDescription,
 ): Promise<ReturnType<typeof examineDatabaseCopy>> {
   const file = newFiles.temporaryPath(databaseName);
   const sumOfSums = createHash("sha256");
@@ -77,16 +77,21 @@ async function examineDatabase(
 }
 
 /** Writes the files beside a database. @returns their names, and what is wrong with the others. */
-export async function readFiles({ driver, series, newFiles }: Reading, { about, beside }: ReadPart) {
+export async function restoreSeriesFiles(
+  { driver, series, newFiles }: SeriesReading,
+  { about, beside }: ReadPart,
+) {
   const names: string[] = [];
   const faults: string[] = [];
-  for (const name of [anchorsName, keyName]) {
+  for (const name of [anchorsName, keyFileName]) {
     const content = beside.get(name);
     if (content === undefined) continue;
     await newFiles.write(name, Readable.from([content]));
     names.push(name);
   }
-  for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
+  for (const file of about.files.filter(
+    ({ name }) => isAllowedBackupName(name) && isSentToDestinations(name),
+  )) {
     const source = await driver.open(toFileObjectName(file, series.isEncrypted));
     const ignoreUnlessDiskFull = (error: unknown): string => {
       if (isDiskFull(error)) throw error;

@@ -4,9 +4,9 @@ import { writeSettingToCopy, toFileOpenError } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createDataFolder } from "./create-data-folder.ts";
-import { archivesName, databaseName, isHeldName, keyName, sumsName } from "./held.ts";
+import { archivesName, databaseName, isAllowedBackupName, keyFileName, checksumsFileName } from "./held.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
-import { restoredKey, serializeRestoredNote } from "./restored.ts";
+import { databaseRestoredKey, serializeRestoredNote } from "./restored.ts";
 import { readTarEntries } from "./tar-entries.ts";
 
 export type RestoreReport = {
@@ -30,9 +30,9 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
         let list = "";
         for await (const entry of readBackupEntries(file, onBytes)) {
           const { name } = entry.header;
-          if (!isHeldName(name) || entry.header.type !== "file")
+          if (!isAllowedBackupName(name) || entry.header.type !== "file")
             throw createInvalidBackupError(file, `it contains ${name}`);
-          if (name === sumsName) {
+          if (name === checksumsFileName) {
             for await (const chunk of entry) list += chunk.toString("latin1");
           } else if (withArchives || !name.startsWith(`${archivesName}/`)) {
             sums.set(name, await newFiles.write(name, entry));
@@ -42,7 +42,7 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
         for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
         // A rehearsal doesn't get production's archive folder, so it uses the copies.
         const note = serializeRestoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
-        writeSettingToCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
+        writeSettingToCopy(newFiles.temporaryPath(databaseName), databaseRestoredKey, note);
         return { names };
       },
     );
@@ -50,7 +50,7 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
       dataFolder,
       replaced,
       archives: names.filter((name) => name.endsWith(".snap")).length,
-      hasKey: names.includes(keyName),
+      hasKey: names.includes(keyFileName),
     };
   } catch (error) {
     if (isAppError(error)) throw error;

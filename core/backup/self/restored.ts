@@ -4,7 +4,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 
 /** Data that a restore writes into the database for the next start. */
-export const restoredKey = "records.restored";
+export const databaseRestoredKey = "records.restored";
 
 const note = z.object({
   /** The location of the backup. */
@@ -19,14 +19,14 @@ export const serializeRestoredNote = (restoreDetails: z.input<typeof note>): str
   JSON.stringify(note.parse(restoreDetails));
 
 /** Whether this is the first start after a restore of the database, with its details. */
-export async function readRestored({ prisma }: Database): Promise<z.output<typeof note> | null> {
-  const text = await readSetting(prisma, restoredKey);
+export async function readDatabaseRestoreNote({ prisma }: Database): Promise<z.output<typeof note> | null> {
+  const text = await readSetting(prisma, databaseRestoredKey);
   return text === null ? null : storedNote.readOr(text, note.parse({ from: "an unknown backup" }));
 }
 
 /** Records the restore in the audit log. The entry before this one is the last from the backup. */
-export async function logRestored(db: Database, audit: AuditService): Promise<void> {
-  const restoreDetails = await readRestored(db);
+export async function logDatabaseRestore(db: Database, audit: AuditService): Promise<void> {
+  const restoreDetails = await readDatabaseRestoreNote(db);
   if (restoreDetails === null) return;
   const target = { id: null, label: restoreDetails.from };
   const detail = restoreDetails.at === null ? null : `database as of ${restoreDetails.at}`;
@@ -37,6 +37,6 @@ export async function logRestored(db: Database, audit: AuditService): Promise<vo
       detail,
       tx,
     );
-    await tx.setting.delete({ where: { key: restoredKey } });
+    await tx.setting.delete({ where: { key: databaseRestoredKey } });
   });
 }

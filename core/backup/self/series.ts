@@ -19,7 +19,7 @@ export const signatureName = "signature";
 export const filesPrefix = `${backupPrefix}files/`;
 
 /** The first file in each part of a series. */
-export const partAbout = z.object({
+export const partDescription = z.object({
   format: z.literal(1),
   version: z.string(),
   at: z.string(),
@@ -36,22 +36,23 @@ export const partAbout = z.object({
     z.object({ name: z.string(), sha256: z.string(), kit: z.string().regex(/^\w+$/).optional() }),
   ),
 });
-export type PartAbout = z.infer<typeof partAbout>;
+export type PartDescription = z.infer<typeof partDescription>;
 
 /** A file beside the database. */
-export type HeldFile = PartAbout["files"][number];
+export type BackupFile = PartDescription["files"][number];
 
 /** Eight characters each. A copy of a database has the same installation, but is another instance. */
-export type Owner = { installation: string; instance: string };
-export const formatSeriesOwner = ({ installation, instance }: Owner): string => `${installation}-${instance}`;
+export type SeriesOwner = { installation: string; instance: string };
+export const formatSeriesOwner = ({ installation, instance }: SeriesOwner): string =>
+  `${installation}-${instance}`;
 export const shortenInstallationId = (id: string): string => id.slice(0, 8);
 
-export const newSeries = (at: Date, owner: Owner): string =>
+export const createSeriesId = (at: Date, owner: SeriesOwner): string =>
   `${at.toISOString().slice(0, 19).replaceAll(":", "-")}Z-${randomBytes(4).toString("hex")}-${formatSeriesOwner(owner)}`;
 const getEncryptionSuffix = (isEncrypted: boolean): string => (isEncrypted ? encryptedSuffix : "");
 export const toPartObjectName = (series: string, part: number, isEncrypted: boolean): string =>
   `${backupPrefix}${series}/${String(part).padStart(6, "0")}.tar.gz${getEncryptionSuffix(isEncrypted)}`;
-export const toFileObjectName = ({ name, sha256, kit }: HeldFile, isEncrypted: boolean): string =>
+export const toFileObjectName = ({ name, sha256, kit }: BackupFile, isEncrypted: boolean): string =>
   `${filesPrefix}${name}~${sha256.slice(0, 16)}${kit === undefined ? "" : `-${kit}`}${getEncryptionSuffix(isEncrypted)}`;
 
 /**
@@ -67,29 +68,29 @@ export const signBackupPart = (
 const partPattern = new RegExp(`^${backupPrefix}([\\w-]+)/(\\d{6})\\.tar\\.gz(\\.age)?$`);
 const idPattern = /^(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)Z-\w{8}(?:-(\w{8})-(\w{8}))?$/;
 
-export type Part = ListedObject & { part: number };
-export type Series = {
+export type BackupPart = ListedObject & { part: number };
+export type BackupSeries = {
   id: string;
   /** null: an earlier version wrote it. */
-  owner: Owner | null;
+  owner: SeriesOwner | null;
   /** By the clock of its owner. */
   begunAt: Date;
   isEncrypted: boolean;
-  parts: Part[];
+  parts: BackupPart[];
   /** The time of its `findLastRestorablePart`. null: the first part is missing. */
   changedAt: Date | null;
 };
 
 /** The last part before a missing one: a restore gets this far. */
-export const findLastRestorablePart = ({ parts }: Series): Part | undefined =>
+export const findLastRestorablePart = ({ parts }: BackupSeries): BackupPart | undefined =>
   parts.findLast(({ part }, at) => part === at);
 
 /**
  * The series in a destination, newest first. Uses the destination's own times, because the clock of this host may have
  * been wrong.
  */
-export function groupIntoSeries(listed: readonly ListedObject[]): Series[] {
-  const seriesByKey = new Map<string, Series>();
+export function groupIntoSeries(listed: readonly ListedObject[]): BackupSeries[] {
+  const seriesByKey = new Map<string, BackupSeries>();
   for (const object of listed) {
     const [, id, number, suffix] = partPattern.exec(object.name) ?? [];
     if (id === undefined) continue;
@@ -102,11 +103,11 @@ export function groupIntoSeries(listed: readonly ListedObject[]): Series[] {
     series.parts.sort((a, b) => a.part - b.part);
     series.changedAt = findLastRestorablePart(series)?.changedAt ?? null;
   }
-  const toChangedMs = ({ changedAt }: Series): number => changedAt?.getTime() ?? 0;
+  const toChangedMs = ({ changedAt }: BackupSeries): number => changedAt?.getTime() ?? 0;
   return [...seriesByKey.values()].sort((a, b) => toChangedMs(b) - toChangedMs(a) || (a.id < b.id ? 1 : -1));
 }
 
-function createEmptySeries(id: string, isEncrypted: boolean): Series {
+function createEmptySeries(id: string, isEncrypted: boolean): BackupSeries {
   const [, hour, minute, second, installation, instance] = idPattern.exec(id) ?? [];
   const owner = installation === undefined || instance === undefined ? null : { installation, instance };
   const begunAt = new Date(Date.parse(`${hour}:${minute}:${second}Z`) || 0);
@@ -117,8 +118,8 @@ const newestKept = 3;
 const daysKept = 7;
 
 /** Selects series to delete. The latest few stay, and the latest of each of the last days with a backup. */
-export function selectOutdatedSeries(allSeries: readonly Series[]): Series[] {
-  const toChangedDay = ({ changedAt }: Series) => changedAt?.toISOString().slice(0, 10);
+export function selectOutdatedSeries(allSeries: readonly BackupSeries[]): BackupSeries[] {
+  const toChangedDay = ({ changedAt }: BackupSeries) => changedAt?.toISOString().slice(0, 10);
   const days = [...new Set(allSeries.map(toChangedDay).filter((day) => day !== undefined))].slice(
     0,
     daysKept,

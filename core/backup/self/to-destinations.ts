@@ -10,8 +10,8 @@ import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
-import { createInDestination, type InDestinationDeps } from "./in-destination.ts";
-import { readOwner } from "./owner.ts";
+import { createDestinationBackupWriter, type InDestinationDeps } from "./in-destination.ts";
+import { readOrCreateSeriesOwner } from "./owner.ts";
 import type { createBackupStates } from "./state.ts";
 
 const checkEveryMs = 15_000;
@@ -23,7 +23,7 @@ const hangingAfterMs = 5 * 60_000;
 type Deps = InDestinationDeps & {
   db: Database;
   env: Env;
-  store: Pick<CopyStore, "destinations" | "installation">;
+  store: Pick<CopyStore, "listDestinations" | "readOrCreateInstallationId">;
   drivers: ReturnType<typeof createDrivers>;
   backupStates: ReturnType<typeof createBackupStates>;
   oldDatabase: Pick<OldDatabase, "read">;
@@ -42,7 +42,7 @@ export function createDestinationBackups(deps: Deps) {
   const turns = createJobQueue(1);
   const runExclusively = <T>(work: () => Promise<T>) =>
     turns.run({ system: "database", signal: rounds.signal }, work);
-  const backupWriter = createInDestination(
+  const backupWriter = createDestinationBackupWriter(
     { ...deps, images: { read: (work, signal) => runExclusively(() => deps.images.read(work, signal)) } },
     folder,
   );
@@ -64,14 +64,14 @@ export function createDestinationBackups(deps: Deps) {
 
   async function hasBackups(): Promise<boolean> {
     const times = await Promise.all(
-      (await store.destinations()).map(({ id }) => states.readLastBackupTime(id)),
+      (await store.listDestinations()).map(({ id }) => states.readLastBackupTime(id)),
     );
     return times.some((at) => at !== null);
   }
 
   /** @returns whether the location could be used. */
   async function updateDestination(destination: DestinationRecord): Promise<boolean> {
-    const owner = await runExclusively(() => readOwner({ store, oldDatabase, db, hasBackups }));
+    const owner = await runExclusively(() => readOrCreateSeriesOwner({ store, oldDatabase, db, hasBackups }));
     const driver = await drivers.open(destination, rounds.signal);
     const getsDatabase = isDatabaseRecipient(destination);
     const work = getsDatabase ? backupWriter.backUp : backupWriter.clear;
@@ -113,7 +113,7 @@ export function createDestinationBackups(deps: Deps) {
   }
 
   async function updateAll(): Promise<void> {
-    for (const destination of await store.destinations()) {
+    for (const destination of await store.listDestinations()) {
       if (rounds.signal.aborted || destinationJobs.isBusy(destination.id)) continue;
       const terms = backupWriter.toSeriesTerms(destination);
       const update = destinationJobs.startUnlessBusy(destination.id, () => updateIfDue(destination, terms));
@@ -135,11 +135,11 @@ export function createDestinationBackups(deps: Deps) {
     /** Backs up now if a backup is due. Runs every 15 seconds. */
     runRound: () => updateAll().then(destinationJobs.idle),
     /** Makes the next check back up again immediately; only for tests. */
-    soon: () => lastTries.clear(),
+    makeDue: () => lastTries.clear(),
     readBackupStatus: states.readBackupStatus,
     /** For alerts: the destinations of the database, and the state of their backups. */
-    async states() {
-      const activeDestinations = (await store.destinations()).filter(
+    async listBackupStates() {
+      const activeDestinations = (await store.listDestinations()).filter(
         (destination) =>
           destination.enabled && destination.heldFor === null && isDatabaseRecipient(destination),
       );
@@ -153,7 +153,8 @@ export function createDestinationBackups(deps: Deps) {
       );
     },
     /** For alerts: whether each destination gets the database. */
-    uses: async () => Promise.all((await store.destinations()).map(states.readDatabaseUseSummary)),
+    listDatabaseUses: async () =>
+      Promise.all((await store.listDestinations()).map(states.readDatabaseUseSummary)),
     start(): void {
       leftoversRemoved = rm(folder, { recursive: true, force: true }).catch((error: unknown) =>
         log.warn({ err: error }, "unfinished backups could not be removed"),
@@ -168,12 +169,12 @@ export function createDestinationBackups(deps: Deps) {
 }
 
 /** For databases that Snapkeep doesn't back up. */
-export const noBackups: ReturnType<typeof createDestinationBackups> = {
+export const noDestinationBackups: ReturnType<typeof createDestinationBackups> = {
   runRound: async () => undefined,
-  soon: () => undefined,
+  makeDue: () => undefined,
   readBackupStatus: async () => ({ backup: null, databaseUse: "none" }),
-  states: async () => [],
-  uses: async () => [],
+  listBackupStates: async () => [],
+  listDatabaseUses: async () => [],
   start: () => undefined,
   stop: async () => undefined,
 };

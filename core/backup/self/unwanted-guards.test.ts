@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { ListedObject } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { isOwnSeries } from "./owner.ts";
-import { selectUnwantedObjects, type Wanted } from "./unwanted.ts";
+import { selectUnwantedObjects, type ExpectedBackupContents } from "./unwanted.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
 const sum = "0123456789abcdef";
@@ -25,7 +25,7 @@ const encrypted = { gets: "encrypted", getsValues: true, current: idOf(0, ours) 
 const local = (name: string) => ({ local: [{ name, sha256: sum }] });
 const [plan, audit] = ["recoveries/r-1.plan", "audit/1-9.jsonl.gz"];
 
-it.each<[string, ListedObject, ListedObject[], Partial<Wanted>, "goes" | "stays"]>([
+it.each<[string, ListedObject, ListedObject[], Partial<ExpectedBackupContents>, "goes" | "stays"]>([
   ["the fourth series of a day", series(4), three, {}, "goes"],
   ["a fourth series that is being written", series(4), three, { current: idOf(4, ours) }, "stays"],
   ["a fourth series from another installation", series(4, stranger), three, {}, "stays"],
@@ -86,7 +86,7 @@ it.each<[string, ListedObject, ListedObject[], Partial<Wanted>, "goes" | "stays"
   ["an old list of items", file("recoveries/r-1.items", "", 31 * dayMs), [], {}, "goes"],
   ["a recent list of items", file("recoveries/r-1.items", "", 29 * dayMs), [], {}, "stays"],
 ])("decides whether to delete %s", (_, subject, beside, more, expected) => {
-  const wanted: Wanted = {
+  const wanted: ExpectedBackupContents = {
     gets: "plain",
     getsValues: false,
     current: null,

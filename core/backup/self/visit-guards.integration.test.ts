@@ -8,8 +8,8 @@ import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { content, type DestinationChange, daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
-import { readOwner } from "./owner.ts";
-import { filesPrefix, newSeries, toPartObjectName } from "./series.ts";
+import { readOrCreateSeriesOwner } from "./owner.ts";
+import { filesPrefix, createSeriesId, toPartObjectName } from "./series.ts";
 import { createBackupStates } from "./state.ts";
 import { createDestinationBackups } from "./to-destinations.ts";
 
@@ -41,8 +41,8 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
   const { db, folder, copies: store } = fixture;
   await fixture.addDestinations({ a: destination });
   const driver = await fixture.open("a");
-  const owner = await readOwner({ ...fixture, store, hasBackups: async () => false });
-  const earlierPart = toPartObjectName(newSeries(yesterday, owner), 0, false);
+  const owner = await readOrCreateSeriesOwner({ ...fixture, store, hasBackups: async () => false });
+  const earlierPart = toPartObjectName(createSeriesId(yesterday, owner), 0, false);
   for (const name of [earlierPart, unwantedFile])
     await driver.put(name, Readable.from([content]), { bytes: content.length, lock: "none" });
 
@@ -67,7 +67,7 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
     backupStates,
     drivers: drivers as Partial<BackupDeps["drivers"]> as BackupDeps["drivers"],
     ownership: {
-      whyHeld: async () => null,
+      checkHoldReason: async () => null,
       mayDelete: () => true,
       mayHaveOriginal: () => false,
       ...ownership,
@@ -119,7 +119,7 @@ it.each<[string, boolean, VisitChange]>([
   [
     "its location belongs to another installation now",
     false,
-    { ownership: { whyHeld: async () => "foreign" } },
+    { ownership: { checkHoldReason: async () => "foreign" } },
   ],
 ])("if %s, a destination for one cluster loses its backups: %s", async (_, isDeleted, change) => {
   const destination: DestinationChange = { clusterId: "c", databaseChoice: "refused" };

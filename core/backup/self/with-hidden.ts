@@ -1,4 +1,4 @@
-import { holdsBackups } from "#core/backup/destinations/index.ts";
+import { isBackupFolder } from "#core/backup/destinations/index.ts";
 import type { HiddenObject, ListedObject, RemovableDriver } from "#core/engine/storage/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 
@@ -16,9 +16,9 @@ export type DestinationContents = {
  * Shows a bucket with versions as it was before someone deleted names in it, and changes nothing there. Snapkeep itself
  * deletes versions, so what it has removed doesn't return.
  */
-export async function listWithHidden(driver: RemovableDriver): Promise<DestinationContents> {
+export async function listWithDeletedObjects(driver: RemovableDriver): Promise<DestinationContents> {
   const visible: ListedObject[] = [];
-  for await (const object of driver.list("", (folder) => !holdsBackups(folder))) visible.push(object);
+  for await (const object of driver.list("", (folder) => !isBackupFolder(folder))) visible.push(object);
   const hidden = new Map<string, HiddenObject>();
   let hiddenFault: string | null = null;
   try {

@@ -20,10 +20,10 @@ import {
   anchorsName,
   archivesName,
   databaseName,
-  heldFolders,
-  keyName,
+  backupFolders,
+  keyFileName,
   listCompleteFiles,
-  sumsName,
+  checksumsFileName,
 } from "./held.ts";
 import { createTarFile, type TarFile } from "./tar-file.ts";
 
@@ -115,7 +115,7 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
     await archives?.addAll();
     copyDatabase(path.join(dataFolder, databaseName), copy);
     await archives?.addAll();
-    const now = archives?.missing(readDatabaseCopyFacts(copy).stored) ?? [];
+    const now = archives?.listMissing(readDatabaseCopyFacts(copy).stored) ?? [];
     // An archive that was added and deleted during the copy isn't in a later copy. If it is missing twice, it is really
     // missing.
     if (now.every((id) => missing.includes(id))) break;
@@ -124,7 +124,7 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
   const { keyMark, lastEntry, stored, remoteOnly } = readDatabaseCopyFacts(copy);
   await archives?.forgetDeleted(stored);
   const count = [...tar.sums.keys()].filter(isArchive).length;
-  const absentIds = archives?.missing(stored) ?? [];
+  const absentIds = archives?.listMissing(stored) ?? [];
   const missingCount = absentIds.filter((id) => !remoteOnly.has(id)).length;
   // Usually a disk that isn't mounted.
   if (missingCount > 0 && absentIds.length === stored.size)
@@ -135,8 +135,8 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
 
   const hasKey =
     keyMark === null ? existsSync(toKeyFilePath(dataFolder)) : hasMatchingKeyFile(dataFolder, keyMark);
-  if (hasKey) await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
-  for (const folder of heldFolders) {
+  if (hasKey) await tar.addBytes(keyFileName, await readFile(toKeyFilePath(dataFolder)));
+  for (const folder of backupFolders) {
     for (const name of await listCompleteFiles(path.join(dataFolder, folder))) {
       const entryName = `${folder}/${name}`;
       if (entryName !== anchorsName) await tar.addFile(entryName, path.join(dataFolder, entryName));
@@ -145,7 +145,7 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
   await addAnchors(tar, dataFolder, lastEntry);
   await tar.addFile(databaseName, copy);
   const sums = [...tar.sums].map(([name, sum]) => `${sum}  ${name}\n`).join("");
-  await tar.addBytes(sumsName, Buffer.from(sums));
+  await tar.addBytes(checksumsFileName, Buffer.from(sums));
   return { archives: count, missing: missingCount, remoteOnly: absentIds.length - missingCount, hasKey };
 }
 
@@ -166,7 +166,7 @@ function createArchiveAdder(tar: TarFile, folder: string) {
         if (added === 0) return;
       }
     },
-    missing: (stored: ReadonlySet<string>): string[] =>
+    listMissing: (stored: ReadonlySet<string>): string[] =>
       [...stored].filter((id) => !tar.sums.has(toArchiveEntryName(`${id}.snap`))),
     /** Keeps archives without a row, because they may be the only copies, but not those deleted during the backup. */
     async forgetDeleted(stored: ReadonlySet<string>): Promise<void> {

@@ -11,7 +11,7 @@ import {
   snapshotSorts,
   snapshotSources,
   snapshotStates,
-  takePhases,
+  snapshotPhases,
 } from "./names.ts";
 
 export * from "./names.ts";
@@ -36,7 +36,7 @@ export const takeInput = z.object({
 });
 export type TakeInput = z.input<typeof takeInput>;
 /** For a program that waits for the archive. */
-export const saveInput = takeInput.pick({ clusterId: true, datacenter: true, mode: true });
+export const saveSnapshotInput = takeInput.pick({ clusterId: true, datacenter: true, mode: true });
 
 export const raftServer = z.object({
   id: z.string(),
@@ -122,7 +122,7 @@ export const snapshotRow = z.object({
   failureText: z.string().nullable(),
   progress: z
     .object({
-      phase: z.enum(takePhases),
+      phase: z.enum(snapshotPhases),
       bytesDone: z.number(),
       /** The size of the datacenter's last snapshot, or the upload's Content-Length. */
       bytesExpected: z.number().nullable(),
@@ -195,14 +195,14 @@ export const snapshotFilter = z.object({
   to: z.iso.datetime().max(100).optional(),
 });
 
-export const listInput = snapshotFilter.extend({
+export const snapshotListInput = snapshotFilter.extend({
   /** By default `-taken`. Rows without the value come last, and by duration so do files and failed attempts. */
   sort: z.enum(snapshotSorts).optional(),
   /** The opaque `nextCursor` or `previousCursor` of another page with the same `sort`. */
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
-export type ListInput = z.input<typeof listInput>;
+export type SnapshotListInput = z.input<typeof snapshotListInput>;
 
 export const snapshotPage = z.object({
   rows: z.array(snapshotRow),

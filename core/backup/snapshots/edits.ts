@@ -1,11 +1,11 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
-import { keptStates } from "./contract.ts";
-import type { RecordChanges } from "./history/rows.ts";
+import { statesWithArchive } from "./contract.ts";
+import type { StoredRecordChanges } from "./history/rows.ts";
 import { type SnapshotRecord, type SnapshotStore, toPinEndColumns } from "./store.ts";
 import type { EarlyCounts } from "./taking/early-counts.ts";
 
@@ -14,15 +14,15 @@ type DrillColumns = Required<
 >;
 
 /** Changes a snapshot that already has a row: its pin, its note, what is known about it, and its deletion. */
-export function createEdits(deps: {
+export function createSnapshotEdits(deps: {
   store: SnapshotStore;
-  deletion: Pick<Deletion, "removeLocalArchive" | "removeSnapshot">;
+  deletion: Pick<DeletionService, "removeLocalArchive" | "removeSnapshot">;
   mountCheck: MountCheck;
   earlyCounts: EarlyCounts;
   clock: SeenClock;
-  row: (id: string) => Promise<SnapshotRecord>;
+  requireRow: (id: string) => Promise<SnapshotRecord>;
 }) {
-  const { store, mountCheck, clock, row } = deps;
+  const { store, mountCheck, clock, requireRow } = deps;
   const { addChangeGuard, assertChangeAllowed } = createChangeGuards();
 
   return {
@@ -33,7 +33,7 @@ export function createEdits(deps: {
       if (!pinned) await assertChangeAllowed(id);
       const isUpdated = await store.updateIf(
         id,
-        ["taking", "uploading", ...keptStates],
+        ["taking", "uploading", ...statesWithArchive],
         { pinned, ...toPinEndColumns(until, clock) },
         tx,
       );
@@ -48,7 +48,7 @@ export function createEdits(deps: {
      * @throws AppError `conflict` if it is pinned or in progress.
      */
     async remove(id: string): Promise<SnapshotRecord> {
-      const snapshot = await row(id);
+      const snapshot = await requireRow(id);
       if (snapshot.pinned)
         throw new AppError({
           code: "conflict",
@@ -56,7 +56,7 @@ export function createEdits(deps: {
         });
       await assertChangeAllowed(id);
       // Otherwise, the row would be deleted, and the archive would return with the folder.
-      await mountCheck.assertThere();
+      await mountCheck.assertMounted();
       if (!(await store.markDeleting(id))) {
         throw new AppError({
           code: "conflict",
@@ -77,16 +77,17 @@ export function createEdits(deps: {
     },
 
     /** Saves the result of a drill. Does nothing if the snapshot was deleted in the meantime. */
-    setDrill: (id: string, drill: DrillColumns, tx: Tx) => store.updateIf(id, [...keptStates], drill, tx),
+    setDrill: (id: string, drill: DrillColumns, tx: Tx) =>
+      store.updateIf(id, [...statesWithArchive], drill, tx),
 
     /** Records that this snapshot was restored, and that the comparison afterwards matched. */
     setRestored: (id: string, restoredBy: string, restoredAt: Date, tx: Tx) =>
-      store.updateIf(id, [...keptStates], { restoredBy, restoredAt }, tx),
+      store.updateIf(id, [...statesWithArchive], { restoredBy, restoredAt }, tx),
 
     /** Saves the changes since the previous good snapshot. */
-    setRecordChanges(id: string, changes: RecordChanges, tx: Tx) {
+    setRecordChanges(id: string, changes: StoredRecordChanges, tx: Tx) {
       deps.earlyCounts.forget(id);
-      return store.updateIf(id, [...keptStates], { recordChangesJson: JSON.stringify(changes) }, tx);
+      return store.updateIf(id, [...statesWithArchive], { recordChangesJson: JSON.stringify(changes) }, tx);
     },
   };
 }

@@ -1,6 +1,6 @@
 export type { StoredArchive } from "./checking/verify-stored.ts";
-export { verifyStored } from "./checking/verify-stored.ts";
-export type { FromCopies } from "./downloading/remote-archives.ts";
+export { verifyStoredArchive } from "./checking/verify-stored.ts";
+export type { CopyReader } from "./downloading/remote-archives.ts";
 export { isFoundCopy, isFoundCopySql, isUploadSql } from "./found-copy.ts";
 export { parseRaftServerIds } from "./history/rows.ts";
 export { createSnapshotOperations } from "./operations.ts";
@@ -13,5 +13,5 @@ export type { OnOutline } from "./storing/store-archive.ts";
 export type { TemporaryToKeep } from "./taking/temporary.ts";
 export { formatSnapshotAuditLabel, loadDatacenterTarget, loadSnapshotTarget } from "./targets.ts";
 export type { AdoptedSnapshot } from "./uploading/adopt.ts";
-export { createImporter, type Imported, type ImportOptions } from "./uploading/import.ts";
+export { createImporter, type ImportResult, type ImportOptions } from "./uploading/import.ts";
 export { createUploadLengthError, uploadContext } from "./uploading/upload.ts";

@@ -21,13 +21,13 @@ export const snapshotStates = [
 ] as const;
 export type SnapshotState = (typeof snapshotStates)[number];
 /** States in which an archive is kept, or should be. */
-export const keptStates: readonly SnapshotState[] = ["verified", "stale", "corrupt"];
+export const statesWithArchive: readonly SnapshotState[] = ["verified", "stale", "corrupt"];
 
 /** The `failureCode` of a `corrupt` snapshot whose archive is missing. Damaged ones have `archive_invalid`. */
-export const missingCode = "storage_failed";
+export const missingArchiveCode = "storage_failed";
 /** Whether nothing is known to be wrong with the archive, except that it isn't where it should be. It may come back. */
 export function isMissing(row: { state: SnapshotState; failureCode: ErrorCode | null }): boolean {
-  return row.state === "corrupt" && row.failureCode === missingCode;
+  return row.state === "corrupt" && row.failureCode === missingArchiveCode;
 }
 
 /** Whether the archive exists only as copies in destinations. `awayAt` is the stored name of the time since when. */
@@ -49,8 +49,8 @@ export const snapshotModes = ["consistent", "stale", "file"] as const;
 export type SnapshotMode = (typeof snapshotModes)[number];
 
 /** The steps of a new snapshot or an upload, in order. `restore` has its own. Only new snapshots wait for others. */
-export const takePhases = ["waiting", "asking", "streaming", "verifying", "storing", "done"] as const;
-export type TakePhase = (typeof takePhases)[number];
+export const snapshotPhases = ["waiting", "asking", "streaming", "verifying", "storing", "done"] as const;
+export type TakePhase = (typeof snapshotPhases)[number];
 
 /** The orders of the history. A minus means descending. */
 export const snapshotSorts = ["-taken", "taken", "-size", "size", "-duration", "duration"] as const;
@@ -68,12 +68,16 @@ export const lastContactQuietMs = 200;
  * Whether a larger archive or a slower connection will soon reach the agent's time limit: more than half of it was
  * used.
  */
-export function isNearLimit({ transfer }: { transfer: { ms: number; limitMs: number } | null }): boolean {
+export function isNearTransferLimit({
+  transfer,
+}: {
+  transfer: { ms: number; limitMs: number } | null;
+}): boolean {
   return transfer !== null && transfer.ms * 2 > transfer.limitMs;
 }
 
 /** More datacenters would make each chart too flat, and there are only three colors. */
-export const chartedMax = 3;
+export const chartedDatacentersMax = 3;
 
 type Measured = {
   mode: SnapshotMode;
@@ -87,7 +91,7 @@ export const measureNames = ["size", "duration", "staleness"] as const;
 export type Measure = (typeof measureNames)[number];
 
 /** The figures that the history compares, in bytes and ms. `measureSql` has the same rules for the database. */
-export const measureOf = {
+export const snapshotMeasures = {
   size: ({ archiveBytes }) => archiveBytes,
   // The time that an upload or a failure took says nothing about how long snapshots take.
   duration: ({ mode, archiveBytes, durationMs = null }) =>

@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 import type { z } from "zod";
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -13,19 +13,19 @@ import {
   createCancelledByError,
   createJobQueue,
   type createJobs,
-  type Prepared,
+  type PreparedJob,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
-import { keptStates, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
+import { statesWithArchive, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
 import { createDelivery, type Delivery } from "./downloading/delivery.ts";
 import { type SnapshotStore, toPinEndColumns } from "./store.ts";
-import type { Outcomes } from "./storing/outcomes.ts";
+import type { SnapshotOutcomes } from "./storing/outcomes.ts";
 import type { OnOutline } from "./storing/store-archive.ts";
 import {
   createTransferProgress,
   type TransferJob,
-  type TransferProgress,
+  type TransferTracker,
 } from "./storing/transfer-progress.ts";
 import type { EarlyCounts } from "./taking/early-counts.ts";
 import { runTake, type TakeDeps } from "./taking/take.ts";
@@ -38,9 +38,9 @@ type TakeRequest = z.output<typeof takeInput>;
 export function createNewSnapshots(deps: {
   store: SnapshotStore;
   archives: ArchiveStore;
-  deletion: Pick<Deletion, "removeStray">;
-  outcomes: Outcomes;
-  jobs: ReturnType<typeof createJobs<TransferProgress>>;
+  deletion: Pick<DeletionService, "removeUnlistedArchive">;
+  outcomes: SnapshotOutcomes;
+  jobs: ReturnType<typeof createJobs<TransferTracker>>;
   mountCheck: MountCheck;
   clusters: ClusterService;
   audit: AuditService;
@@ -102,16 +102,16 @@ export function createNewSnapshots(deps: {
         onOutline?: OnOutline;
       },
       tx: Tx,
-    ): Promise<Prepared<SnapshotId>> {
+    ): Promise<PreparedJob<SnapshotId>> {
       // A waiting client gets the archive even if it can't be stored.
-      const fault = await mountCheck.assertThere().then(() => null, toAppError);
+      const fault = await mountCheck.assertMounted().then(() => null, toAppError);
       if (fault !== null && by.isDelivered !== true) throw fault;
       const cluster = await clusters.get(input.clusterId);
       const id = newSnapshotId();
       const { temporary } = by;
       const onOutline = createOutlineReceiver(id, by);
       const nowMs = temporary?.takenAtMs ?? clock.nowMs();
-      const previous = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
+      const previous = await store.findPrevious(input.clusterId, input.datacenter, new Date(nowMs), tx);
       const bytesExpected = previous?.archiveBytes ?? null;
       const created = await store.create(
         {
@@ -172,7 +172,7 @@ export function createNewSnapshots(deps: {
       job.abort(createCancelledByError(byName, "Nothing was stored."));
       await job.done;
       const endedRow = await store.find(id);
-      if (endedRow !== null && keptStates.includes(endedRow.state)) {
+      if (endedRow !== null && statesWithArchive.includes(endedRow.state)) {
         const userMessage = "The snapshot was stored before it could be cancelled. It is kept.";
         throw new AppError({ code: "conflict", userMessage });
       }
@@ -191,7 +191,7 @@ export function createNewSnapshots(deps: {
       subject: AuditSubject,
     ): Promise<void> {
       const { id, context, source } = upload;
-      await mountCheck.assertThere();
+      await mountCheck.assertMounted();
       const created = await store
         .create({
           ...newRow(id, "uploading", "upload", clock.nowMs()),

@@ -3,10 +3,10 @@ import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
-  listInput,
+  snapshotListInput,
   noteInput,
   pinInput,
-  saveInput,
+  saveSnapshotInput,
   snapshotDetail,
   snapshotPage,
   snapshotRef,
@@ -35,13 +35,13 @@ export function createSnapshotOperations(deps: {
   return {
     "snapshots.list": defineOperation({
       api: ["GET /snapshots", "List snapshots, by default newest first"],
-      input: listInput,
+      input: snapshotListInput,
       output: snapshotPage,
       permission: "snapshot.read",
       audit: "none",
       auditAction: "snapshot.list",
       target: () => historyTarget,
-      run: (context, input) => snapshots.page(input, context.reach),
+      run: (context, input) => snapshots.listPage(input, context.reach),
     }),
     "snapshots.get": defineOperation({
       api: ["GET /snapshots/{id}", "Get a snapshot"],
@@ -61,7 +61,7 @@ export function createSnapshotOperations(deps: {
       audit: "none",
       auditAction: "snapshot.summary",
       target: () => historyTarget,
-      run: ({ reach }) => snapshots.status(reach),
+      run: ({ reach }) => snapshots.readStatus(reach),
     }),
     "snapshots.trends": defineOperation({
       api: [
@@ -75,7 +75,7 @@ export function createSnapshotOperations(deps: {
       audit: "none",
       auditAction: "snapshot.summary",
       target: () => historyTarget,
-      run: ({ reach }, input) => snapshots.trends(reach, input),
+      run: ({ reach }, input) => snapshots.readTrends(reach, input),
     }),
     "snapshots.take": defineOperation({
       api: ["POST /snapshots", "Take a snapshot", { status: 202 }],
@@ -94,7 +94,7 @@ export function createSnapshotOperations(deps: {
     }),
     "snapshots.save": defineOperation({
       uses: "snapshot",
-      input: saveInput,
+      input: saveSnapshotInput,
       output: snapshotRef,
       permission: "snapshot.save",
       audit: "long-act",

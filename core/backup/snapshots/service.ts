@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -10,22 +10,22 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobs, type StartedBy } from "#core/platform/jobs/index.ts";
-import { createIntegrity } from "./checking/integrity.ts";
+import { createIntegrityChecks } from "./checking/integrity.ts";
 import { createMountCheck } from "./checking/mount-check.ts";
 import { createUnlistedCounter } from "./checking/unlisted.ts";
-import { keptStates, type SnapshotDetail, savesPerHourMax } from "./contract.ts";
-import { createOpening } from "./downloading/opening.ts";
+import { statesWithArchive, type SnapshotDetail, savesPerHourMax } from "./contract.ts";
+import { createArchiveOpener } from "./downloading/opening.ts";
 import { createRemoteArchives } from "./downloading/remote-archives.ts";
-import { createEdits } from "./edits.ts";
-import { createHistory } from "./history/history.ts";
+import { createSnapshotEdits } from "./edits.ts";
+import { createSnapshotHistory } from "./history/history.ts";
 import { toSnapshotDetail } from "./history/rows.ts";
 import { asLocal, isRemoteOnly } from "./names.ts";
 import { createNewSnapshots } from "./new-snapshots.ts";
 import { createSnapshotStore, type SnapshotRecord } from "./store.ts";
-import { createCleanup } from "./storing/crash-cleanup.ts";
+import { createSnapshotCleanup } from "./storing/crash-cleanup.ts";
 import { createDiskSpace } from "./storing/disk-space.ts";
-import { createOutcomes } from "./storing/outcomes.ts";
-import type { TransferProgress } from "./storing/transfer-progress.ts";
+import { createSnapshotOutcomes } from "./storing/outcomes.ts";
+import type { TransferTracker } from "./storing/transfer-progress.ts";
 import { createEarlyCounts } from "./taking/early-counts.ts";
 import type { FetchDeps } from "./taking/fetch.ts";
 import type { TurnDeps } from "./taking/take-turn.ts";
@@ -34,7 +34,7 @@ import { createAdopter } from "./uploading/adopt.ts";
 export type SnapshotServiceDeps = {
   db: Database;
   archives: ArchiveStore;
-  deletion: Pick<Deletion, "removeLocalArchive" | "removeSnapshot" | "removeStray">;
+  deletion: Pick<DeletionService, "removeLocalArchive" | "removeSnapshot" | "removeUnlistedArchive">;
   clusters: ClusterService;
   audit: AuditService;
   clock: SeenClock;
@@ -55,7 +55,7 @@ export type SnapshotServiceDeps = {
   assertOwnServers: FetchDeps["assertOwnServers"];
   isUnreachable: TurnDeps["isUnreachable"];
   /** A known problem of the database, or null. */
-  recordsFault: () => string | null;
+  getDatabaseFault: () => string | null;
   /** Only for tests. */
   checksEveryMs?: number | undefined;
 };
@@ -65,7 +65,7 @@ export type SnapshotService = ReturnType<typeof createSnapshotService>;
 /** Takes, stores and returns snapshots. The database has the official state; running jobs only have newer progress. */
 export function createSnapshotService(deps: SnapshotServiceDeps) {
   const { audit, clock, db, log } = deps;
-  const { bytesPerDay, checksEveryMs, deletion, fingerprintKey, isRestoring, recordsFault } = deps;
+  const { bytesPerDay, checksEveryMs, deletion, fingerprintKey, isRestoring, getDatabaseFault } = deps;
   const store = createSnapshotStore(db);
   const remoteArchives = createRemoteArchives({
     archives: deps.archives,
@@ -75,8 +75,8 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     isInTransaction: db.isInTransaction,
   });
   const { archives } = remoteArchives;
-  const outcomes = createOutcomes({ store, clock });
-  const jobs = createJobs<TransferProgress>({
+  const outcomes = createSnapshotOutcomes({ store, clock });
+  const jobs = createJobs<TransferTracker>({
     audit,
     db,
     log,
@@ -90,8 +90,8 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     store,
     mayBeNew: deps.mayBeNew,
   });
-  const diskSpace = createDiskSpace({ archives, mountCheck, latestSizes: store.latestSizes, log });
-  const integrity = createIntegrity({
+  const diskSpace = createDiskSpace({ archives, mountCheck, listLatestSizes: store.listLatestSizes, log });
+  const integrity = createIntegrityChecks({
     fingerprintKey,
     bytesPerDay,
     isRestoring,
@@ -104,7 +104,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     saveEnd: jobs.saveEnd,
     isInTransaction: db.isInTransaction,
   });
-  const cleanup = createCleanup({
+  const cleanup = createSnapshotCleanup({
     deletion,
     audit,
     clock,
@@ -126,7 +126,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     earlyCounts,
   });
 
-  const getLiveProgress = (id: string) => jobs.get(id)?.progress.now() ?? null;
+  const getLiveProgress = (id: string) => jobs.get(id)?.progress.getStatus() ?? null;
 
   async function requireRow(id: string): Promise<SnapshotRecord> {
     const snapshot = await store.find(id);
@@ -146,7 +146,14 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     ...remoteArchives.getLiveProgress(snapshot.id),
   });
 
-  const opening = createOpening({ archives, store, mountCheck, integrity, row: requireRow, log });
+  const opening = createArchiveOpener({
+    archives,
+    store,
+    mountCheck,
+    integrity,
+    requireRow: requireRow,
+    log,
+  });
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
   async function fetch(id: string): Promise<void> {
@@ -154,26 +161,26 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
   }
 
   return {
-    ...createHistory({
-      recordsFault,
+    ...createSnapshotHistory({
+      getDatabaseFault,
       clock,
       store,
       diskSpace,
-      row: requireRow,
+      requireRow: requireRow,
       getLiveProgress,
       loadSnapshotDetail,
     }),
     ...newSnapshots,
     ...opening,
-    ...createEdits({ deletion, clock, store, mountCheck, row: requireRow, earlyCounts }),
+    ...createSnapshotEdits({ deletion, clock, store, mountCheck, requireRow: requireRow, earlyCounts }),
     isIndexDue: store.isIndexDue,
     /** The record counts from a snapshot's outline. null: it has a summary, or this process made no outline of it. */
-    earlyCountsOf: earlyCounts.get,
+    getEarlyCounts: earlyCounts.get,
 
     /** @throws AppError `rate_limited` when this user or token has saved too many within an hour. */
     async assertMaySave(dc: Datacenter, by: StartedBy): Promise<void> {
       const since = new Date(clock.nowMs() - 3_600_000);
-      const times = await store.savedSince(dc, by, since, savesPerHourMax);
+      const times = await store.listSaveTimesSince(dc, by, since, savesPerHourMax);
       const oldest = times.at(-1);
       if (times.length < savesPerHourMax || oldest === undefined) return;
       const waitS = Math.max(1, Math.ceil((oldest.getTime() - since.getTime()) / 1_000));
@@ -191,7 +198,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
      */
     async replaceArchive(id: string, source: Readable): Promise<void> {
       await remoteArchives.write(id, source, () => undefined);
-      await store.updateIf(id, [...keptStates], asLocal);
+      await store.updateIf(id, [...statesWithArchive], asLocal);
       await integrity.check(id);
     },
 
@@ -222,21 +229,21 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     markUnavailable: integrity.markUnavailable,
 
     /** Resolves when the current operation of this process on the snapshot has ended. */
-    async ended(id: string): Promise<SnapshotDetail> {
+    async waitUntilEnded(id: string): Promise<SnapshotDetail> {
       await jobs.get(id)?.done;
       return loadSnapshotDetail(await requireRow(id));
     },
 
     /** The number of archives here that aren't in the history. */
-    unlisted: createUnlistedCounter({ store, archives, clock }),
-    storeFault: diskSpace.fault,
-    missingBytes: diskSpace.missingBytes,
-    missingReserve: diskSpace.missingReserve,
+    countUnlistedArchives: createUnlistedCounter({ store, archives, clock }),
+    readDiskFault: diskSpace.readFault,
+    readBytesToFree: diskSpace.readBytesToFree,
+    readMissingReserveBytes: diskSpace.readMissingReserveBytes,
 
     /** The free space on the archive disk, or null if unknown. */
-    freeBytes: () => archives.readFreeBytes(),
+    readFreeBytes: () => archives.readFreeBytes(),
     assertFits: diskSpace.assertFits,
-    diskBytes: () => archives.readDiskBytes(),
+    readDiskBytes: () => archives.readDiskBytes(),
 
     /** Verifies a possibly damaged archive and saves the result. */
     recheckArchive: (id: string): Promise<void> =>
@@ -248,7 +255,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
     async cleanUpAfterCrash() {
       await remoteArchives.cleanUpAfterCrash();
-      return cleanup.afterCrash();
+      return cleanup.cleanUpAfterCrash();
     },
     /** Tries failed deletions and cleanups again now. Runs every minute. */
     cleanUp: cleanup.runRound,

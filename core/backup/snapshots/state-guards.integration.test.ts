@@ -8,7 +8,7 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { ago, inTurn, type SnapshotChange, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { classifyFreshness } from "./storing/outcomes.ts";
+import { classifyStaleness } from "./storing/outcomes.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
 const newFixture = prepareRetentionFixtures();
@@ -151,7 +151,7 @@ it.each<[string, string, SnapshotChange]>([
     maxStaleMs: 1_000,
     ...change,
   });
-  expect(classifyFreshness(row)).toBe(state);
+  expect(classifyStaleness(row)).toBe(state);
 });
 
 it.each<[string, string[], Step<Fixture>]>([

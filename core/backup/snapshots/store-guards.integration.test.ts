@@ -36,8 +36,8 @@ it.each<[string, boolean, boolean, SnapshotChange]>([
   "a snapshot that %s counts as a duplicate of a found archive: %s, and of an imported one: %s",
   async (_, isGood, isOwn, change) => {
     const { store } = await fixtureWith(change);
-    expect((await store.goodBySha256(sha256)) !== null).toBe(isGood);
-    expect((await store.ownBySha256(sha256)) !== null).toBe(isOwn);
+    expect((await store.findGoodBySha256(sha256)) !== null).toBe(isGood);
+    expect((await store.findOwnBySha256(sha256)) !== null).toBe(isOwn);
   },
 );
 
@@ -61,7 +61,7 @@ it.each<[string, string[], SnapshotChange]>([
 ])("a snapshot that %s counts as good for %j", async (_, uses, change) => {
   const { store } = await fixtureWith({ mode: "file", ...change });
   expect((await store.listGoodSnapshots("c", "dc1", 1)).length > 0).toBe(uses.includes("history"));
-  expect((await store.newestVerified("c", "dc1", now)) !== null).toBe(uses.includes("drill"));
+  expect((await store.findLatestGoodIncludingUploads("c", "dc1", now)) !== null).toBe(uses.includes("drill"));
   expect((await store.findLatestUploadTime(dc1)) !== null).toBe(uses.includes("import"));
 });
 
@@ -80,7 +80,7 @@ it.each<[string, Date | null, { snapshot?: SnapshotChange; copy?: CopyChange; pr
     const { store, addDestinations, addCopies } = await fixtureWith(snapshot);
     await addDestinations({ a: {} });
     await addCopies({ "s@a": copy });
-    await store.leaveToCopies(now, present);
+    await store.markAbsentAsRemoteOnly(now, present);
     expect((await store.find("s"))?.awayAt).toEqual(awayAt);
   },
 );
@@ -90,7 +90,7 @@ it.each<[string, boolean, SnapshotChange]>([
   ["is being deleted", false, { state: "deleting" }],
 ])("a snapshot that %s exists only as a copy: %s", async (_, isRemote, change) => {
   const { store } = await fixtureWith({ awayAt: now, ...change });
-  expect((await store.remoteOnlyIds()).has("s")).toBe(isRemote);
+  expect((await store.listRemoteOnlyIds()).has("s")).toBe(isRemote);
 });
 
 it.each<[string, boolean, SnapshotChange]>([
@@ -98,5 +98,5 @@ it.each<[string, boolean, SnapshotChange]>([
   ["was already removed", false, { pinned: false }],
 ])("retention ends a pin that %s: %s", async (_, ends, change) => {
   const { store } = await fixtureWith({ pinned: true, pinnedUntil: now, pinnedUntilSeen: now, ...change });
-  expect(await store.pinsThatEnded(now, now)).toEqual(ends ? ["s"] : []);
+  expect(await store.listExpiredPins(now, now)).toEqual(ends ? ["s"] : []);
 });

@@ -6,20 +6,22 @@ import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
-import { keptStates, type SnapshotState } from "./contract.ts";
+import { statesWithArchive, type SnapshotState } from "./contract.ts";
 import { createIndexStore } from "./queries/index-store.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
-import { createRetentionStore } from "./queries/retention-store.ts";
-import { buildNotReplacedSql, hasArchive, newestFirst } from "./queries/row-filters.ts";
+import { createKeptSnapshotStore } from "./queries/retention-store.ts";
+import { buildNotReplacedSql, withArchiveFilter, newestSnapshotsFirst } from "./queries/row-filters.ts";
 import { createSummaryStore } from "./queries/summary-store.ts";
 import { createTrendStore } from "./queries/trend-store.ts";
 
 export type SnapshotRecord = Snapshot;
 export type SnapshotStore = ReturnType<typeof createSnapshotStore>;
-export type Assignment = { clusterId: string; clusterName: string; datacenter: string | null } & Partial<
-  Pick<Snapshot, "tokenAccessorId" | "requestLine">
->;
+export type ClusterAssignment = {
+  clusterId: string;
+  clusterName: string;
+  datacenter: string | null;
+} & Partial<Pick<Snapshot, "tokenAccessorId" | "requestLine">>;
 
 const inProgress = { state: { in: ["taking", "uploading"] } } as const;
 
@@ -30,18 +32,18 @@ export function createSnapshotStore(db: Database) {
     ...createSummaryStore(db),
     ...createTrendStore(db),
     ...createPageStore(db),
-    ...createRetentionStore(db),
+    ...createKeptSnapshotStore(db),
     ...createIntegrityStore(db),
     ...createIndexStore(db),
     create: (row: Prisma.SnapshotUncheckedCreateInput, tx: Tx = prisma) => tx.snapshot.create({ data: row }),
     find: (id: string, tx: Tx = prisma) => tx.snapshot.findUnique({ where: { id } }),
-    restoresAmong: (ids: string[]) =>
+    listRestoresByIds: (ids: string[]) =>
       prisma.restore.findMany({
         where: { id: { in: ids } },
         select: { id: true, clusterId: true, datacenter: true, snapshotTakenAt: true },
       }),
     findByRequest: (requestId: string) =>
-      prisma.snapshot.findFirst({ where: { requestId }, orderBy: newestFirst }),
+      prisma.snapshot.findFirst({ where: { requestId }, orderBy: newestSnapshotsFirst }),
     readScope: (id: string) =>
       prisma.snapshot.findUnique({ where: { id }, select: { clusterId: true, datacenter: true } }),
     update: (id: string, data: Prisma.SnapshotUncheckedUpdateInput, tx: Tx = prisma) =>
@@ -65,59 +67,59 @@ export function createSnapshotStore(db: Database) {
     /** Other snapshots with the same archive. */
     async listDuplicateIds({ id, archiveSha256 }: SnapshotRecord, reach: Reach): Promise<string[]> {
       if (archiveSha256 === null) return [];
-      const where = { archiveSha256, ...hasArchive, NOT: { id }, AND: [toReachFilter(reach)] };
+      const where = { archiveSha256, ...withArchiveFilter, NOT: { id }, AND: [toReachFilter(reach)] };
       const rows = await prisma.snapshot.findMany({
         where,
-        orderBy: newestFirst,
+        orderBy: newestSnapshotsFirst,
         take: 5,
         select: { id: true },
       });
       return rows.map((row) => row.id);
     },
     /** A good archive of exactly these bytes. */
-    goodBySha256: (archiveSha256: string) =>
+    findGoodBySha256: (archiveSha256: string) =>
       prisma.snapshot.findFirst({
         where: { archiveSha256, state: { in: ["verified", "stale"] } },
         select: { id: true },
       }),
 
     /** Like `findGoodBySha256`, without the files of other programs that were found in a destination. */
-    ownBySha256: (archiveSha256: string) =>
+    findOwnBySha256: (archiveSha256: string) =>
       prisma.snapshot.findFirst({
         where: { archiveSha256, foundIn: null, state: { in: ["verified", "stale"] } },
       }),
     /** Gives a snapshot its cluster. Its copies get it, too, because it decides who sees them and how long they stay. */
-    async assign(id: string, data: Assignment, tx: Tx): Promise<void> {
+    async assign(id: string, data: ClusterAssignment, tx: Tx): Promise<void> {
       const { clusterId, clusterName, datacenter } = data;
       await tx.snapshot.update({ where: { id }, data });
       await tx.copy.updateMany({ where: { snapshotId: id }, data: { clusterId, clusterName, datacenter } });
     },
 
-    setting: (key: string) => readSetting(prisma, key),
+    readSetting: (key: string) => readSetting(prisma, key),
     putSetting: (key: string, value: string) => writeSetting(prisma, key, value),
 
-    unfinished: () =>
+    listUnfinished: () =>
       prisma.snapshot.findMany({ where: { state: { in: ["taking", "uploading", "deleting"] } } }),
     countRunning: (clusterId: string, datacenter: string) =>
       prisma.snapshot.count({ where: { clusterId, datacenter, ...inProgress } }),
 
-    lastKept: (clusterId: string, datacenter: string) =>
+    findLatestWithArchive: (clusterId: string, datacenter: string) =>
       prisma.snapshot.findFirst({
-        where: { clusterId, datacenter, ...hasArchive },
+        where: { clusterId, datacenter, ...withArchiveFilter },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         select: { archiveBytes: true, durationMs: true },
       }),
 
     /** The archive before `takenAt` of the same datacenter. */
-    previous: (clusterId: string | null, datacenter: string | null, takenAt: Date, tx: Tx = prisma) =>
+    findPrevious: (clusterId: string | null, datacenter: string | null, takenAt: Date, tx: Tx = prisma) =>
       tx.snapshot.findFirst({
-        where: { clusterId, datacenter, ...hasArchive, takenAt: { lt: takenAt } },
-        orderBy: newestFirst,
+        where: { clusterId, datacenter, ...withArchiveFilter, takenAt: { lt: takenAt } },
+        orderBy: newestSnapshotsFirst,
         select: { archiveBytes: true, leaderName: true },
       }),
 
     /** The datacenters in which Snapkeep has taken a snapshot with one of these servers. */
-    datacentersWith: (servers: RaftServers) =>
+    listDatacentersWithServers: (servers: RaftServers) =>
       prisma.snapshot.groupBy({
         by: ["clusterId", "datacenter"],
         where: { mode: { not: "file" }, OR: servers.map(buildServerFilter) },
@@ -139,7 +141,7 @@ export function createSnapshotStore(db: Database) {
       }),
 
     /** The times of the latest snapshots taken with this API token, newest first. Failed ones don't count. */
-    async savedSince(
+    async listSaveTimesSince(
       { clusterId, datacenter }: Datacenter,
       { name: byName, userId: byUserId }: Pick<StartedBy, "name" | "userId">,
       since: Date,
@@ -152,25 +154,25 @@ export function createSnapshotStore(db: Database) {
           byName,
           byUserId,
           takenAt: { gt: since },
-          state: { in: ["taking", ...keptStates] },
+          state: { in: ["taking", ...statesWithArchive] },
         },
-        orderBy: newestFirst,
+        orderBy: newestSnapshotsFirst,
         take: limit,
         select: { takenAt: true },
       });
       return rows.map(({ takenAt }) => takenAt);
     },
-    runningAnywhere: () => prisma.snapshot.count({ where: inProgress }),
+    countAllRunning: () => prisma.snapshot.count({ where: inProgress }),
 
     listGoodSnapshots: (clusterId: string, datacenter: string, limit: number) =>
       prisma.snapshot.findMany({
         where: { clusterId, datacenter, state: { in: ["verified", "stale"] } },
-        orderBy: newestFirst,
+        orderBy: newestSnapshotsFirst,
         take: limit,
         select: { id: true, takenAt: true, stateSha256: true },
       }),
     /** The latest good snapshot, which can also be an upload. */
-    async newestVerified(clusterId: string, datacenter: string, now: Date) {
+    async findLatestGoodIncludingUploads(clusterId: string, datacenter: string, now: Date) {
       const [snapshot = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
           AND "takenAt" <= ? AND ${buildNotReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
@@ -197,7 +199,7 @@ export function toPinEndColumns(until: Date | null, clock: SeenClock) {
 
 /** All datacenters with a row. */
 export const listSnapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
-  createSnapshotStore(db).datacenters(null);
+  createSnapshotStore(db).listDatacenters(null);
 
 function buildServerFilter({ id, address }: RaftServers[number]): { metaJson: { contains: string } } {
   return { metaJson: { contains: `"ID":"${id}","Address":"${address}"` } };

@@ -1,10 +1,10 @@
 import type { ChainReport } from "#core/platform/audit/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
-import { audit } from "../commands/records.ts";
+import { auditCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
-import { withRecords } from "./with-records.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** snapkeep audit verify|archive */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -15,9 +15,9 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, audit.actions.verify.flags);
-  const format = parseFormatFlag(values, audit.actions.verify.flags);
-  return withRecords(async (local) => {
+  const { values, positionals } = parseArguments(args, auditCommand.actions.verify.flags);
+  const format = parseFormatFlag(values, auditCommand.actions.verify.flags);
+  return withDatabase(async (local) => {
     if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
     await io.out.write(
@@ -27,7 +27,7 @@ async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<E
   });
 }
 
-type LocalRuntime = Parameters<Parameters<typeof withRecords>[0]>[0];
+type LocalRuntime = Parameters<Parameters<typeof withDatabase>[0]>[0];
 
 async function verifyFiles(
   local: LocalRuntime,
@@ -69,13 +69,13 @@ function describeChainReport(report: ChainReport): string {
 }
 
 async function archiveAuditLog(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, audit.actions.archive.flags);
-  parseFormatFlag(values, audit.actions.archive.flags);
+  const { values, positionals } = parseArguments(args, auditCommand.actions.archive.flags);
+  parseFormatFlag(values, auditCommand.actions.archive.flags);
   requirePositionals(positionals, 0, 0, "only --keep-days N");
   const keepDays = parseWholeNumberFlag("keep-days", values["keep-days"]);
   if (keepDays === undefined)
     throw new UsageError("--keep-days is required: the number of days to keep in the log.");
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const report = await local.execute("audit.archive", { keepDays });
     await io.out.write(`${JSON.stringify(report)}\n`);
     return exitCodes.fine;

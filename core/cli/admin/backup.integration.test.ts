@@ -16,7 +16,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isHeldName } from "#core/backup/self/held.ts";
+import { isAllowedBackupName } from "#core/backup/self/held.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { restoreBackup, writeBackup } from "#core/runtime/index.ts";
@@ -142,7 +142,10 @@ describe("a backup of a running Snapkeep that takes snapshots", () => {
   it("leaves out only files that a start creates again", () => {
     const known = /^(snapkeep\.db-(wal|shm)|(instance|backup)\.lock|comparisons|drills|reserve|starts)$/;
     const held = readdirSync(snapkeep.dataFolder).filter(
-      (name) => !isHeldName(name) && !isHeldName(`${name}/a`) && !isHeldName(`${name}/checks/a`),
+      (name) =>
+        !isAllowedBackupName(name) &&
+        !isAllowedBackupName(`${name}/a`) &&
+        !isAllowedBackupName(`${name}/checks/a`),
     );
     expect(held.filter((name) => !known.test(name))).toEqual([]);
   });

@@ -23,22 +23,22 @@ import {
 } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseChoiceFlag, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { backup } from "../commands/host.ts";
+import { backupCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { formatTime } from "../numbers.ts";
+import { formatUtcMinuteForTerminal } from "../numbers.ts";
 import { readRecoveryKeys } from "../sources/recovery-key.ts";
 import { escapeForTerminal } from "../visible-text.ts";
-import { parseChoice } from "./backup-choice.ts";
-import { withRecords } from "./with-records.ts";
+import { parseBackupChoice } from "./backup-choice.ts";
+import { withDatabase } from "./with-records.ts";
 
 const rehearsalText =
   "This is a rehearsal: it runs no schedules, sends nothing, and only reads destinations and Consul. You can start it while production runs. To end it, stop it and delete its data folder.";
 
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, backup.flags);
-  const format = parseFormatFlag(values, backup.flags);
+  const { values, positionals } = parseArguments(args, backupCommand.flags);
+  const format = parseFormatFlag(values, backupCommand.flags);
   const [file = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
   const isRehearsal = values.rehearsal === true;
@@ -53,7 +53,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const hasSecret = env.SNAPKEEP_SECRET !== undefined;
   try {
     const identities = readRecoveryKeys(values["recovery-key"]);
-    const choice = parseChoice(values);
+    const choice = parseBackupChoice(values);
     const style = values["addressing-style"];
     const addressingStyle =
       style === undefined ? undefined : parseChoiceFlag("addressing-style", style, addressingStyles, "auto");
@@ -121,7 +121,7 @@ function assertAddressOptionsApply(
 function describeDestinationRestore(restored: DestinationRestore): string[] {
   return [
     ...restored.lines.map((line) => escapeForTerminal(line)),
-    `${escapeForTerminal(restored.dataFolder)}: restored the database as of ${formatTime(restored.at)}. Changes made later are lost.`,
+    `${escapeForTerminal(restored.dataFolder)}: restored the database as of ${formatUtcMinuteForTerminal(restored.at)}. Changes made later are lost.`,
     ...(restored.laterCopies === 0
       ? []
       : [
@@ -140,7 +140,7 @@ async function backUp(options: BackupOptions, format: "text" | "json", io: Comma
     );
   try {
     const contents = `database and ${pluralize(written.archives, "archive")}`;
-    await withRecords((local) => local.noteBackup(contents), { mayMigrate: false });
+    await withDatabase((local) => local.noteBackup(contents), { mayMigrate: false });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // The backup succeeded, which matters more: the database may already be damaged.

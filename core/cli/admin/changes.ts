@@ -4,20 +4,20 @@ import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { changes } from "../commands/records.ts";
+import { changesCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
 import { escapeForTerminal } from "../visible-text.ts";
-import { withRecords } from "./with-records.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, changes.flags);
+  const { values, positionals } = parseArguments(args, changesCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = parseFormatFlag(values, changes.flags);
+  const format = parseFormatFlag(values, changesCommand.flags);
   const { since = "24h", datacenter } = values;
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     await local.assertDatacenter(datacenter);
     const rows: SnapshotChange[] = [];
     let waiting = 0;

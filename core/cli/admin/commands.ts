@@ -1,6 +1,6 @@
-import type { Commands } from "../run.ts";
+import type { CommandLoaders } from "../run.ts";
 
-export const adminCommands: Commands = {
+export const adminCommands: CommandLoaders = {
   token: () => import("./token.ts"),
   user: () => import("./user.ts"),
   audit: () => import("./audit.ts"),

@@ -1,11 +1,11 @@
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { destination } from "../commands/records.ts";
+import { destinationCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { withRecords } from "./with-records.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** snapkeep destination list|confirm */
 export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -15,9 +15,9 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
 }
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, destination.actions.list.flags);
-  const format = parseFormatFlag(values, destination.actions.list.flags);
-  return withRecords(async (local) => {
+  const { values } = parseArguments(args, destinationCommand.actions.list.flags);
+  const format = parseFormatFlag(values, destinationCommand.actions.list.flags);
+  return withDatabase(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
     if (format === "json") await io.out.write(`${JSON.stringify(destinations)}\n`);
     else {
@@ -40,7 +40,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 async function confirm(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the destination");
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
     const match = findByIdOrName(destinations, nameOrId);
     if (match === undefined) throw new UsageError(`No destination named ${nameOrId}.`);

@@ -2,7 +2,7 @@ import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { checkUp } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { doctor } from "../commands/host.ts";
+import { doctorCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
@@ -12,8 +12,8 @@ const marks = { pass: "✓", warning: "!", block: "✗" };
 
 /** snapkeep doctor */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, doctor.flags);
-  const format = parseFormatFlag(values, doctor.flags);
+  const { values, positionals } = parseArguments(args, doctorCommand.flags);
+  const format = parseFormatFlag(values, doctorCommand.flags);
   requirePositionals(positionals, 0, 0, "no names");
   let exitCode: ExitCode = exitCodes.fine;
   for await (const finding of checkUp({

@@ -2,18 +2,18 @@ import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { tryParseInput } from "#core/kernel/input-words.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { evidence } from "../commands/records.ts";
+import { evidenceCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { withRecords } from "./with-records.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** snapkeep evidence --from 2026-10-01 --to 2026-12-31 > report.html */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, evidence.flags);
+  const { values, positionals } = parseArguments(args, evidenceCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --cluster NAME");
-  const format = parseFormatFlag(values, evidence.flags);
+  const format = parseFormatFlag(values, evidenceCommand.flags);
   const { cluster: nameOrId, json: _, ...rest } = values;
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
     if (nameOrId !== undefined && cluster === undefined)
       throw new UsageError(`No cluster named ${nameOrId}.`);

@@ -6,7 +6,7 @@ import { UsageError } from "../exit.ts";
 type Values = { role?: string | undefined; cluster?: string | undefined; datacenter?: string | undefined };
 
 /** Parses `--role R [--cluster NAME [--datacenter DC]]`. @throws UsageError */
-export async function readGrant(local: LocalRuntime, values: Values) {
+export async function resolveGrantFlags(local: LocalRuntime, values: Values) {
   const role = roles.find((name) => name === values.role);
   if (role === undefined) throw new UsageError(`--role must be one of ${roles.join(", ")}.`);
   if (values.cluster === undefined) {

@@ -1,5 +1,5 @@
 import { createReadStream } from "node:fs";
-import type { Imported } from "#core/backup/snapshots/index.ts";
+import type { ImportResult } from "#core/backup/snapshots/index.ts";
 import {
   ArchiveFormatError,
   detectFileKind,
@@ -8,7 +8,7 @@ import {
   unwrapArchives,
 } from "#core/engine/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { readStart } from "../archive-file.ts";
+import { readLocalFileStart } from "../archive-file.ts";
 import type { FolderFile } from "../sources/files-in-folder.ts";
 import { isUnrelatedZip } from "./unrelated-zip.ts";
 
@@ -24,7 +24,7 @@ export type FileImport = { readonly file: string } & (
 );
 
 /** Stores the file itself, or `content` if the archive was unpacked from a gzip or tar file. */
-type ArchiveImporter = (name: string, content?: AsyncIterable<Buffer>) => Promise<Imported>;
+type ArchiveImporter = (name: string, content?: AsyncIterable<Buffer>) => Promise<ImportResult>;
 
 /**
  * Imports a file, or each archive in it. An unreadable file doesn't stop the import, but a store that can't be written
@@ -43,7 +43,7 @@ export async function* importFile(
       };
       return;
     }
-    const fileKind = detectFileKind(await readStart(file));
+    const fileKind = detectFileKind(await readLocalFileStart(file));
     if (mayContainArchive(fileKind)) yield* importWrapped(name, file, storeArchive);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
@@ -84,7 +84,7 @@ function toSkippedResult(file: string, fileKind: FileKind): FileImport | null {
   return { file, outcome: fileKind.inside === "nothing" ? "other" : "unreadable", text: fileKind.text };
 }
 
-function toFileImport(file: string, stored: Imported): FileImport {
+function toFileImport(file: string, stored: ImportResult): FileImport {
   switch (stored.kind) {
     case "imported":
       return { file, outcome: "imported", id: stored.id, how: stored.how };

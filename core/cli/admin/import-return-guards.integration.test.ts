@@ -67,11 +67,11 @@ it.each<[string, Story, string | null, boolean]>([
   ["the user names an unknown cluster", { flags: ["--cluster", "imported"] }, null, false],
 ])("labels and offers an archive if %s", async (_, story, clusterId, isOffered) => {
   const { row, store } = await importNewer(story);
-  const suggested = (await store.lastSuggested([dc1], new Date())).get(toScopeKey(dc1));
+  const suggested = (await store.findLatestSuggested([dc1], new Date())).get(toScopeKey(dc1));
   expect([row.clusterId, isFoundCopy(row), suggested?.id === id]).toEqual([clusterId, isOffered, isOffered]);
 });
 
-const isHeld = async ({ db }: DeletionFixture) => (await createRetentionStore(db).oldDatabase()) !== null;
+const isHeld = async ({ db }: DeletionFixture) => (await createRetentionStore(db).readOldDatabase()) !== null;
 const named = ["--cluster", "prod"];
 
 it.each<[boolean, string, Story]>([
@@ -129,7 +129,7 @@ it.each<[string, SecondImport, string | null, boolean]>([
 it("a returned archive displaces nothing, and is held until it is released", async () => {
   const { db, clock, row, store } = await importNewer({});
   expect(row).toMatchObject({ clusterName: "prod", tokenAccessorId: "accessor" });
-  expect((await store.lastGood([dc1], new Date())).get(toScopeKey(dc1))?.id).toBe("older");
+  expect((await store.findLatestGood([dc1], new Date())).get(toScopeKey(dc1))?.id).toBe("older");
   const kept =
     (await store.listKeptSnapshots(dc1)).find((snapshot) => snapshot.id === id) ?? expect.unreachable();
   expect(kept.isUpload).toBe(true);
@@ -140,7 +140,9 @@ it("a returned archive displaces nothing, and is held until it is released", asy
     log: createLogger("silent"),
   });
   const holds = async () =>
-    (await loadSharedHoldFinder(dc1, null, { oldDatabase, lossHolds: async () => () => null }))(kept);
+    (await loadSharedHoldFinder(dc1, null, { oldDatabase, loadLossHoldFinder: async () => () => null }))(
+      kept,
+    );
   expect(await holds()).toEqual(["old database"]);
   await oldDatabase.release(db.prisma);
   expect(await holds()).toEqual([]);

@@ -5,7 +5,7 @@ import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
-import { readStart, toUnreadableFileError as toUsageError } from "../archive-file.ts";
+import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -13,7 +13,7 @@ import { type CommandIo, printToStderr } from "../io.ts";
 import { listFilesOldestFirst } from "../sources/files-in-folder.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { type FileImport, importFile } from "./import-file.ts";
-import { withRecords } from "./with-records.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -31,13 +31,13 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     return importAgent(source, { cluster: cluster ?? "consul", isDry, mayReduce, format }, io);
   if (isDry || mayReduce)
     throw new UsageError(`--${isDry ? "dry-run" : "reduce-backups"} only works with an agent configuration.`);
-  return withRecords((local) => importArchives(local, { source, cluster, format }, io));
+  return withDatabase((local) => importArchives(local, { source, cluster, format }, io));
 }
 
 /** Whether the file is a snapshot agent's configuration. A JSON list, such as exported keys, never is. */
 async function isConfiguration(source: string): Promise<boolean> {
   if (!(await stat(source)).isFile()) return false;
-  const start = await readStart(source);
+  const start = await readLocalFileStart(source);
   const fileKind = detectFileKind(start);
   const text = decodeText(start).trimStart();
   if (fileKind.kind !== "other" || fileKind.inside !== "nothing" || text.startsWith("[")) return false;
@@ -157,7 +157,7 @@ async function importAgent(file: string, options: Options, io: CommandIo): Promi
   const { isDry, mayReduce, format } = options;
   const writeLine = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : escapeForTerminal(text)}\n`);
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const existingCluster = findByIdOrName(await local.clusters.list(), options.cluster);
     const cluster = existingCluster?.name ?? options.cluster;
     const { settings, lines, leftOut } = readAgentFile(file, cluster, existingCluster);

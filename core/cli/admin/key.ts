@@ -4,7 +4,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { rotateKey } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { key } from "../commands/host.ts";
+import { keyCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
@@ -17,9 +17,9 @@ const rehearsalText =
 /** The message must not repeat an argument, which may be a key. */
 function parseFormat(args: readonly string[]): "text" | "json" {
   try {
-    const { values, positionals } = parseArguments(args, key.actions.rotate.flags);
+    const { values, positionals } = parseArguments(args, keyCommand.actions.rotate.flags);
     requirePositionals(positionals, 0, 0, "only flags");
-    return parseFormatFlag(values, key.actions.rotate.flags);
+    return parseFormatFlag(values, keyCommand.actions.rotate.flags);
   } catch {
     throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
   }

@@ -3,12 +3,12 @@
 // the database's native code. The other commands are a single file that runs anywhere.
 import { exitCodes } from "../exit.ts";
 import { createOutput } from "../output.ts";
-import { createProgress } from "../progress.ts";
+import { createTerminalProgress } from "../progress.ts";
 import { runCommandLine } from "../run.ts";
 import { applyServiceSettings } from "../service/settings.ts";
 import { adminCommands } from "./commands.ts";
 
-const progress = createProgress(process.stderr);
+const progress = createTerminalProgress(process.stderr);
 process.on("SIGINT", () => {
   progress.hide();
   process.exit(exitCodes.interrupted);

@@ -5,7 +5,7 @@ import { pluralize } from "#core/kernel/words.ts";
 import { moveRecords } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { records } from "../commands/host.ts";
+import { recordsCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
@@ -13,8 +13,8 @@ import { findMigrationsFolder } from "./with-records.ts";
 
 /** snapkeep records --to postgresql://… */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, records.flags);
-  const format = parseFormatFlag(values, records.flags);
+  const { values, positionals } = parseArguments(args, recordsCommand.flags);
+  const format = parseFormatFlag(values, recordsCommand.flags);
   requirePositionals(positionals, 0, 0, "no names");
   const { to } = values;
   if (to === undefined || !/^postgres(ql)?:\/\//.test(to))

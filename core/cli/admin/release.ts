@@ -1,18 +1,18 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { release } from "../commands/records.ts";
+import { releaseCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { withRecords } from "./with-records.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** snapkeep release */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, release.flags);
+  const { values, positionals } = parseArguments(args, releaseCommand.flags);
   requirePositionals(positionals, 0, 0, "none");
-  const format = parseFormatFlag(values, release.flags);
-  return withRecords(async (local) => {
+  const format = parseFormatFlag(values, releaseCommand.flags);
+  return withDatabase(async (local) => {
     const keptSnapshots = await local.plan("retention.kept", {});
     const isReleased = values.yes === true && keptSnapshots.count > 0;
     if (isReleased) await local.plan("retention.releaseKept", {});

@@ -1,12 +1,12 @@
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
-import { token as command } from "../commands/records.ts";
+import { tokenCommand as command } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { readGrant } from "./grant-flags.ts";
-import { withRecords } from "./with-records.ts";
+import { resolveGrantFlags } from "./grant-flags.ts";
+import { withDatabase } from "./with-records.ts";
 
 const lifeDaysDefault = 90;
 
@@ -31,8 +31,8 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
     values.never === true
       ? null
       : (parseWholeNumberFlag("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
-  return withRecords(async (local) => {
-    const grants = [await readGrant(local, values)];
+  return withDatabase(async (local) => {
+    const grants = [await resolveGrantFlags(local, values)];
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
     if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
     else {
@@ -68,7 +68,7 @@ function describeGrants({ grants }: TokenView, clusters: Clusters): string {
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, command.actions.list.flags);
   const format = parseFormatFlag(values, command.actions.list.flags);
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(tokens)}\n`);
     else {
@@ -100,7 +100,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 async function revokeToken(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the token's ID or name");
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
     const matches = tokens.filter((token) => token.id === nameOrId || token.name === nameOrId);
     const [match, secondMatch] = matches;

@@ -7,12 +7,12 @@ import {
   parseWholeNumberFlag,
   requirePositionals,
 } from "../arguments.ts";
-import { user } from "../commands/records.ts";
+import { userCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { readGrant } from "./grant-flags.ts";
-import { withRecords } from "./with-records.ts";
+import { resolveGrantFlags } from "./grant-flags.ts";
+import { withDatabase } from "./with-records.ts";
 
 /** snapkeep user list|create|reset|reset-second-factor|revoke-sessions|policy */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -41,7 +41,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
 }
 
-type Local = Parameters<Parameters<typeof withRecords>[0]>[0];
+type Local = Parameters<Parameters<typeof withDatabase>[0]>[0];
 
 async function runForUser(
   args: readonly string[],
@@ -50,7 +50,7 @@ async function runForUser(
 ): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     await io.out.write(`${await work(local, await findUser(local, nameOrId))}\n`);
     return exitCodes.fine;
   });
@@ -64,10 +64,10 @@ async function findUser(local: Local, nameOrId: string): Promise<{ id: string; n
 }
 
 async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, user.actions.reset.flags);
-  const format = parseFormatFlag(values, user.actions.reset.flags);
+  const { values, positionals } = parseArguments(args, userCommand.actions.reset.flags);
+  const format = parseFormatFlag(values, userCommand.actions.reset.flags);
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
-  return withRecords(async (local) => {
+  return withDatabase(async (local) => {
     const { id, name } = await findUser(local, nameOrId);
     const { password } = await local.execute("people.resetPassword", { id });
     const text = `One-time password for ${name}. All sessions were ended.\n${password}`;
@@ -77,11 +77,11 @@ async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> 
 }
 
 async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, user.actions.create.flags);
-  const format = parseFormatFlag(values, user.actions.create.flags);
+  const { values, positionals } = parseArguments(args, userCommand.actions.create.flags);
+  const format = parseFormatFlag(values, userCommand.actions.create.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "the username");
-  return withRecords(async (local) => {
-    const grants = [await readGrant(local, values)];
+  return withDatabase(async (local) => {
+    const grants = [await resolveGrantFlags(local, values)];
     const breakGlass = values["break-glass"] === true;
     const created = await local.execute("people.create", { name, grants, breakGlass });
     if (format === "json") {
@@ -96,9 +96,9 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
 }
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, user.actions.list.flags);
-  const format = parseFormatFlag(values, user.actions.list.flags);
-  return withRecords(async (local) => {
+  const { values } = parseArguments(args, userCommand.actions.list.flags);
+  const format = parseFormatFlag(values, userCommand.actions.list.flags);
+  return withDatabase(async (local) => {
     const { people: users } = await local.execute("people.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(users)}\n`);
     else {
@@ -122,10 +122,10 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 
 /** snapkeep user policy: shows the sign-in policy, after changing the parts that are given. */
 function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, user.actions.policy.flags);
+  const { values, positionals } = parseArguments(args, userCommand.actions.policy.flags);
   requirePositionals(positionals, 0, 0, "only flags");
-  const format = parseFormatFlag(values, user.actions.policy.flags);
-  return withRecords(async (local) => {
+  const format = parseFormatFlag(values, userCommand.actions.policy.flags);
+  return withDatabase(async (local) => {
     const before = await local.execute("people.signInPolicy", {});
     const providerEnforces = values["provider-enforces"];
     const policy = {

@@ -25,7 +25,7 @@ export function findMigrationsFolder(): string {
  * Opens the database in SNAPKEEP_DATA, even while a server is running, and closes it after `work`.
  * @throws UsageError with the reason of a refusal.
  */
-export async function withRecords<T>(
+export async function withDatabase<T>(
   work: (local: LocalRuntime) => Promise<T>,
   { mayMigrate = true, env }: { mayMigrate?: boolean; env?: Env } = {},
 ): Promise<T> {

@@ -1,13 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { adminCommands } from "../admin/commands.ts";
-import { type Commands, runCommandLine } from "../run.ts";
+import { type CommandLoaders, runCommandLine } from "../run.ts";
 import { allActions } from "./index.ts";
 
 // Loading all of Snapkeep can take longer than a test may on a busy machine.
 for (const load of Object.values(adminCommands)) await load();
 
-async function run(args: string[], commands?: Commands): Promise<string> {
+async function run(args: string[], commands?: CommandLoaders): Promise<string> {
   let said = "";
   const out = {
     write(piece: string | Uint8Array): undefined {

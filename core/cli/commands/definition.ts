@@ -1,5 +1,5 @@
 /** A flag, for the parser, the help and the completion. */
-export type Flag = {
+export type CommandFlag = {
   readonly type: "string" | "boolean";
   readonly multiple?: boolean;
   /** The name of its value in the help. The shells complete FILE with file names. */
@@ -9,16 +9,16 @@ export type Flag = {
 };
 
 /** What follows the name of a command, or of one of its actions. */
-export type Action = {
+export type CommandAction = {
   readonly summary: string;
   /** One line for each way to call it, without the flags that are optional. The shells complete FILE and FOLDER. */
   readonly usage: readonly string[];
-  readonly flags: { readonly [name: string]: Flag };
+  readonly flags: { readonly [name: string]: CommandFlag };
 };
 
-export type Command = (
-  | Action
-  | { readonly summary: string; readonly actions: { readonly [name: string]: Action } }
+export type CommandDefinition = (
+  | CommandAction
+  | { readonly summary: string; readonly actions: { readonly [name: string]: CommandAction } }
 ) & {
   /** The help between the usage and the flags. */
   readonly about: string;
@@ -27,7 +27,7 @@ export type Command = (
   readonly notes: string;
 };
 
-export const toggle = (text: string) => ({ type: "boolean", text }) as const;
+export const defineToggleFlag = (text: string) => ({ type: "boolean", text }) as const;
 
 export const defineValueFlag = (value: string, text: string) => ({ type: "string", value, text }) as const;
 
@@ -42,7 +42,7 @@ export const defineFormatFlags = <const Formats extends readonly [string, ...str
   formats: Formats,
   json: string,
   others = "json is the same as --json",
-) => ({ json: toggle(json), format: defineChoiceFlag(formats, others) });
+) => ({ json: defineToggleFlag(json), format: defineChoiceFlag(formats, others) });
 
 export const defineTextOrJsonFlags = (json: string) => defineFormatFlags(["text", "json"], json);
 

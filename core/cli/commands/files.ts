@@ -1,10 +1,10 @@
 import {
-  type Command,
+  type CommandDefinition,
   defineFormatFlags,
   defineValueFlag,
   exitCodesText,
   fileText,
-  toggle,
+  defineToggleFlag,
 } from "./definition.ts";
 import { folderFlags, latestFlags, sourceFlags } from "./sources.ts";
 
@@ -12,7 +12,7 @@ import { folderFlags, latestFlags, sourceFlags } from "./sources.ts";
 
 const notes = `${fileText}\n${exitCodesText}`;
 
-export const verify = {
+export const verifyCommand = {
   summary: "check that archives are complete and intact",
   usage: ["FILE…"],
   about:
@@ -28,14 +28,14 @@ export const verify = {
     "snapkeep verify --json backup.snap | jq -r '.findings[].code'",
   ],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const inspect = {
+export const inspectCommand = {
   summary: "like consul snapshot inspect, with more details",
   usage: ["FILE"],
   about: "A state.bin from Consul's raft folder is read together with the meta.json next to it.",
   flags: {
-    "kv-details": toggle("sizes per key prefix"),
+    "kv-details": defineToggleFlag("sizes per key prefix"),
     "kv-depth": defineValueFlag("N", "number of path segments in a prefix (default 2)"),
     "kv-filter": defineValueFlag("PREFIX", "only keys that start with PREFIX"),
     ...sourceFlags,
@@ -51,9 +51,9 @@ export const inspect = {
     "snapkeep inspect /opt/consul/raft/snapshots/2-13-1602222343947/state.bin",
   ],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const diff = {
+export const diffCommand = {
   summary: "compare two snapshots",
   usage: ["FILE FILE"],
   about: `Lists what was added (+), changed (~) and removed (-) from the first snapshot to the second.
@@ -64,9 +64,11 @@ Exits with 1 if there are differences.`,
       multiple: true,
     },
     prefix: defineValueFlag("PREFIX", "only keys that start with PREFIX"),
-    "include-churn": toggle("also list automatic changes by Consul and records rewritten unchanged (=)"),
-    values: toggle("show what changed in each record; secrets appear as fingerprints"),
-    reveal: toggle("with --values: show secrets in plain text"),
+    "include-churn": defineToggleFlag(
+      "also list automatic changes by Consul and records rewritten unchanged (=)",
+    ),
+    values: defineToggleFlag("show what changed in each record; secrets appear as fingerprints"),
+    reveal: defineToggleFlag("with --values: show secrets in plain text"),
     ...sourceFlags,
     ...defineFormatFlags(
       ["pretty", "json", "jsonl"],
@@ -80,9 +82,9 @@ Exits with 1 if there are differences.`,
     "consul snapshot save /dev/stdout | snapkeep diff monday.snap -",
   ],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const browse = {
+export const browseCommand = {
   summary: "list keys, values and records, or export keys",
   usage: [
     "FILE [PREFIX]",
@@ -93,7 +95,9 @@ export const browse = {
   ],
   about: "Lists the direct children of PREFIX with key counts and value sizes.",
   flags: {
-    export: toggle("write all keys that start with PREFIX, with their values, for consul kv import"),
+    export: defineToggleFlag(
+      "write all keys that start with PREFIX, with their values, for consul kv import",
+    ),
     search: defineValueFlag(
       "PATTERN",
       "search all keys: * matches anything including /, ? one character; else a prefix",
@@ -107,7 +111,7 @@ export const browse = {
       "KIND",
       "services, tokens, policies, config-entries, …; secrets appear as fingerprints",
     ),
-    reveal: toggle("with --records: show secrets in plain text"),
+    reveal: defineToggleFlag("with --records: show secrets in plain text"),
     ...sourceFlags,
     ...defineFormatFlags(["pretty", "json"], "one JSON object"),
   },
@@ -119,9 +123,9 @@ export const browse = {
     "snapkeep browse backup.snap --records tokens",
   ],
   notes: `--export leaves out keys that consul kv import can't write, names them, and then exits with 1.\n\n${notes}`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const drill = {
+export const drillCommand = {
   summary: "test a restore in a temporary Consul server",
   usage: ["FILE"],
   about: `Starts a temporary Consul server on this host, restores FILE into it, compares every record, reads a sample of keys,
@@ -143,9 +147,9 @@ on the PATH; use the same version as your cluster.`,
 Exits with 0 only if the restore is proven, and with 1 if there are differences or Consul rejects the archive.
 
 ${notes}`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const restore = {
+export const restoreCommand = {
   summary: "replace the data of a datacenter and verify the result",
   usage: ["FILE"],
   about: `Replaces all data of a datacenter with FILE. Verifies FILE, saves a safety snapshot of the current data, sends FILE to
@@ -158,7 +162,7 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     ),
     dc: defineValueFlag("NAME", "same as --datacenter; -dc works too"),
     confirm: defineValueFlag("NAME", "confirm with the datacenter name instead of typing it"),
-    strict: toggle("send nothing if there is a warning that --accept doesn't name"),
+    strict: defineToggleFlag("send nothing if there is a warning that --accept doesn't name"),
     accept: defineValueFlag("NAMES", "with --strict: the accepted warnings, such as age,sessions"),
     "safety-out": defineValueFlag(
       "FILE",
@@ -169,11 +173,13 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
       "FILE",
       "management token from the snapshot, to verify the result if the current one stops working",
     ),
-    "repair-nodes": toggle("afterwards, update the IDs and addresses of rebuilt nodes; needs node:write"),
-    "repair-only": toggle(
+    "repair-nodes": defineToggleFlag(
+      "afterwards, update the IDs and addresses of rebuilt nodes; needs node:write",
+    ),
+    "repair-only": defineToggleFlag(
       "only repair the nodes, after an earlier restore of FILE; exits with 1 if that fails",
     ),
-    "end-sessions": toggle(
+    "end-sessions": defineToggleFlag(
       "with a repair: also end the old hosts' sessions that have no TTL; needs session:write",
     ),
     // --address and --token-file are left out, because users would take them for those of Consul.
@@ -192,4 +198,4 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
   notes: `Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul, no safety
 snapshot, or a warning with --strict. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't
 provably match FILE, or --repair-nodes failed: check it before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;

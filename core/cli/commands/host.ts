@@ -1,11 +1,11 @@
 import { addressingStyles } from "#core/engine/storage/names.ts";
 import {
-  type Command,
+  type CommandDefinition,
   defineChoiceFlag,
   defineTextOrJsonFlags,
   defineValueFlag,
   exitCodesText,
-  toggle,
+  defineToggleFlag,
 } from "./definition.ts";
 
 // The commands that run and maintain an installation.
@@ -19,7 +19,7 @@ const addressFlags = {
 } as const;
 
 /** scripts/snapkeep.mjs runs it. */
-export const serve = {
+export const serveCommand = {
   summary: "run the server",
   usage: [""],
   about: "Runs the server until it is stopped.",
@@ -27,21 +27,21 @@ export const serve = {
   examples: ["snapkeep serve --port 9000"],
   notes:
     "All other settings are environment variables: SNAPKEEP_DATA, SNAPKEEP_SETTINGS, CONSUL_HTTP_ADDR, …",
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
 /** scripts/snapkeep.mjs runs it. */
-export const demo = {
+export const demoCommand = {
   summary: "try Snapkeep with a temporary Consul",
   usage: [""],
   about: `Starts temporary Consul servers and a Snapkeep with a sample week, and prints its address and password. It ignores
 the settings of a Snapkeep on this host. Ctrl-C removes it.`,
-  flags: { ...addressFlags, once: toggle("take first snapshots instead of the week, and exit") },
+  flags: { ...addressFlags, once: defineToggleFlag("take first snapshots instead of the week, and exit") },
   examples: ["snapkeep demo"],
   notes: `Uses CONSUL_BIN, or consul on the PATH. With CONSUL_HTTP_ADDR, it takes snapshots of that cluster instead, and changes
 nothing there.`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const service = {
+export const serviceCommand = {
   summary: "run the server as a systemd service",
   about: `Creates the user snapkeep, the unit and /etc/snapkeep.env, allows the folders that are in use, starts the service and
 prints the setup link. Needs root. A new /etc/snapkeep.env gets this shell's SNAPKEEP_* and CONSUL_* settings.
@@ -53,8 +53,8 @@ only if it has changed something.`,
       summary: "create and start the service",
       usage: [""],
       flags: {
-        "dry-run": toggle("show what it would do, and change nothing"),
-        "no-start": toggle("don't enable, start or restart the service"),
+        "dry-run": defineToggleFlag("show what it would do, and change nothing"),
+        "no-start": defineToggleFlag("don't enable, start or restart the service"),
         ...addressFlags,
       },
     },
@@ -64,9 +64,9 @@ only if it has changed something.`,
     'sudo env "PATH=$PATH" snapkeep service install   # with a Node from nvm',
   ],
   notes: "Exit codes: 0 success. 1 a step has failed, or the service isn't ready. 2 nothing was changed.",
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const doctor = {
+export const doctorCommand = {
   summary: "check this installation: key, database, disk, clusters, clock",
   usage: [""],
   about: `Checks the installation in SNAPKEEP_DATA, whether or not the server runs: data folder, server, database, key, disk
@@ -74,9 +74,9 @@ space, and the leader, token and clock of each cluster. Doesn't change anything.
   flags: defineTextOrJsonFlags("one JSON object per check and line"),
   examples: ["SNAPKEEP_DATA=/var/lib/snapkeep snapkeep doctor"],
   notes: `Exits with 1 if a check fails (✗).\n${exitCodesText}`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const backup = {
+export const backupCommand = {
   summary: "back up Snapkeep to one file; --restore creates a data folder from it",
   usage: ["FILE", "--restore FILE", "--restore DESTINATION"],
   about: `Writes the database, archived audit entries, the instance key and all archives to FILE (tar). Works while the server
@@ -87,11 +87,11 @@ complete backup is restored. Archives are downloaded when they are needed. Crede
 and AZURE_STORAGE_* variables. The prefix is read as a folder, or as snapkeep/ if it is empty. If that has no backup, the
 prefix is used as typed.`,
   flags: {
-    restore: toggle("restore into SNAPKEEP_DATA, which must have no snapkeep.db"),
-    rehearsal: toggle(
+    restore: defineToggleFlag("restore into SNAPKEEP_DATA, which must have no snapkeep.db"),
+    rehearsal: defineToggleFlag(
       "for a test beside production: it runs no schedules, sends nothing, and only reads destinations and Consul",
     ),
-    "without-archives": toggle("skip the archives, which make up most of the size"),
+    "without-archives": defineToggleFlag("skip the archives, which make up most of the size"),
     "recovery-key": defineValueFlag("FILE", "the recovery kit's key file, if the destination is encrypted"),
     prefix: defineValueFlag(
       "TEXT",
@@ -118,9 +118,9 @@ set through SNAPKEEP_SECRET is not included. Store it separately.
 
 Exits with 1 if archives are missing from the archive folder. An existing FILE then stays, beside FILE.incomplete.
 ${exitCodesText}`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const records = {
+export const recordsCommand = {
   summary: "move Snapkeep's database to PostgreSQL",
   usage: ["--to URL"],
   about: `Moves Snapkeep's database from the file in SNAPKEEP_DATA to PostgreSQL 15 or later. Stop the server first. DATABASE has to
@@ -134,9 +134,9 @@ stays unchanged. Snapkeep doesn't back up a PostgreSQL database: schedule pg_dum
     "SNAPKEEP_DATA=/var/lib/snapkeep snapkeep records --to postgresql://snapkeep:secret@db.example.com/snapkeep",
   ],
   notes: exitCodesText,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const key = {
+export const keyCommand = {
   summary: "replace the instance key",
   about: `Replaces the instance key, encrypts all stored secrets again, and ends all sessions. Stop the server first, on all hosts.
 Afterwards, it lists the backups that need the old key, and the secrets to replace. If it is interrupted, run it again.
@@ -155,9 +155,9 @@ SNAPKEEP_NEW_SECRET_FILE, and then start the server with that value as SNAPKEEP_
     "openssl rand -base64 32 > new.key && SNAPKEEP_NEW_SECRET_FILE=new.key snapkeep key rotate",
   ],
   notes: exitCodesText,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const completion = {
+export const completionCommand = {
   summary: "print the completion for bash, zsh or fish",
   about: "Prints a script that completes commands, flags and their values. Save it again after an upgrade.",
   actions: {
@@ -171,4 +171,4 @@ export const completion = {
     "snapkeep completion fish > ~/.config/fish/completions/snapkeep.fish",
   ],
   notes: "",
-} as const satisfies Command;
+} as const satisfies CommandDefinition;

@@ -1,23 +1,76 @@
-import type { Action, Command } from "./definition.ts";
-import { browse, diff, drill, inspect, restore, verify } from "./files.ts";
-import { backup, completion, demo, doctor, key, records, serve, service } from "./host.ts";
-import { audit, changes, destination, evidence, importCommand, release, token, user } from "./records.ts";
-import { download, list, take } from "./server.ts";
+import type { CommandAction, CommandDefinition } from "./definition.ts";
+import {
+  browseCommand,
+  diffCommand,
+  drillCommand,
+  inspectCommand,
+  restoreCommand,
+  verifyCommand,
+} from "./files.ts";
+import {
+  backupCommand,
+  completionCommand,
+  demoCommand,
+  doctorCommand,
+  keyCommand,
+  recordsCommand,
+  serveCommand,
+  serviceCommand,
+} from "./host.ts";
+import {
+  auditCommand,
+  changesCommand,
+  destinationCommand,
+  evidenceCommand,
+  importCommand,
+  releaseCommand,
+  tokenCommand,
+  userCommand,
+} from "./records.ts";
+import { downloadCommand, listCommand, takeCommand } from "./server.ts";
 
-type Commands = { readonly [name: string]: Command };
+type Commands = { readonly [name: string]: CommandDefinition };
 
 /** All commands, in the groups and the order of the help. */
 export const commandGroups: readonly Commands[] = [
-  { take, list, download },
-  { verify, inspect, diff, browse, drill, restore },
-  { changes, token, user, audit, evidence, destination, release, import: importCommand },
-  { demo, serve, service, doctor, backup, records, key, completion },
+  { take: takeCommand, list: listCommand, download: downloadCommand },
+  {
+    verify: verifyCommand,
+    inspect: inspectCommand,
+    diff: diffCommand,
+    browse: browseCommand,
+    drill: drillCommand,
+    restore: restoreCommand,
+  },
+  {
+    changes: changesCommand,
+    token: tokenCommand,
+    user: userCommand,
+    audit: auditCommand,
+    evidence: evidenceCommand,
+    destination: destinationCommand,
+    release: releaseCommand,
+    import: importCommand,
+  },
+  {
+    demo: demoCommand,
+    serve: serveCommand,
+    service: serviceCommand,
+    doctor: doctorCommand,
+    backup: backupCommand,
+    records: recordsCommand,
+    key: keyCommand,
+    completion: completionCommand,
+  },
 ];
 
 export const commandTable: Commands = Object.assign({}, ...commandGroups);
 
 /** The ways to call a command, each with its words after `snapkeep`: `verify`, or `token list`. */
-export function listCommandActions(name: string, command: Command): [words: string, action: Action][] {
+export function listCommandActions(
+  name: string,
+  command: CommandDefinition,
+): [words: string, action: CommandAction][] {
   if (!("actions" in command)) return [[name, command]];
   return Object.entries(command.actions).map(([word, action]) => [`${name} ${word}`, action]);
 }

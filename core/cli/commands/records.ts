@@ -1,12 +1,12 @@
 import { roles, twoFactorScopes } from "#core/platform/access/names.ts";
 import {
-  type Command,
+  type CommandDefinition,
   defineChoiceFlag,
   defineFormatFlags,
   defineTextOrJsonFlags,
   defineValueFlag,
   exitCodesText,
-  toggle,
+  defineToggleFlag,
 } from "./definition.ts";
 
 // The commands that work on Snapkeep's database, also while the server runs.
@@ -21,7 +21,7 @@ const grantFlags = {
   datacenter: defineValueFlag("NAME", "with --cluster: only for this datacenter"),
 } as const;
 
-export const changes = {
+export const changesCommand = {
   summary: "what changed from snapshot to snapshot",
   usage: [""],
   about: `Lists what changed from each snapshot to the next, newest first. Then lists the losses that the server last saw,
@@ -32,14 +32,14 @@ including those after the latest snapshot, and all deleted keys that the latest 
       "30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)",
     ),
     datacenter: defineValueFlag("NAME", "only this datacenter"),
-    "exit-code": toggle("exit with 1 if a snapshot shows a change, or hasn't been compared yet"),
+    "exit-code": defineToggleFlag("exit with 1 if a snapshot shows a change, or hasn't been compared yet"),
     ...defineTextOrJsonFlags("one JSON object, with all counts by record type"),
   },
   examples: ["snapkeep changes --since 7d --datacenter dc1"],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const token = {
+export const tokenCommand = {
   summary: "API tokens: create, list, revoke",
   about: "create prints the new token to stdout once, and everything else to stderr.",
   actions: {
@@ -50,7 +50,7 @@ export const token = {
         name: defineValueFlag("NAME", "what the token is for"),
         ...grantFlags,
         days: defineValueFlag("N", "days until the token expires (default 90)"),
-        never: toggle("the token never expires"),
+        never: defineToggleFlag("the token never expires"),
         ...defineTextOrJsonFlags("one JSON object, with the token in text"),
       },
     },
@@ -65,11 +65,11 @@ export const token = {
     "CONSUL_HTTP_ADDR=http://127.0.0.1:8680 CONSUL_HTTP_TOKEN=$TOKEN consul snapshot save backup.snap",
   ],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
 const passwordFlags = defineTextOrJsonFlags("one JSON object with name and password");
 
-export const user = {
+export const userCommand = {
   summary: "users: list, create, reset, the sign-in policy",
   about: "Manages users without signing in, for example if no administrator can.",
   actions: {
@@ -79,7 +79,7 @@ export const user = {
       usage: ["NAME --role ROLE"],
       flags: {
         ...grantFlags,
-        "break-glass": toggle("the user can sign in with a password even if others can't"),
+        "break-glass": defineToggleFlag("the user can sign in with a password even if others can't"),
         ...passwordFlags,
       },
     },
@@ -110,9 +110,9 @@ export const user = {
     "snapkeep user reset ada",
   ],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const audit = {
+export const auditCommand = {
   summary: "the audit log: verify, archive",
   about: `verify reports the first broken entry, and exits with 1 if there is one. With FILE, it checks only those archive files.`,
   actions: {
@@ -132,9 +132,9 @@ export const audit = {
   },
   examples: ["snapkeep audit verify", "snapkeep audit verify .snapkeep/audit/*.jsonl.gz"],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const evidence = {
+export const evidenceCommand = {
   summary: "write a report for auditors",
   usage: [""],
   about: `Writes a report for auditors: the overall result and its exceptions, then rules, runs, copies, drills, restores,
@@ -151,9 +151,9 @@ previous quarter, but nothing before the installation. The audit log records the
   },
   examples: ["snapkeep evidence --from 2026-10-01 --to 2026-12-31 > evidence.html"],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const destination = {
+export const destinationCommand = {
   summary: "destinations for copies: list, confirm",
   about: `A destination may be the wrong location if Snapkeep finds something unexpected there: an empty folder where copies
 were, another installation, or another running instance. Nothing is written or deleted there until that is resolved or you
@@ -164,20 +164,20 @@ confirm the location.`,
   },
   examples: ["snapkeep destination confirm offsite"],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const release = {
+export const releaseCommand = {
   summary: "list or release snapshots that are kept beyond the retention rules",
   usage: [""],
   about: `Lists the snapshots from before Snapkeep's database was restored or copied, and unknown snapshots that it found in
 destinations. Once they are released, retention deletes those that no rule keeps. Pin what you need first.`,
   flags: {
-    yes: toggle("release the listed snapshots"),
+    yes: defineToggleFlag("release the listed snapshots"),
     ...defineTextOrJsonFlags("the list as a JSON object"),
   },
   examples: ["snapkeep release", "snapkeep release --yes"],
   notes,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
 export const importCommand = {
   summary: "rebuild the snapshot history from archives",
@@ -194,10 +194,10 @@ what was done with each setting.`,
       "NAME",
       'cluster the archives belong to (default "imported", for a configuration "consul")',
     ),
-    "dry-run": toggle(
+    "dry-run": defineToggleFlag(
       "for a configuration: show the result, with old and new values, without changing anything",
     ),
-    "reduce-backups": toggle(
+    "reduce-backups": defineToggleFlag(
       "for an existing cluster: accept fewer snapshots, later alerts, other addresses or destination settings",
     ),
     ...defineTextOrJsonFlags("one JSON object per line, for each file or setting"),
@@ -207,4 +207,4 @@ what was done with each setting.`,
 configuration, exits with 1 if it needs --reduce-backups, or if its storage or login settings can't be imported.
 
 ${notes}`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;

@@ -1,5 +1,10 @@
 import { snapshotStates } from "#core/backup/snapshots/names.ts";
-import { type Command, defineTextOrJsonFlags, defineValueFlag, toggle } from "./definition.ts";
+import {
+  type CommandDefinition,
+  defineTextOrJsonFlags,
+  defineValueFlag,
+  defineToggleFlag,
+} from "./definition.ts";
 import { latestFlags, serverFlags } from "./sources.ts";
 
 // The commands that ask the running server.
@@ -7,14 +12,14 @@ import { latestFlags, serverFlags } from "./sources.ts";
 const serverText = `On the Snapkeep host, access to the data folder is the only permission you need. From other hosts, use an address and
 an API token.`;
 
-export const take = {
+export const takeCommand = {
   summary: "take a snapshot, wait for it, and print its ID",
   usage: [""],
   about: "Asks the running server to take a snapshot, waits until it is verified, and prints its ID.",
   flags: {
     note: defineValueFlag("TEXT", "a note for the snapshot"),
-    pin: toggle("keep the snapshot until a user unpins it"),
-    stale: toggle("let any server respond, also without a leader; recent writes may be missing"),
+    pin: defineToggleFlag("keep the snapshot until a user unpins it"),
+    stale: defineToggleFlag("let any server respond, also without a leader; recent writes may be missing"),
     cluster: defineValueFlag("NAME", "needed if several clusters have the datacenter"),
     datacenter: defineValueFlag("NAME", "needed if there are several datacenters"),
     ...serverFlags,
@@ -28,9 +33,9 @@ export const take = {
 
 Exit codes: 0 the snapshot is verified, or stale with --stale. 1 it isn't good, or its result is unknown. 2 usage error,
 or the server can't be reached or refuses the request. After Ctrl-C (130), the server continues.`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const list = {
+export const listCommand = {
   summary: "list snapshots, newest first",
   usage: [""],
   about: "Lists the snapshots of the running server, newest first.",
@@ -52,9 +57,9 @@ export const list = {
   notes: `${serverText} It needs the viewer role.
 
 Exit codes: 0 success. 2 usage error, or the server can't be reached or refuses the request.`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;
 
-export const download = {
+export const downloadCommand = {
   summary: "save the archive of a snapshot",
   usage: ["ID|latest [FILE]"],
   about: `Downloads an archive from the running server, checks its checksum, and prints the name of the file. FILE can be a folder,
@@ -68,4 +73,4 @@ and its default is ID.snap. No file is overwritten.`,
   notes: `It needs an address and an API token with the restorer role.
 
 Exit codes: 0 success. 1 the checksum is wrong. 2 usage error, or the server can't be reached or refuses the request.`,
-} as const satisfies Command;
+} as const satisfies CommandDefinition;

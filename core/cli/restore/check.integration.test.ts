@@ -35,7 +35,7 @@ it("a large datacenter has more than ten minutes to be read", async () => {
     stateBytes: 6_000_000_000,
     tokens: [undefined],
     isAnswered: true,
-    say: async (text) => {
+    printStep: async (text) => {
       isRetried(text);
       clock.mockImplementation(() => began + 11 * 60_000);
     },

@@ -12,8 +12,8 @@ import {
   type RestoreComparisonSide,
   type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
-import { fetchSnapshot } from "./fetch-snapshot.ts";
-import { readFile, withScratchFile } from "./scratch-file.ts";
+import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
+import { openFileStream, withScratchFile } from "./scratch-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
 export type CheckOptions = Omit<
@@ -27,7 +27,7 @@ export type CheckOptions = Omit<
   readonly safetyFile: string | null;
   /** The servers of the safety snapshot. */
   readonly serverIds?: RaftServerIds | undefined;
-  readonly say: (text: string) => Promise<void>;
+  readonly printStep: (text: string) => Promise<void>;
 };
 
 /** Compares a new snapshot of the target with the sent file and with the previous data. */
@@ -38,19 +38,19 @@ function examineWithScratchFile(
   file: string,
   options: CheckOptions,
 ): Promise<RestoreVerification | FailedRestoreComparison> {
-  const { target, open, safetyFile, serverIds, say, ...restoreDetails } = options;
+  const { target, open, safetyFile, serverIds, printStep, ...restoreDetails } = options;
   const newSnapshot = {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
-      const { meta } = await fetchSnapshot(target, file, token, signal);
+      const { meta } = await fetchSnapshotToFile(target, file, token, signal);
       if (areDisjointServerIds(serverIds, extractServerIds(meta)))
         throw new AppError({ code: "conflict", reason: "other_servers", userMessage: otherServersText });
     },
-    open: async () => readFile(file),
+    open: async () => openFileStream(file),
     remove: () => rm(file, { force: true }),
   };
   const fetchPrimary = () => readPrimary(target.client, target.datacenter);
   const sent = createComparisonSide(open);
-  const before = safetyFile === null ? null : createComparisonSide(() => readFile(safetyFile));
+  const before = safetyFile === null ? null : createComparisonSide(() => openFileStream(safetyFile));
   const { settleMs } = target.timeouts;
   const { signal } = new AbortController();
   return verifyRestoredData(
@@ -63,7 +63,7 @@ function examineWithScratchFile(
       settleMs,
       inProcess: true,
     },
-    { clock: systemClock, signal, say },
+    { clock: systemClock, signal, printStep },
   );
 }
 

@@ -16,7 +16,7 @@ import type { RestoreTarget } from "./target.ts";
  * @returns the report of the verification.
  * @throws AppError in Consul's words, or why the snapshot is invalid. The file is removed then.
  */
-export async function fetchSnapshot(
+export async function fetchSnapshotToFile(
   { client, datacenter, timeouts }: RestoreTarget,
   file: string,
   token: string | undefined,

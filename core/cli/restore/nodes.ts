@@ -15,7 +15,7 @@ import {
 import { findWorstNodeProblem, unsyncedText } from "#core/restore/new-servers/names.ts";
 import type { NextStep } from "#core/restore/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
-import type { RestoreOptions } from "./options.ts";
+import type { RestoreCommandOptions } from "./options.ts";
 
 /** The nodes in the archive, and those that the target has replaced since. Read before the restore. */
 export type NodesBefore = { archived: ArchivedNodeFacts; replaced: ReplacedNode[] };
@@ -47,7 +47,7 @@ export async function readNodesBefore(
 export async function checkNodes(
   connection: DatacenterAccess,
   nodesBefore: NodesBefore,
-  { repair, endSessions }: Pick<RestoreOptions, "repair" | "endSessions">,
+  { repair, endSessions }: Pick<RestoreCommandOptions, "repair" | "endSessions">,
 ): Promise<{ nodes: NodesResult; steps: NextStep[] }> {
   const nodes: NodesResult = { repaired: [], endedSessions: 0, stale: null, problem: null };
   const recordProblem = (error: unknown): null => {

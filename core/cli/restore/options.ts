@@ -3,12 +3,12 @@ import { formatOrList } from "#core/kernel/words.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
-import { restore } from "../commands/files.ts";
+import { restoreCommand } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
 import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 
-export type RestoreOptions = {
+export type RestoreCommandOptions = {
   readonly name: string;
   readonly source: SourceFlags;
   /** null: the datacenter of the connected agent. */
@@ -29,11 +29,11 @@ export type RestoreOptions = {
 };
 
 /** @throws UsageError or AppError before anything is read or requested */
-export function readRestoreOptions(args: readonly string[]): RestoreOptions {
+export function readRestoreOptions(args: readonly string[]): RestoreCommandOptions {
   // Accepts a single dash, like Consul's own command line.
   const normalizedArgs = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
-  const { values, positionals } = parseArguments(normalizedArgs, restore.flags);
-  const format = parseFormatFlag(values, restore.flags);
+  const { values, positionals } = parseArguments(normalizedArgs, restoreCommand.flags);
+  const format = parseFormatFlag(values, restoreCommand.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   if (values.dc !== undefined && values.dc !== (values.datacenter ?? values.dc))

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
-import { describeNextSteps, exitOf, fromCheck, fromRefusal } from "./outcome.ts";
+import { describeNextSteps, exitCodeByOutcome, summarizeComparison, summarizeRefusal } from "./outcome.ts";
 
 it("counts the additional records if their origin is unknown", () => {
   const sent = { state: "unknown", text: "No response.", consulStatus: null } as const;
   const snapshot = identityReport({ writtenSince: 2 });
   const found = { verdict: "snapshot", snapshot, safety: null, tokenAt: 0 } as const;
-  const { outcome, text } = fromCheck("dc1", sent, found, false);
+  const { outcome, text } = summarizeComparison("dc1", sent, found, false);
   expect(outcome).toBe("unproven");
   expect(text).toContain("dc1 has the restored data and 2 more records.");
 });
@@ -31,7 +31,7 @@ it("names the next steps, starting with the most important one", () => {
 });
 
 it.each(["refused", "failed"] as const)("a restore ends with 1 if sending ends as %s", (state) => {
-  expect(exitOf[fromRefusal({ state, text: "", consulStatus: null }).outcome]).toBe(1);
+  expect(exitCodeByOutcome[summarizeRefusal({ state, text: "", consulStatus: null }).outcome]).toBe(1);
 });
 
 it.each([
@@ -40,11 +40,13 @@ it.each([
 ])("if a new leader has the previous data after %s was sent, the outcome is %s", (_, outcome, isAllSent) => {
   const sent = { state: "unknown", text: "No response.", consulStatus: null, isAllSent } as const;
   const examination = { snapshot: identityReport({}), safety: null, tokenAt: 0, isMissingOnNewLeader: true };
-  expect(fromCheck("dc1", sent, { ...examination, verdict: "safety" }, true).outcome).toBe(outcome);
+  expect(summarizeComparison("dc1", sent, { ...examination, verdict: "safety" }, true).outcome).toBe(outcome);
 });
 
 it("says that the servers may differ although the second comparison has failed", () => {
   const sent = { state: "unknown", text: "No response.", consulStatus: null, isAllSent: true } as const;
   const failure = { problem: "No leader", code: "consul_no_leader", isMissingOnNewLeader: true } as const;
-  expect(fromCheck("dc1", sent, failure, true).text).toContain("the servers may have different data");
+  expect(summarizeComparison("dc1", sent, failure, true).text).toContain(
+    "the servers may have different data",
+  );
 });

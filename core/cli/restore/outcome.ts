@@ -23,13 +23,13 @@ import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import type { NodesResult } from "./nodes.ts";
-import type { Warning } from "./warnings.ts";
+import type { RestoreWarning } from "./warnings.ts";
 
 /** The outcome of a restore. `restored` requires a matching comparison with a new snapshot. */
 export type RestoreEnd = RestoreProof["end"] | "not_sent" | "refused";
 
 /** The result of `snapkeep restore`, also its JSON. */
-export type RestoreResult = {
+export type RestoreCommandResult = {
   readonly file: string;
   readonly datacenter: string;
   readonly outcome: RestoreEnd;
@@ -42,13 +42,13 @@ export type RestoreResult = {
   readonly report: IdentityReport | null;
   /** null: the datacenter doesn't provably have the data of the file. */
   readonly nodes: NodesResult | null;
-  readonly warnings: readonly Warning[];
+  readonly warnings: readonly RestoreWarning[];
   readonly nextSteps: readonly string[];
 };
 
-type OutcomeSummary = Pick<RestoreResult, "outcome" | "text" | "verdict" | "report">;
+type OutcomeSummary = Pick<RestoreCommandResult, "outcome" | "text" | "verdict" | "report">;
 
-export const exitOf: Record<RestoreEnd, ExitCode> = {
+export const exitCodeByOutcome: Record<RestoreEnd, ExitCode> = {
   restored: exitCodes.fine,
   not_sent: exitCodes.found,
   refused: exitCodes.found,
@@ -57,12 +57,12 @@ export const exitOf: Record<RestoreEnd, ExitCode> = {
 };
 
 /** The outcome if Consul received nothing, or refused before it read the archive. */
-export function fromRefusal({ state, text }: SendArchiveOutcome): OutcomeSummary {
+export function summarizeRefusal({ state, text }: SendArchiveOutcome): OutcomeSummary {
   return { outcome: state === "refused" ? "refused" : "not_sent", text, verdict: null, report: null };
 }
 
 /** The outcome after data was sent. `restored` and `unchanged` require a comparison. */
-export function fromCheck(
+export function summarizeComparison(
   datacenter: string,
   { state, text: before, consulStatus, cutBy, isAllSent = false }: SendArchiveOutcome,
   examination: RestoreVerification | FailedRestoreComparison,
@@ -90,7 +90,7 @@ export function fromCheck(
 
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function describeNextSteps(
-  { outcome, safetyFile }: Pick<RestoreResult, "outcome" | "safetyFile">,
+  { outcome, safetyFile }: Pick<RestoreCommandResult, "outcome" | "safetyFile">,
   { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads, lines = [] }: ReplacedFacts,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];

@@ -5,16 +5,16 @@ import {
   toReplacedCounts,
 } from "#core/restore/full/preflight/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
-import { readFile } from "./scratch-file.ts";
+import { openFileStream } from "./scratch-file.ts";
 
 /** Counts what the safety snapshot has and the restored file lacks. null: unknown, which doesn't change the outcome. */
-export async function countRemoved(
+export async function countRemovedSinceSafetyFile(
   safetyFile: string | null,
   archive: ArchiveFile,
 ): Promise<RemovedCounts | null> {
   if (safetyFile === null) return null;
   const comparison = await compareArchives(
-    () => readFile(safetyFile),
+    () => openFileStream(safetyFile),
     () => archive.open(),
     { withoutCatalog: true },
   ).catch(() => null);

@@ -3,13 +3,17 @@ import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { checkNodes, describeNodeRepair, readNodesBefore } from "./nodes.ts";
-import type { RestoreOptions } from "./options.ts";
+import type { RestoreCommandOptions } from "./options.ts";
 import { formatNextStep, writeNextSteps } from "./outcome.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /** `snapkeep restore --repair-only FILE`: repairs the nodes after an earlier restore of FILE, and sends no archive. */
 export async function runRepairOnly(
-  { options, archive, target }: { options: RestoreOptions; archive: ArchiveFile; target: RestoreTarget },
+  {
+    options,
+    archive,
+    target,
+  }: { options: RestoreCommandOptions; archive: ArchiveFile; target: RestoreTarget },
   { out }: CommandIo,
 ): Promise<ExitCode> {
   const { client, datacenter } = target;

@@ -19,7 +19,7 @@ import { isWrite } from "#testing/faults/is-write.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
-import type { RestoreResult } from "./outcome.ts";
+import type { RestoreCommandResult } from "./outcome.ts";
 
 let fixture: CommandFixture;
 let server: SingleServer;
@@ -61,7 +61,7 @@ function restore(args: string[], more: Record<string, string> = {}, run = fixtur
   const safety = hasSafetyFlag ? [] : ["--safety-out", `safety-${restores}.snap`];
   return run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
 }
-const resultOf = (out: string): RestoreResult => JSON.parse(out) as RestoreResult;
+const resultOf = (out: string): RestoreCommandResult => JSON.parse(out) as RestoreCommandResult;
 const putRequests = () => proxy.requests.filter(isWrite);
 /** A key that isn't in the snapshot, so it disappears exactly when the data is replaced. */
 const mark = (name: string) => writeKey(server.target(), name, "after the snapshot");

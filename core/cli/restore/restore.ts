@@ -6,25 +6,31 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
-import { type ArchiveFile, asBuffers, assertFree, toUnreadableFileError } from "../archive-file.ts";
+import { type ArchiveFile, asBuffers, assertFileIsAbsent, toUnreadableFileError } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { printArchiveFindings } from "../findings-text.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { formatBytes } from "../numbers.ts";
+import { formatBinaryBytes } from "../numbers.ts";
 import { findArchive } from "../sources/find-archive.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
 import { checkNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
-import { type RestoreOptions, readRestoreOptions } from "./options.ts";
-import { describeNextSteps, exitOf, fromCheck, fromRefusal, type RestoreResult } from "./outcome.ts";
-import { type Preflight, readLateImpactFromFile, runPreflight } from "./preflight.ts";
-import { countRemoved } from "./removed.ts";
+import { type RestoreCommandOptions, readRestoreOptions } from "./options.ts";
+import {
+  describeNextSteps,
+  exitCodeByOutcome,
+  summarizeComparison,
+  summarizeRefusal,
+  type RestoreCommandResult,
+} from "./outcome.ts";
+import { type CommandPreflight, readLateImpactFromFile, runCommandPreflight } from "./preflight.ts";
+import { countRemovedSinceSafetyFile } from "./removed.ts";
 import { runRepairOnly } from "./repair-only.ts";
-import { type Safety, takeSafety, toSafetySnapshotPath } from "./safety.ts";
-import { assertSameServers, readTargetIds } from "./same-servers.ts";
+import { type SafetyFile, takeSafetyFile, toSafetySnapshotPath } from "./safety.ts";
+import { assertTargetServersUnchanged, readTargetServerIds } from "./same-servers.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
-import { assertAccepted, selectPreflightWarnings, toText } from "./warnings.ts";
+import { assertAccepted, selectPreflightWarnings, formatRestoreWarning } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
 
 const sigtermExitCode = 143;
@@ -52,7 +58,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
   await printStep(describeVerifiedArchive(facts));
   let target: RestoreTarget;
-  let safety: Safety | null;
+  let safety: SafetyFile | null;
   let before: FactsBeforeRestore;
   try {
     target = await openTarget(options.datacenter, { isRestoring: options.repair !== "only" });
@@ -60,17 +66,17 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await printStep(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${formatRaftIndexSuffix(target)}`,
     );
-    const checkedIds = await readTargetIds(target);
-    const preflight = await runPreflight({ archive, facts, target, options });
+    const checkedIds = await readTargetServerIds(target);
+    const preflight = await runCommandPreflight({ archive, facts, target, options });
     before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
     const warnings = selectPreflightWarnings(preflight.lines);
     for (const warning of warnings)
-      await printStep(`Warning: ${escapeForTerminal(toText(warning))} [${warning.name}]`);
+      await printStep(`Warning: ${escapeForTerminal(formatRestoreWarning(warning))} [${warning.name}]`);
     assertAccepted(warnings, options);
     await confirmDatacenter(options, target, io);
     safety = await saveSafetySnapshot(options, target, printStep);
     await assertArchiveUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
-    await assertSameServers(target, checkedIds, safety?.serverIds);
+    await assertTargetServersUnchanged(target, checkedIds, safety?.serverIds);
   } catch (error) {
     if (!isAppError(error)) throw toUnreadableFileError(options.safetyFile ?? archive.name, error);
     await printToStderr(io, appendNothingSent(error.userMessage));
@@ -80,7 +86,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** Facts about the target that must be read first, because the restore overwrites them. */
-type FactsBeforeRestore = Preflight & { nodes: NodesBefore };
+type FactsBeforeRestore = CommandPreflight & { nodes: NodesBefore };
 
 /** Consul's message can end with or without a full stop. */
 function appendNothingSent(message: string): string {
@@ -102,7 +108,7 @@ function describeVerifiedArchive({ report, datacenter, versions }: ArchiveRestor
   const { meta, records, archiveBytes } = report;
   const from = datacenter === null ? "" : `, from ${escapeForTerminal(datacenter)}`;
   const version = versions[0] === undefined ? "" : `, Consul ${escapeForTerminal(versions.join(", "))}`;
-  return `Verified: ${formatBytes(archiveBytes)}, ${pluralize(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
+  return `Verified: ${formatBinaryBytes(archiveBytes)}, ${pluralize(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
 }
 
 function formatRaftIndexSuffix({ appliedIndex }: RestoreTarget): string {
@@ -111,7 +117,7 @@ function formatRaftIndexSuffix({ appliedIndex }: RestoreTarget): string {
 
 /** @throws UsageError unless the name of the datacenter was given or is typed now */
 async function confirmDatacenter(
-  options: RestoreOptions,
+  options: RestoreCommandOptions,
   target: RestoreTarget,
   io: CommandIo,
 ): Promise<void> {
@@ -125,30 +131,30 @@ async function confirmDatacenter(
 }
 
 async function saveSafetySnapshot(
-  { withoutSafety, safetyFile }: RestoreOptions,
+  { withoutSafety, safetyFile }: RestoreCommandOptions,
   target: RestoreTarget,
   printStep: StepPrinter,
-): Promise<Safety | null> {
+): Promise<SafetyFile | null> {
   if (withoutSafety !== null) {
     await printStep(`No safety snapshot: ${escapeForTerminal(withoutSafety)}`);
     return null;
   }
   const file = safetyFile ?? toSafetySnapshotPath(target.datacenter, Date.now());
-  await assertFree(file);
+  await assertFileIsAbsent(file);
   await printStep(`Taking a safety snapshot of ${target.datacenter}…`);
-  const safety = await takeSafety(target, file);
+  const safety = await takeSafetyFile(target, file);
   await printStep(
-    `Saved to ${escapeForTerminal(file)}: ${formatBytes(safety.bytes)}, raft index ${formatCount(safety.raftIndex)}, verified`,
+    `Saved to ${escapeForTerminal(file)}: ${formatBinaryBytes(safety.bytes)}, raft index ${formatCount(safety.raftIndex)}, verified`,
   );
   return safety;
 }
 
 type Run = {
-  readonly options: RestoreOptions;
+  readonly options: RestoreCommandOptions;
   readonly archive: ArchiveFile;
   readonly facts: ArchiveRestoreFacts;
   readonly target: RestoreTarget;
-  readonly safety: Safety | null;
+  readonly safety: SafetyFile | null;
   readonly before: FactsBeforeRestore;
   readonly printStep: StepPrinter;
   readonly io: CommandIo;
@@ -161,7 +167,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   const isSent = sendOutcome.state === "succeeded" || sendOutcome.state === "unknown";
   const { token, reason, ...outcome } = isSent
     ? await compareAfterRestore(run, sendOutcome)
-    : { ...fromRefusal(sendOutcome), token: undefined, reason: sendOutcome.reason };
+    : { ...summarizeRefusal(sendOutcome), token: undefined, reason: sendOutcome.reason };
   const connection = { client: target.client, datacenter: target.datacenter, token };
   const nodeCheck =
     outcome.outcome === "restored" ? await checkNodes(connection, before.nodes, options) : null;
@@ -170,12 +176,13 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     isOriginUnknown: before.origin.kind === "unknown",
     keepsCommand: true,
   });
-  const restoreResult: RestoreResult = {
+  const restoreResult: RestoreCommandResult = {
     file: run.archive.name,
     datacenter: target.datacenter,
     consulStatus: sendOutcome.consulStatus,
     safetyFile,
-    removed: outcome.outcome === "restored" ? await countRemoved(safetyFile, run.archive) : null,
+    removed:
+      outcome.outcome === "restored" ? await countRemovedSinceSafetyFile(safetyFile, run.archive) : null,
     warnings: selectPreflightWarnings(before.lines),
     nodes: nodeCheck?.nodes ?? null,
     // The command for a rollback would reach the other servers, too.
@@ -198,11 +205,11 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   if (options.format === "json") await io.out.write(`${JSON.stringify(restoreResult)}\n`);
   else await writeRestoreResult(io, restoreResult, options);
   const isUnrepaired = options.repair !== "no" && nodeCheck !== null && nodeCheck.nodes.problem !== null;
-  return isUnrepaired ? exitCodes.unproven : exitOf[restoreResult.outcome];
+  return isUnrepaired ? exitCodes.unproven : exitCodeByOutcome[restoreResult.outcome];
 }
 
 async function sendToConsul({ archive, facts, target, printStep }: Run): Promise<SendArchiveOutcome> {
-  await printStep(`Sending ${formatBytes(facts.report.archiveBytes)} to ${target.address}…`);
+  await printStep(`Sending ${formatBinaryBytes(facts.report.archiveBytes)} to ${target.address}…`);
   const outcome = await sendArchive({
     client: target.client,
     datacenter: target.datacenter,
@@ -249,14 +256,18 @@ async function compareAfterRestore(run: Run, sendOutcome: SendArchiveOutcome) {
     stateBytes: facts.report.stateBytes,
     tokens,
     isAnswered: sendOutcome.state === "succeeded",
-    say: printStep,
+    printStep: printStep,
   }).catch((error: unknown) => {
     const { code, message, reason } = toAppError(error);
     return { problem: message, code, reason };
   });
   const token = "problem" in examination ? undefined : tokens[examination.tokenAt];
   const reason = "problem" in examination ? examination.reason : undefined;
-  return { ...fromCheck(target.datacenter, sendOutcome, examination, safety !== null), token, reason };
+  return {
+    ...summarizeComparison(target.datacenter, sendOutcome, examination, safety !== null),
+    token,
+    reason,
+  };
 }
 
 function toArchiveUpload(archive: ArchiveFile, { report }: ArchiveRestoreFacts) {

@@ -2,10 +2,10 @@ import { rm } from "node:fs/promises";
 import path from "node:path";
 import { extractServerIds, type RaftServerIds } from "#core/kernel/consul-servers.ts";
 import { renameWithoutOverwrite } from "../new-file.ts";
-import { fetchSnapshot } from "./fetch-snapshot.ts";
+import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 
-export type Safety = {
+export type SafetyFile = {
   readonly file: string;
   readonly bytes: number;
   readonly raftIndex: number;
@@ -26,11 +26,11 @@ export function toSafetySnapshotPath(datacenter: string, nowMs: number): string 
  * after a crash.
  * @throws AppError in Consul's words, or why the file can't be written. Nothing is left then.
  */
-export async function takeSafety(target: RestoreTarget, file: string): Promise<Safety> {
+export async function takeSafetyFile(target: RestoreTarget, file: string): Promise<SafetyFile> {
   const partial = `${file}.partial`;
   // Only a killed process leaves this file.
   await rm(partial, { force: true });
-  const report = await fetchSnapshot(target, partial, undefined, new AbortController().signal);
+  const report = await fetchSnapshotToFile(target, partial, undefined, new AbortController().signal);
   await renameWithoutOverwrite(partial, file).finally(() => rm(partial, { force: true }));
   return {
     file,

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 
-export const readFile = (file: string) => createReadStream(file, { highWaterMark: 1024 * 1024 });
+export const openFileStream = (file: string) => createReadStream(file, { highWaterMark: 1024 * 1024 });
 
 /** Provides the name for a temporary snapshot. It has the cluster's secrets, so it is also removed after Ctrl-C. */
 export async function withScratchFile<Result>(work: (file: string) => Promise<Result>): Promise<Result> {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { checkReplicatedRecords, checkServerHealth } from "#core/restore/full/preflight/index.ts";
-import { assertAccepted, selectPreflightWarnings, toText } from "./warnings.ts";
+import { assertAccepted, selectPreflightWarnings, formatRestoreWarning } from "./warnings.ts";
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
 const warnings = selectPreflightWarnings([
@@ -9,7 +9,7 @@ const warnings = selectPreflightWarnings([
 ]);
 
 it("names the datacenter that the ACLs belong to, and leaves out the checks that pass", () => {
-  expect(warnings.map(toText)).toEqual([
+  expect(warnings.map(formatRestoreWarning)).toEqual([
     expect.stringMatching(
       /^ACLs and config entries belong to dc1: .* Restart the leader of dc2 after the restore\.$/,
     ),

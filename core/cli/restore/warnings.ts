@@ -3,9 +3,9 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { PreflightCheckView, PreflightCheckName } from "#core/restore/full/contract.ts";
 import { type PreflightCheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
 import { escapeForTerminal } from "../visible-text.ts";
-import type { RestoreOptions } from "./options.ts";
+import type { RestoreCommandOptions } from "./options.ts";
 
-export type Warning = Pick<PreflightCheckView, "name" | "title" | "detail" | "todo">;
+export type RestoreWarning = Pick<PreflightCheckView, "name" | "title" | "detail" | "todo">;
 
 /** Advice for the command line. It replaces a check's own advice where that refers to the web console. */
 const todos: Partial<Record<PreflightCheckName, string>> = {
@@ -18,12 +18,12 @@ const todos: Partial<Record<PreflightCheckName, string>> = {
 };
 
 /** All checks that didn't pass. A blocker that the command can't be certain of counts as a warning. */
-export const selectPreflightWarnings = (lines: readonly PreflightCheckResult[]): Warning[] =>
+export const selectPreflightWarnings = (lines: readonly PreflightCheckResult[]): RestoreWarning[] =>
   lines
     .filter(({ result }) => result !== "pass")
     .map(({ name, title, detail, todo }) => ({ name, title, detail, todo: todos[name] ?? todo }));
 
-export const toText = ({ title, detail, todo }: Warning): string =>
+export const formatRestoreWarning = ({ title, detail, todo }: RestoreWarning): string =>
   `${title}: ${ensureFullStop(detail)} ${todo}`;
 
 /**
@@ -37,14 +37,14 @@ export function assertLoadable(lines: readonly PreflightCheckResult[]): void {
   if (blockers.length > 0)
     throw new AppError({
       code: "archive_invalid",
-      userMessage: escapeForTerminal(blockers.map(toText).join(" ")),
+      userMessage: escapeForTerminal(blockers.map(formatRestoreWarning).join(" ")),
     });
 }
 
 /** Warnings only stop callers that have asked for it, because a script must not fail at a new one in an emergency. */
 export function assertAccepted(
-  warnings: readonly Warning[],
-  { isStrict, accepted }: Pick<RestoreOptions, "isStrict" | "accepted">,
+  warnings: readonly RestoreWarning[],
+  { isStrict, accepted }: Pick<RestoreCommandOptions, "isStrict" | "accepted">,
 ): void {
   const unaccepted = warnings.filter(({ name }) => !accepted.includes(name));
   if (isStrict && unaccepted.length > 0)

@@ -2,14 +2,14 @@ import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { describeNodeRepair } from "./nodes.ts";
-import type { RestoreOptions } from "./options.ts";
-import { type RestoreResult, writeNextSteps } from "./outcome.ts";
+import type { RestoreCommandOptions } from "./options.ts";
+import { type RestoreCommandResult, writeNextSteps } from "./outcome.ts";
 
 /** Prints the result of a restore for a reader. */
 export async function writeRestoreResult(
   { out }: CommandIo,
-  result: RestoreResult,
-  { repair }: RestoreOptions,
+  result: RestoreCommandResult,
+  { repair }: RestoreCommandOptions,
 ): Promise<void> {
   await out.write(`${result.datacenter}: ${result.outcome === "not_sent" ? "not sent" : result.outcome}\n`);
   await out.write(`  ${escapeForTerminal(result.text)}\n`);

@@ -12,13 +12,13 @@ import { escapeForTerminal } from "../visible-text.ts";
 const answerMs = 60_000;
 
 /** Calls the JSON API, with POST if there is a body. @throws RequestFailed */
-export type Api = <Answer>(path: string, body?: object) => Promise<Answer>;
+export type ServerApi = <Answer>(path: string, body?: object) => Promise<Answer>;
 
 export type ServerFlags = { address?: string | undefined; "token-file"?: string | undefined };
 type Server = { address: string; token: string; isLocal: boolean };
 
 /** @throws UsageError or AppError for wrong flags or variables */
-export function connect(flags: ServerFlags): Api {
+export function connectToServer(flags: ServerFlags): ServerApi {
   const getServer = findServer(flags);
   return async (path, body) => requestJson(getServer(), path, body);
 }

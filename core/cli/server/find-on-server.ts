@@ -7,15 +7,15 @@ import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { describeUnwritableFile } from "../new-file.ts";
-import { formatTime } from "../numbers.ts";
+import { formatUtcMinuteForTerminal } from "../numbers.ts";
 import { formatSnapshotChoice } from "../sources/choice-text.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { chooseDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
-import { connect, downloadFromServer, type ServerFlags } from "./connect.ts";
+import { connectToServer, downloadFromServer, type ServerFlags } from "./connect.ts";
 
 /** Finds a snapshot of the running server. @throws UsageError or RequestFailed */
 export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo) {
-  const api = connect(flags);
+  const api = connectToServer(flags);
   const path = `/snapshots/${encodeURIComponent(id)}`;
   const snapshot = await api<SnapshotDetail>(path);
   return {
@@ -55,7 +55,7 @@ export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: Com
     const { id: laterId, takenAt } = toRestore.latest;
     await printToStderr(
       io,
-      `A newer snapshot exists: ${escapeForTerminal(laterId)}, from ${formatTime(takenAt)}.`,
+      `A newer snapshot exists: ${escapeForTerminal(laterId)}, from ${formatUtcMinuteForTerminal(takenAt)}.`,
     );
   }
   return id;
@@ -77,7 +77,7 @@ export async function findIdToRestore(
       : "It is depleted: much of the earlier data is missing.";
     await printToStderr(
       io,
-      `A stale snapshot has newer data: ${escapeForTerminal(id)}, from ${formatTime(takenAt)}. ${advice}`,
+      `A stale snapshot has newer data: ${escapeForTerminal(id)}, from ${formatUtcMinuteForTerminal(takenAt)}. ${advice}`,
     );
   }
   if (toRestore?.pick === "complete" || (toRestore?.pick === "none" && flags.isStrict))
@@ -92,7 +92,7 @@ export async function findIdToRestore(
 }
 
 async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
-  const api = connect(flags);
+  const api = connectToServer(flags);
   const list = await api<DatacenterList>("/datacenters");
   const chosen = chooseDatacenter(list, flags);
   if (!("datacenter" in chosen))
@@ -112,7 +112,7 @@ async function announceLatest(name: string, latest: { id: string; takenAt: strin
     throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
   await printToStderr(
     io,
-    `The latest good snapshot of ${name} is ${escapeForTerminal(latest.id)}, from ${formatTime(latest.takenAt)}.`,
+    `The latest good snapshot of ${name} is ${escapeForTerminal(latest.id)}, from ${formatUtcMinuteForTerminal(latest.takenAt)}.`,
   );
   return latest.id;
 }

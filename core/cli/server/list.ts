@@ -10,27 +10,27 @@ import {
   parseWholeNumberFlag,
   requirePositionals,
 } from "../arguments.ts";
-import { list } from "../commands/server.ts";
+import { listCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { type Row, writeTable } from "../table.ts";
+import { type TerminalRow, writeTable } from "../table.ts";
 import { escapeForTerminal } from "../visible-text.ts";
-import { type Api, connect } from "./connect.ts";
+import { type ServerApi, connectToServer } from "./connect.ts";
 
 const pageRowsMax = 200;
 const headings = ["ID", "Taken, UTC", "Cluster", "Datacenter", "State", { right: "Size" }, "Note"];
 
 /** `snapkeep list` */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, list.flags);
+  const { values, positionals } = parseArguments(args, listCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = parseFormatFlag(values, list.flags);
+  const format = parseFormatFlag(values, listCommand.flags);
   const limit = parseWholeNumberFlag("limit", values.limit, [1, 999_999]) ?? 20;
   const query = new URLSearchParams();
   if (values.state !== undefined)
     query.set("state", parseChoiceFlag("state", values.state, snapshotStates, "verified"));
   if (values.datacenter !== undefined) query.set("datacenter", values.datacenter.trim());
-  const api = connect(values);
+  const api = connectToServer(values);
   if (values.cluster !== undefined) query.set("clusterId", await readClusterId(api, values.cluster.trim()));
   const rows: SnapshotRow[] = [];
   let page: SnapshotPage;
@@ -50,7 +50,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** A datacenter that is gone is still known by its snapshots, in any state. @throws UsageError */
-async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<void> {
+async function assertKnownDatacenter(api: ServerApi, query: URLSearchParams): Promise<void> {
   const clusterId = query.get("clusterId");
   const name = query.get("datacenter");
   if (name === null) return;
@@ -65,7 +65,7 @@ async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<
   throw new UsageError(escapeForTerminal(`No datacenter named ${name}. Datacenters: ${choices}.`));
 }
 
-async function readClusterId(api: Api, nameOrId: string): Promise<string> {
+async function readClusterId(api: ServerApi, nameOrId: string): Promise<string> {
   const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");
   const cluster = findByIdOrName(clusters, nameOrId);
   if (cluster !== undefined) return cluster.id;
@@ -73,7 +73,7 @@ async function readClusterId(api: Api, nameOrId: string): Promise<string> {
   throw new UsageError(escapeForTerminal(`No cluster named ${nameOrId}. Clusters: ${choices}.`));
 }
 
-function toCells(row: SnapshotRow): Row {
+function toCells(row: SnapshotRow): TerminalRow {
   const state = [
     isMissing(row) ? "missing" : row.state,
     ...(row.loadProblem === null ? [] : [row.loadProblem.isCertain ? "can't be loaded" : "may not load"]),

@@ -5,12 +5,12 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { take } from "../commands/server.ts";
+import { takeCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { chooseDatacenter } from "./choose-datacenter.ts";
-import { type Api, connect } from "./connect.ts";
+import { type ServerApi, connectToServer } from "./connect.ts";
 
 const pauseMsMax = 1_000;
 /** Long enough for a restart of the server, which then knows the result. */
@@ -18,10 +18,10 @@ const unreachedMsMax = 120_000;
 
 /** `snapkeep take`. Only the ID of a good snapshot goes to stdout, so that a script can't continue with another. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, take.flags);
+  const { values, positionals } = parseArguments(args, takeCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = parseFormatFlag(values, take.flags);
-  const api = connect(values);
+  const format = parseFormatFlag(values, takeCommand.flags);
+  const api = connectToServer(values);
   const list = await api<DatacenterList>("/datacenters");
   const chosen = chooseDatacenter(list, values);
   if (!("datacenter" in chosen)) {
@@ -51,7 +51,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   return isGood ? exitCodes.fine : exitCodes.found;
 }
 
-async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<SnapshotDetail | RequestFailed> {
+async function waitForEnd(
+  api: ServerApi,
+  id: string,
+  io: CommandIo,
+): Promise<SnapshotDetail | RequestFailed> {
   let answeredMs = performance.now();
   let bytes = 0;
   for (let pauseMs = 50; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {

@@ -9,7 +9,7 @@ import { escapeForTerminal } from "../visible-text.ts";
 import { formatEarlierDataCommands } from "./earlier-data.ts";
 import type { Variables } from "./environment-file.ts";
 import { listServiceFolders } from "./installation.ts";
-import { environmentFile, type Host, serviceUser, stateFolder } from "./plan.ts";
+import { environmentFile, type ServiceHost, serviceUser, stateFolder } from "./plan.ts";
 import { hasInstallation, isDataFolderGiven } from "./settings.ts";
 import {
   isServiceActive,
@@ -19,7 +19,7 @@ import {
   runProgram,
   unitFile,
 } from "./systemd.ts";
-import type { Program } from "./unit-text.ts";
+import type { ServiceProgram } from "./unit-text.ts";
 
 /** Variables for one start or for commands, which a service must not keep. */
 const transientVariables = /^SNAPKEEP_(?:NEW_\w+|KEY_LOST|ADDR|TOKEN|SETUP_TOKEN|DEV|DEMO)$/;
@@ -29,7 +29,7 @@ const transientVariables = /^SNAPKEEP_(?:NEW_\w+|KEY_LOST|ADDR|TOKEN|SETUP_TOKEN
  * @param flags the variables that the command's flags stand for
  * @throws UsageError or AppError if the service can't work here
  */
-export async function readHost(flags: Variables): Promise<{ host: Host; env: Env }> {
+export async function readHost(flags: Variables): Promise<{ host: ServiceHost; env: Env }> {
   const program = findProgram();
   const unit = readUnit();
   if (unit?.isMasked === true)
@@ -58,7 +58,7 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
     readFileSync(path.join(program.root, "deploy", "systemd", name), "utf8");
   const folders = await listServiceFolders(env);
   const user = unit?.user ?? serviceUser;
-  const host: Host = {
+  const host: ServiceHost = {
     program,
     unit,
     unitText: unit?.file === unitFile ? readIfPossible(unitFile) : null,
@@ -76,7 +76,7 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
 const hasSystemEntry = (table: string, name: string): boolean =>
   runProgram(["getent", table, name]).status === 0;
 
-function findProgram(): Program {
+function findProgram(): ServiceProgram {
   const root = path.resolve(realpathSync(process.argv[1] ?? ""), "..", "..");
   const hasFile = (file: string) => existsSync(path.join(root, file));
   if (!hasFile("scripts/snapkeep.mjs") || !hasFile("deploy/systemd"))

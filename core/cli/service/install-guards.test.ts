@@ -3,10 +3,10 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { parseEnvironmentFile, toEnvironmentFile } from "./environment-file.ts";
-import { environmentFile, type Host, planInstall, serviceUser, stateFolder } from "./plan.ts";
+import { environmentFile, type ServiceHost, planInstall, serviceUser, stateFolder } from "./plan.ts";
 import { isForOtherData, selectServiceVariables } from "./settings.ts";
-import { parseUnit, type Unit, unitFile } from "./systemd.ts";
-import { toUnit } from "./unit-text.ts";
+import { parseUnit, type SystemdUnit, unitFile } from "./systemd.ts";
+import { buildUnitText } from "./unit-text.ts";
 
 const sample = (name: string) =>
   readFileSync(new URL(`../../../deploy/systemd/${name}`, import.meta.url), "utf8");
@@ -26,14 +26,14 @@ ProtectHome=yes
 LoadState=loaded
 ActiveState=active
 FragmentPath=${unitFile}
-UnitFileState=enabled`) as Unit;
+UnitFileState=enabled`) as SystemdUnit;
 
-const installed: Host = {
+const installed: ServiceHost = {
   program,
   samples,
   folders,
   unit,
-  unitText: toUnit(samples.unit, program),
+  unitText: buildUnitText(samples.unit, program),
   given: null,
   hasUser: true,
   hasGroup: true,
@@ -43,7 +43,7 @@ const uses = (...others: string[]) => ({ folders: { ...folders, others } });
 const stopped = { ...unit, isRunning: false };
 
 describe("service install", () => {
-  it.each<[string, Partial<Host>, string[]]>([
+  it.each<[string, Partial<ServiceHost>, string[]]>([
     [
       "a new host gets everything",
       { unit: null, unitText: null, given: {}, hasUser: false },
@@ -72,7 +72,7 @@ describe("service install", () => {
   it("writes the sample's unit, and shows it only the program's folders of a home folder", () => {
     const settings = (text: string) => text.split("\n").filter((line) => /^\w/.test(line));
     expect(
-      settings(toUnit(samples.unit, nvm)).filter((line) => !settings(samples.unit).includes(line)),
+      settings(buildUnitText(samples.unit, nvm)).filter((line) => !settings(samples.unit).includes(line)),
     ).toEqual([
       `ExecStart=${nvm.node} ${nvm.root}/scripts/snapkeep.mjs serve`,
       expect.stringMatching("^Environment=PATH=/home/ada/.nvm/v24/bin:/usr/"),

@@ -9,21 +9,21 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { parseArguments, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
-import { service } from "../commands/host.ts";
+import { serviceCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import type { Variables } from "./environment-file.ts";
 import { readHost } from "./host.ts";
-import { type Host, type Plan, planInstall, type Step, stateFolder } from "./plan.ts";
+import { type ServiceHost, type InstallPlan, planInstall, type InstallStep, stateFolder } from "./plan.ts";
 import { waitForStart } from "./started.ts";
 import { hasSystemd, runProgram } from "./systemd.ts";
-import { isHidden, isWithin } from "./unit-text.ts";
+import { isHiddenFromService, isInsideFolder } from "./unit-text.ts";
 
 /** `snapkeep service install` */
 export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
   if (action !== "install") throw new UsageError("Use service install.");
-  const { values, positionals } = parseArguments(rest, service.actions.install.flags);
+  const { values, positionals } = parseArguments(rest, serviceCommand.actions.install.flags);
   requirePositionals(positionals, 0, 0, "only flags");
   const port = parseWholeNumberFlag("port", values.port, [1, 65_535]);
   const isDry = values["dry-run"] === true;
@@ -96,7 +96,7 @@ async function writeLines(io: CommandIo, lines: readonly string[]): Promise<void
 }
 
 /** The environment file can have secrets, so its step only names the variables. */
-function describeDryRun({ first, steps }: Plan): string[] {
+function describeDryRun({ first, steps }: InstallPlan): string[] {
   const lines = [...first, ...steps].flatMap((step) => {
     const detail = "run" in step ? step.run.join(" ") : "isSecret" in step ? "" : step.content;
     return [
@@ -114,7 +114,11 @@ function describeDryRun({ first, steps }: Plan): string[] {
 }
 
 /** @returns what has failed, or null */
-async function performSteps(steps: readonly Step[], user: string, io: CommandIo): Promise<string | null> {
+async function performSteps(
+  steps: readonly InstallStep[],
+  user: string,
+  io: CommandIo,
+): Promise<string | null> {
   for (const step of steps) {
     try {
       performStep(step, user);
@@ -126,7 +130,7 @@ async function performSteps(steps: readonly Step[], user: string, io: CommandIo)
   return null;
 }
 
-function performStep(step: Step, user: string): void {
+function performStep(step: InstallStep, user: string): void {
   if ("run" in step) {
     const { status, errors } = runProgram(step.run);
     if (status !== 0) throw new Error(errors);
@@ -152,20 +156,22 @@ function isUnwritableBy(user: string, folder: string): boolean {
     `--regid=${runProgram(["id", "-g", user]).out}`,
     "--init-groups",
   ];
-  return runProgram([...asUser, "test", "-w", isHidden(folder) ? "." : folder], folder).status === 1;
+  return (
+    runProgram([...asUser, "test", "-w", isHiddenFromService(folder) ? "." : folder], folder).status === 1
+  );
 }
 
 /** Only reports a wrong owner and never changes it, because a wrong setting could name any folder. */
-function checkFolderOwners({ folders }: Host, user: string): string | null {
+function checkFolderOwners({ folders }: ServiceHost, user: string): string | null {
   // systemd itself makes the user the owner of the state folder.
   const unwritableFolder = folders.own.find(
-    (folder) => !isWithin(folder, stateFolder) && isUnwritableBy(user, folder),
+    (folder) => !isInsideFolder(folder, stateFolder) && isUnwritableBy(user, folder),
   );
   if (unwritableFolder === undefined) return null;
   return `The user ${user} can't write to ${unwritableFolder}. If only Snapkeep uses it, run chown -R ${user}: '${unwritableFolder}', then this command again.`;
 }
 
-function checkOtherFolders({ folders }: Host, user: string): string[] {
+function checkOtherFolders({ folders }: ServiceHost, user: string): string[] {
   return [...new Set(folders.others)].flatMap((folder) => {
     if (!existsSync(folder))
       return [`${folder} doesn't exist. Mount or create it, then restart the service.`];

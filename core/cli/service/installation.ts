@@ -2,10 +2,10 @@ import path from "node:path";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readSettings } from "#core/runtime/index.ts";
-import { withRecords } from "../admin/with-records.ts";
+import { withDatabase } from "../admin/with-records.ts";
 import { hasInstallation } from "./settings.ts";
 
-export type Folders = {
+export type ServiceFolders = {
   /** Without these, the server can't store snapshots. */
   readonly own: readonly string[];
   /** The folders of destinations and of the audit log's anchor file. */
@@ -16,7 +16,7 @@ export type Folders = {
 const toErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The folders that the service writes to. */
-export async function listServiceFolders(env: Env): Promise<Folders> {
+export async function listServiceFolders(env: Env): Promise<ServiceFolders> {
   const { SNAPKEEP_AUDIT_ANCHOR_FILE: anchor, SNAPKEEP_SETTINGS: settings } = env;
   const others = anchor === undefined ? [] : [path.dirname(anchor)];
   const faults: string[] = [];
@@ -43,7 +43,7 @@ export async function listServiceFolders(env: Env): Promise<Folders> {
 }
 
 async function listDestinationFolders(env: Env): Promise<string[]> {
-  const { destinations } = await withRecords((local) => local.plan("copies.destinations", {}), {
+  const { destinations } = await withDatabase((local) => local.plan("copies.destinations", {}), {
     env,
     mayMigrate: false,
   });
@@ -52,7 +52,7 @@ async function listDestinationFolders(env: Env): Promise<string[]> {
 
 /** The file with the setup token stays until the next start, so only the database shows if setup is done. */
 export async function hasUsers(env: Env): Promise<boolean> {
-  const { people: users } = await withRecords((local) => local.execute("people.list", {}), {
+  const { people: users } = await withDatabase((local) => local.execute("people.list", {}), {
     env,
     mayMigrate: false,
   });

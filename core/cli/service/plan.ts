@@ -1,15 +1,15 @@
 import { isPathSetting } from "#core/kernel/setting-text.ts";
 import { toEnvironmentFile, type Variables } from "./environment-file.ts";
-import type { Folders } from "./installation.ts";
-import { type Unit, unitFile, unitName } from "./systemd.ts";
+import type { ServiceFolders } from "./installation.ts";
+import { type SystemdUnit, unitFile, unitName } from "./systemd.ts";
 import {
   fitsInUnit,
   formatWritablePathLines,
-  isHidden,
+  isHiddenFromService,
   isUnedited,
-  isWithin,
-  type Program,
-  toUnit,
+  isInsideFolder,
+  type ServiceProgram,
+  buildUnitText,
 } from "./unit-text.ts";
 
 // These three are also in the samples of deploy/systemd.
@@ -18,9 +18,9 @@ export const stateFolder = "/var/lib/snapkeep";
 export const environmentFile = "/etc/snapkeep.env";
 const foldersFile = `${unitFile}.d/folders.conf`;
 
-export type Host = {
-  readonly program: Program;
-  readonly unit: Unit | null;
+export type ServiceHost = {
+  readonly program: ServiceProgram;
+  readonly unit: SystemdUnit | null;
   /** null if the unit is missing, or in another folder. */
   readonly unitText: string | null;
   readonly samples: { readonly unit: string; readonly environment: string };
@@ -28,33 +28,33 @@ export type Host = {
   readonly given: Variables | null;
   readonly hasUser: boolean;
   readonly hasGroup: boolean;
-  readonly folders: Folders;
+  readonly folders: ServiceFolders;
   readonly newFolders: readonly string[];
 };
 
-export type Step = { readonly text: string } & (
+export type InstallStep = { readonly text: string } & (
   | { readonly run: readonly string[] }
   | { readonly write: string; readonly content: string; readonly isSecret?: true }
   | { readonly append: string; readonly content: string }
 );
 
-export type Plan = {
+export type InstallPlan = {
   readonly user: string;
   /** These create the user and the folders. Before `steps`, the command checks that the user can write. */
-  readonly first: readonly Step[];
-  readonly steps: readonly Step[];
+  readonly first: readonly InstallStep[];
+  readonly steps: readonly InstallStep[];
   readonly notes: readonly string[];
   /** Whether the service runs afterwards. */
   readonly runs: boolean;
 };
 
 /** Adds what is missing. It only replaces a unit that it has written and that is unedited. */
-export function planInstall(host: Host, mayStart: boolean): Plan {
+export function planInstall(host: ServiceHost, mayStart: boolean): InstallPlan {
   const { unit } = host;
   const user = unit?.user ?? serviceUser;
   const newUnitText =
-    unit === null || isUnedited(host.unitText ?? "") ? toUnit(host.samples.unit, host.program) : null;
-  const changes: Step[] = [
+    unit === null || isUnedited(host.unitText ?? "") ? buildUnitText(host.samples.unit, host.program) : null;
+  const changes: InstallStep[] = [
     ...planEnvironmentFile(host),
     ...(newUnitText === null || newUnitText === host.unitText
       ? []
@@ -71,7 +71,7 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
   const isRunning = unit?.isRunning === true;
   // A disabled service can be that of a second host, which must not run beside the first.
   const starts = mayStart && (isRunning ? isChanged : unit?.isEnabled !== false);
-  const createSystemctlStep = (text: string, ...args: string[]): Step => ({
+  const createSystemctlStep = (text: string, ...args: string[]): InstallStep => ({
     text,
     run: ["systemctl", ...args],
   });
@@ -97,7 +97,7 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
   return { user, first: planUserAndFolders(host, user), steps, notes, runs: starts || isRunning };
 }
 
-function planUserAndFolders({ hasUser, hasGroup, newFolders }: Host, user: string): Step[] {
+function planUserAndFolders({ hasUser, hasGroup, newFolders }: ServiceHost, user: string): InstallStep[] {
   const group = hasGroup ? ["--gid", user] : ["--user-group"];
   const useradd = [
     "useradd",
@@ -113,7 +113,7 @@ function planUserAndFolders({ hasUser, hasGroup, newFolders }: Host, user: strin
     ...(hasUser ? [] : [{ text: `create the user ${user}`, run: useradd }]),
     ...newFolders
       // systemd creates the state folder, and the server creates the folders inside it.
-      .filter((folder) => !isWithin(folder, stateFolder))
+      .filter((folder) => !isInsideFolder(folder, stateFolder))
       .map((folder) => ({
         text: `create the folder ${folder}`,
         run: ["install", "--directory", "--mode=0700", `--owner=${user}`, folder],
@@ -121,7 +121,7 @@ function planUserAndFolders({ hasUser, hasGroup, newFolders }: Host, user: strin
   ];
 }
 
-function planEnvironmentFile({ given, samples }: Host): Step[] {
+function planEnvironmentFile({ given, samples }: ServiceHost): InstallStep[] {
   if (given === null) return [];
   const names = Object.keys(given).join(", ");
   const text = `create ${environmentFile}${names === "" ? "" : `, with ${names}`}`;
@@ -130,23 +130,25 @@ function planEnvironmentFile({ given, samples }: Host): Step[] {
   ];
 }
 
-const collectAllFolders = ({ folders }: Host): string[] => [...new Set([...folders.own, ...folders.others])];
+const collectAllFolders = ({ folders }: ServiceHost): string[] => [
+  ...new Set([...folders.own, ...folders.others]),
+];
 
 /** Settings from the shell can name files in a home folder. */
-function describeHiddenFiles(host: Host): string[] {
+function describeHiddenFiles(host: ServiceHost): string[] {
   return Object.entries(host.given ?? {})
-    .filter(([name, file]) => isPathSetting(name) && file.startsWith("/") && isHidden(file))
-    .filter(([, file]) => !collectAllFolders(host).some((folder) => isWithin(file, folder)))
+    .filter(([name, file]) => isPathSetting(name) && file.startsWith("/") && isHiddenFromService(file))
+    .filter(([, file]) => !collectAllFolders(host).some((folder) => isInsideFolder(file, folder)))
     .map(
       ([name, file]) => `The service can't see ${file}. Move it, and change ${name} in ${environmentFile}.`,
     );
 }
 
-function planWritableFolders(host: Host): Step[] {
+function planWritableFolders(host: ServiceHost): InstallStep[] {
   const allowed = [...(host.unit?.writable ?? [stateFolder])];
   const missing: string[] = [];
   for (const folder of collectAllFolders(host).filter(fitsInUnit))
-    if (![...allowed, ...missing].some((parent) => isWithin(folder, parent))) missing.push(folder);
+    if (![...allowed, ...missing].some((parent) => isInsideFolder(folder, parent))) missing.push(folder);
   if (missing.length === 0) return [];
   const content = `${formatWritablePathLines(missing, host.unit?.hidesHomes ?? true).join("\n")}\n`;
   return [{ text: `allow ${missing.join(", ")} in ${foldersFile}`, append: foldersFile, content }];

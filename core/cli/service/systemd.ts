@@ -16,7 +16,7 @@ export function runProgram([program = "", ...args]: readonly string[], cwd?: str
 }
 
 /** The unit with all its drop-ins, as systemd has loaded it. */
-export type Unit = {
+export type SystemdUnit = {
   readonly file: string;
   readonly isMasked: boolean;
   readonly isEnabled: boolean;
@@ -32,7 +32,7 @@ export type Unit = {
 };
 
 /** @returns null if systemd doesn't know it */
-export function readUnit(): Unit | null {
+export function readUnit(): SystemdUnit | null {
   const { status, out } = runProgram(["systemctl", "show", unitName]);
   return status === 0 ? parseUnit(out) : null;
 }
@@ -41,7 +41,7 @@ export function readUnit(): Unit | null {
 export const isServiceActive = (): boolean => runProgram(["systemctl", "is-active", unitName]).status === 0;
 
 /** Parses the output of `systemctl show`. */
-export function parseUnit(output: string): Unit | null {
+export function parseUnit(output: string): SystemdUnit | null {
   const getPropertyValues = (name: string) =>
     output
       .split("\n")
@@ -80,7 +80,7 @@ export function parseUnit(output: string): Unit | null {
 
 /** The variables of the service, as far as this user can read them. Files win over the unit, as in systemd. */
 export function readUnitVariables(
-  unit: Pick<Unit, "environment" | "environmentFiles" | "workingFolder">,
+  unit: Pick<SystemdUnit, "environment" | "environmentFiles" | "workingFolder">,
 ): Variables {
   const variables: Record<string, string> = { ...unit.environment };
   for (const file of unit.environmentFiles)

@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { pathOfProgram } from "#testing/programs/find-program.mjs";
-import { formatWritablePathLines, toUnit } from "./unit-text.ts";
+import { formatWritablePathLines, buildUnitText } from "./unit-text.ts";
 
 const sample = readFileSync(new URL("../../../deploy/systemd/snapkeep.service", import.meta.url), "utf8");
 
@@ -28,7 +28,7 @@ it.each(["/opt/snapkeep", "/home/ada/100% mine"])(
   { tags: "linux" },
   async (root) => {
     const folders = formatWritablePathLines(["/mnt/my copies", "/home/ada/archives"], true);
-    const unit = [toUnit(sample, { node: process.execPath, root }), ...folders, ""].join("\n");
+    const unit = [buildUnitText(sample, { node: process.execPath, root }), ...folders, ""].join("\n");
     expect(await complaintsAbout(unit)).toEqual([]);
     expect(await complaintsAbout(`${unit}ProtectHome=maybe\n`)).toEqual([expect.stringContaining("maybe")]);
   },

@@ -4,17 +4,17 @@ import { UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 
 /** The Node and the Snapkeep that run this command. `root` is the folder of the package or the checkout. */
-export type Program = { readonly node: string; readonly root: string };
+export type ServiceProgram = { readonly node: string; readonly root: string };
 
-export const isWithin = (file: string, folder: string): boolean =>
+export const isInsideFolder = (file: string, folder: string): boolean =>
   `${path.resolve(file)}/`.startsWith(path.join(folder, "/"));
 
 const isInHome = (file: string): boolean =>
-  ["/home", "/root", "/run/user"].some((folder) => isWithin(file, folder));
+  ["/home", "/root", "/run/user"].some((folder) => isInsideFolder(file, folder));
 
 /** ProtectHome and PrivateTmp hide these from the service. */
-export const isHidden = (file: string): boolean =>
-  isInHome(file) || ["/tmp", "/var/tmp"].some((folder) => isWithin(file, folder));
+export const isHiddenFromService = (file: string): boolean =>
+  isInHome(file) || ["/tmp", "/var/tmp"].some((folder) => isInsideFolder(file, folder));
 
 /** Users of the console choose the folders of destinations, and must not be able to add lines to the unit. */
 export const fitsInUnit = (file: string): boolean => /^\/[^\p{C}"'\\:$]*$/u.test(file);
@@ -27,14 +27,14 @@ function toUnitWord(text: string): string {
 const systemPath = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
 
 /** The sample of deploy/systemd with this host's program. @throws UsageError if a unit can't name its path */
-export function toUnit(sample: string, { node, root }: Program): string {
+export function buildUnitText(sample: string, { node, root }: ServiceProgram): string {
   const unusablePath = [node, root].find((file) => !fitsInUnit(file));
   if (unusablePath !== undefined)
     throw new UsageError(
       `A unit can't name ${escapeForTerminal(unusablePath)}. Install it in another folder.`,
     );
   const nodeFolder = path.dirname(node);
-  const hidden = [nodeFolder, root].filter(isHidden);
+  const hidden = [nodeFolder, root].filter(isHiddenFromService);
   const lines = [
     `ExecStart=${toUnitWord(node)} ${toUnitWord(path.join(root, "scripts", "snapkeep.mjs"))} serve`,
     ...(systemPath.includes(nodeFolder)
@@ -64,7 +64,8 @@ export function formatWritablePathLines(folders: readonly string[], hidesHomes: 
     "[Service]",
     ...(hidesHomes && folders.some(isInHome) ? ["ProtectHome=tmpfs"] : []),
     ...folders.map(
-      (folder) => `${isHidden(folder) ? "BindPaths" : "ReadWritePaths"}=${toUnitWord(`-${folder}`)}`,
+      (folder) =>
+        `${isHiddenFromService(folder) ? "BindPaths" : "ReadWritePaths"}=${toUnitWord(`-${folder}`)}`,
     ),
   ];
 }

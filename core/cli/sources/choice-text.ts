@@ -1,5 +1,5 @@
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
-import { formatTime } from "../numbers.ts";
+import { formatUtcMinuteForTerminal } from "../numbers.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 
 /** Why the latest snapshot may be the wrong one, what to do, and a line for each of the two. */
@@ -12,4 +12,4 @@ export function formatSnapshotChoice({ reason, latest, complete }: SnapshotChoic
 }
 
 const formatOfferLine = (label: string, { id, takenAt, countsText }: OfferedSnapshot): string =>
-  `  ${label} ${id} (${formatTime(takenAt)}, ${countsText})`;
+  `  ${label} ${id} (${formatUtcMinuteForTerminal(takenAt)}, ${countsText})`;

@@ -2,7 +2,7 @@ import path from "node:path";
 import {
   type ArchiveFile,
   isExistingPath,
-  openFile,
+  openArchiveFile,
   openStdin,
   readEnvOrThrowUsage,
 } from "../archive-file.ts";
@@ -38,7 +38,7 @@ export async function findArchive(
     const { findLatestInFolder } = await import("./latest-in-folder.ts");
     return findLatestInFolder(flags.in, { ...flags, keys, isForRestore: restore !== undefined }, io);
   }
-  if (await isExistingPath(name)) return wrapWithDecryption(await openFile(name, name, io), keys, io);
+  if (await isExistingPath(name)) return wrapWithDecryption(await openArchiveFile(name, name, io), keys, io);
   if (!idPattern.test(name)) throw new UsageError(`File not found: ${escapeForTerminal(name)}.`);
   if (name !== "latest") return findSnapshot(name, flags, io);
   const { findIdToRestore, findLatestId } = await import("../server/find-on-server.ts");
@@ -53,9 +53,9 @@ async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Prom
   const env = readEnvOrThrowUsage(readCommandEnv);
   const folder = resolveArchivesFolder(env);
   const file = path.join(folder, `${id}.snap`);
-  if (flags.address === undefined && (await isExistingPath(file))) return openFile(id, file, io);
+  if (flags.address === undefined && (await isExistingPath(file))) return openArchiveFile(id, file, io);
   if ((flags.address ?? env.SNAPKEEP_ADDR) !== undefined)
-    return (await import("./from-server.ts")).fromServer(id, flags, io);
+    return (await import("./from-server.ts")).downloadArchive(id, flags, io);
   throw new UsageError(
     `No file ${id}, and no snapshot with this ID in ${escapeForTerminal(folder)} (set by SNAPKEEP_DATA or SNAPKEEP_ARCHIVES). To get it from a server, set SNAPKEEP_ADDR.`,
   );

@@ -1,12 +1,17 @@
 import path from "node:path";
 import { parseCopyName } from "#core/backup/destinations/index.ts";
 import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
-import { type ArchiveFile, openFile, readStart, toUnreadableFileError } from "../archive-file.ts";
+import {
+  type ArchiveFile,
+  openArchiveFile,
+  readLocalFileStart,
+  toUnreadableFileError,
+} from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { type FolderFile, listFilesOldestFirst } from "./files-in-folder.ts";
-import { isEncrypted, needsKeyText, wrapWithDecryption } from "./recovery-key.ts";
+import { isEncrypted, describeMissingRecoveryKey, wrapWithDecryption } from "./recovery-key.ts";
 
 /** What the name or the start of a file says about its snapshot. */
 export type FolderArchive = {
@@ -38,12 +43,13 @@ export async function listArchives(folder: string, keys: readonly string[], io: 
 
 /** @throws UsageError if it can't be opened. It may be the latest good archive, so no older one must replace it. */
 export async function openInFolder(file: string, keys: readonly string[], io: CommandIo) {
-  if (keys.length === 0 && isEncrypted(await readFileStart(file))) throw new UsageError(needsKeyText(file));
-  return wrapWithDecryption(await openFile(file, file, io), keys, io);
+  if (keys.length === 0 && isEncrypted(await readFileStart(file)))
+    throw new UsageError(describeMissingRecoveryKey(file));
+  return wrapWithDecryption(await openArchiveFile(file, file, io), keys, io);
 }
 
 const readFileStart = (file: string): Promise<Buffer> =>
-  readStart(file).catch((error: unknown) => Promise.reject(toUnreadableFileError(file, error)));
+  readLocalFileStart(file).catch((error: unknown) => Promise.reject(toUnreadableFileError(file, error)));
 
 function parseArchiveName({ file }: FolderFile): FolderArchive | null {
   const copy = parseCopyName(file.split(path.sep).slice(-3).join("/"));

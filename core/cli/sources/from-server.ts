@@ -13,7 +13,7 @@ import { describeDamagedDownload, findOnServer } from "../server/find-on-server.
  * Downloads a snapshot once, however often the command reads it. The file has the cluster's secrets, so it loses its name
  * before it gets any data: the system then frees it however the process ends.
  */
-export async function fromServer(id: string, flags: ServerFlags, io: CommandIo): Promise<ArchiveFile> {
+export async function downloadArchive(id: string, flags: ServerFlags, io: CommandIo): Promise<ArchiveFile> {
   const { snapshot, saveTo } = await findOnServer(id, flags, io);
   const file = path.join(tmpdir(), `snapkeep-${randomUUID()}`);
   const handle = await openNewFile(file);

@@ -17,7 +17,7 @@ import { UsageError } from "../exit.ts";
 import { createRunFingerprinter } from "../fingerprinter.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { describeLoadProblem } from "../load-text.ts";
-import { formatTime } from "../numbers.ts";
+import { formatUtcMinuteForTerminal } from "../numbers.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { formatSnapshotChoice } from "./choice-text.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
@@ -48,7 +48,7 @@ export async function findLatestInFolder(
   const open = (file: string) => openInFolder(file, search.keys, io);
   for (const [at, candidate] of candidates.entries()) {
     const { file, takenMs } = candidate;
-    const time = formatTime(takenMs);
+    const time = formatUtcMinuteForTerminal(takenMs);
     if (takenMs > Date.now() + hourMs)
       throw new UsageError(
         `${escapeForTerminal(file)} is from ${time}, so a clock is or was wrong. Use a file name instead of latest.`,
@@ -121,7 +121,7 @@ function selectLatestPerDatacenter(newestFirst: readonly FolderArchive[]): Folde
 function formatDatacenterChoice({ file, cluster, datacenter, takenMs }: FolderArchive): string {
   return escapeForTerminal(
     cluster === null
-      ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatTime(takenMs)})`
+      ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatUtcMinuteForTerminal(takenMs)})`
       : `  --cluster ${cluster} --datacenter ${datacenter} (${file})`,
   );
 }
@@ -131,7 +131,7 @@ const countStableRecords = ({ kv, counts }: Inspection): number =>
   kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
 
 const formatArchiveChoice = ({ file, takenMs }: FolderArchive, records: number): string =>
-  `  ${escapeForTerminal(file)} (${formatTime(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
+  `  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
 
 /**
  * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the

@@ -11,7 +11,7 @@ const ageStart = "age-encryption.org/";
 export const isEncrypted = (start: Buffer): boolean =>
   start.toString("latin1", 0, ageStart.length) === ageStart;
 
-export const needsKeyText = (name: string): string =>
+export const describeMissingRecoveryKey = (name: string): string =>
   `${escapeForTerminal(name)} is encrypted. Add --recovery-key with the recovery kit's file.`;
 
 /** Reads the keys of recovery kits from a file as `age` does: comments and lower case are allowed. */
@@ -53,7 +53,8 @@ export function wrapWithDecryption(
     const rest = asBuffers(archive.open());
     try {
       const start = await takeStart(rest);
-      if (isEncrypted(start) && keys.length === 0) await printToStderr(io, needsKeyText(archive.name));
+      if (isEncrypted(start) && keys.length === 0)
+        await printToStderr(io, describeMissingRecoveryKey(archive.name));
       const chunks = prependChunk(start, rest);
       yield* isEncrypted(start) && keys.length > 0 ? decryptChunks(chunks) : chunks;
     } finally {

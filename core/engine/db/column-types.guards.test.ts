@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, expectTypeOf, it } from "vitest";
-import type { CopyState, DatabaseChoice, HeldFor } from "#core/backup/destinations/names.ts";
+import type { CopyState, DatabaseChoice, DestinationHoldState } from "#core/backup/destinations/names.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 import type { SnapshotMode, SnapshotSource, SnapshotState, TakePhase } from "#core/backup/snapshots/names.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
@@ -63,7 +63,7 @@ it("the schema and the features have the same lists", () => {
   expectTypeOf<ColumnTypes["Delivery"]["kind"]>().toEqualTypeOf<ChannelMessage["kind"]>();
   expectTypeOf<ColumnTypes["Destination"]>().toEqualTypeOf<{
     kind: DestinationKind;
-    heldFor: HeldFor;
+    heldFor: DestinationHoldState;
     databaseChoice: DatabaseChoice;
   }>();
   expectTypeOf<ColumnTypes["Drill"]["state"]>().toEqualTypeOf<DrillState>();

@@ -78,7 +78,7 @@ beforeAll(async () => {
     store: createCountStore(fixture.db),
     lossStore: createLossStore(fixture.db),
     contents: { openForSinglePass: unused },
-    snapshots: { earlyCountsOf: () => null },
+    snapshots: { getEarlyCounts: () => null },
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
       undone: [],

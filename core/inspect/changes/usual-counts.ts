@@ -42,14 +42,14 @@ export function createUsualCounts(deps: {
   store: CountStore;
   lossStore: Pick<LossStore, "listLargeSince" | "listLoweringCounts">;
   contents: Pick<ContentsService, "openForSinglePass">;
-  snapshots: Pick<SnapshotService, "earlyCountsOf">;
+  snapshots: Pick<SnapshotService, "getEarlyCounts">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
 }) {
   const { store, contents } = deps;
 
   /** Also works for an uploaded archive without a datacenter. Returns null if it can't be read any more. */
   async function readRecordCounts(snapshotId: string): Promise<LastingRecordCounts | null> {
-    const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.earlyCountsOf(snapshotId);
+    const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.getEarlyCounts(snapshotId);
     if (counts !== null) return counts;
     const index = await contents.openForSinglePass(snapshotId, null).catch(() => null);
     return index === null ? null : countRecords(index);

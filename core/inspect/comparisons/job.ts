@@ -6,7 +6,7 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Job } from "#core/platform/jobs/index.ts";
+import type { RunningJob } from "#core/platform/jobs/index.ts";
 import type { StartComparisonInput } from "./contract.ts";
 import type { ComparisonEntry } from "./register.ts";
 import { runComparison } from "./run.ts";
@@ -34,12 +34,12 @@ type ComparisonRequest = LiveComparisonOptions & { input: StartComparisonInput }
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
 export function createComparisonJob({ snapshots, clusters, log, live, results }: ComparisonJobDeps) {
   async function obtainArchive(
-    { progress: entry, signal }: Job<ComparisonEntry>,
+    { progress: entry, signal }: RunningJob<ComparisonEntry>,
     side: "a" | "b",
     { input, token, onOutline, onServers }: ComparisonRequest,
   ): Promise<StoredArchive> {
     const sideInput = input[side];
-    if ("snapshotId" in sideInput) return snapshots.stored(sideInput.snapshotId);
+    if ("snapshotId" in sideInput) return snapshots.findStoredArchive(sideInput.snapshotId);
     entry.phase = "taking";
     const id = `live-${entry.id.slice(2)}${side}`;
     entry.liveIds.push(id);
@@ -72,14 +72,14 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
   async function fetchLivePrimary({ a, b }: ComparisonRequest["input"]): Promise<ConsulPrimary | null> {
     const side = "clusterId" in a ? a : b;
     if (!("clusterId" in side)) return null;
-    const client = await clusters.client(side.clusterId);
+    const client = await clusters.getClient(side.clusterId);
     return readPrimary(client, side.datacenter).catch((error: unknown) => {
       log.warn({ err: error, datacenter: side.datacenter }, "the primary datacenter could not be read");
       return null;
     });
   }
 
-  async function compare(job: Job<ComparisonEntry>, request: ComparisonRequest): Promise<string> {
+  async function compare(job: RunningJob<ComparisonEntry>, request: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
     entry.archives ??= [await obtainArchive(job, "a", request), await obtainArchive(job, "b", request)];
     if (request.canWait?.()) {
@@ -106,7 +106,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
 
   /** @param subject null: the comparison has no audit entry of its own. */
   return async function run(
-    job: Job<ComparisonEntry>,
+    job: RunningJob<ComparisonEntry>,
     request: ComparisonRequest,
     subject: AuditSubject | null,
   ): Promise<void> {

@@ -53,7 +53,7 @@ beforeAll(async () => {
   fixture = await newFixture();
   services = createRestoreServices(fixture.db, fixture.clock, fixture.folder);
   await fixture.addCluster("c");
-  services.clusters.client = async () => consul.connection().client;
+  services.clusters.getClient = async () => consul.connection().client;
   await addArchive("a", writeArchive({ records: keysIn(1) }));
   ({ id } = await compareWith(await addArchive("b", writeArchive({ records: keysIn(2) }))));
 });
@@ -162,7 +162,7 @@ it.each([
 ])("if an unsorted archive is %s when it is read again, the comparison gets %s", async (name, outcome) => {
   const archive = writeArchive({ records: [key("z", "1"), key("y", "1")] });
   await addArchive(name, archive);
-  const side = await services.snapshots.stored(name);
+  const side = await services.snapshots.findStoredArchive(name);
   let passes = 0;
   // Each pass begins a new file of differences.
   const create = (resultId: string) => {

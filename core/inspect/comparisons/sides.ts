@@ -8,7 +8,7 @@ export async function loadSnapshotSide(
   snapshots: SnapshotService,
   snapshotId: string,
 ): Promise<ComparisonSide> {
-  await snapshots.stored(snapshotId);
+  await snapshots.findStoredArchive(snapshotId);
   const { clusterId, clusterName, datacenter, takenAt, raftIndex, ...row } = await snapshots.get(snapshotId);
   const { archiveBytes, state, byName, note, source } = row;
   const scope = { clusterId, clusterName, datacenter };

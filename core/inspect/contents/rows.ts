@@ -10,7 +10,7 @@ import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/
 import { findCredentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { requireConfirmation } from "#core/platform/access/index.ts";
+import { createConfirmationRequiredError } from "#core/platform/access/index.ts";
 import {
   type ContentsSummary,
   formatNamespace,
@@ -102,7 +102,7 @@ export function toKeyValue<Entry extends Pick<KeyEntry, "closed">>(
     const fingerprint = computeFingerprint(bytes);
     return { entry, value: { state: "closed", rule: entry.closed, bytes: bytes.length, fingerprint } };
   }
-  if (disclosure === "unconfirmed" && containsSecret(bytes)) throw requireConfirmation();
+  if (disclosure === "unconfirmed" && containsSecret(bytes)) throw createConfirmationRequiredError();
   const masked = disclosure === "masked" ? maskValue(bytes, computeFingerprint) : null;
   return { entry, value: masked ?? { state: "open", ...toRevealedValue(value) } };
 }

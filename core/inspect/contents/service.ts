@@ -84,7 +84,7 @@ export function createContentsService(deps: {
   }
 
   async function open(id: string): Promise<{ archive: StoredArchive; index: ContentsIndex }> {
-    const archive = await snapshots.stored(id);
+    const archive = await snapshots.findStoredArchive(id);
     return { archive, index: await indexes.open(archive) };
   }
 
@@ -149,7 +149,7 @@ export function createContentsService(deps: {
     },
 
     async listChildren(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
-      const page = await queryIndex(await snapshots.stored(input.id), ({ kv }) =>
+      const page = await queryIndex(await snapshots.findStoredArchive(input.id), ({ kv }) =>
         kv.listChildren(input.path ?? decodeKeyId(input.prefix), {
           limit: input.limit,
           after: input.cursor,
@@ -177,7 +177,7 @@ export function createContentsService(deps: {
 
     async search(input: z.output<typeof searchInput>): Promise<SearchPage> {
       const { pattern, limit, cursor: after } = input;
-      const page = await queryIndex(await snapshots.stored(input.id), ({ kv }) =>
+      const page = await queryIndex(await snapshots.findStoredArchive(input.id), ({ kv }) =>
         kv.search({ pattern, limit, after, budgetMs: searchBudgetMs }),
       );
       const { next: nextCursor, ended, scanned } = page;
@@ -200,7 +200,7 @@ export function createContentsService(deps: {
     },
 
     async readValue(id: string, keyId: string, disclosure: Disclosure): Promise<KeyValue> {
-      const archive = await snapshots.stored(id);
+      const archive = await snapshots.findStoredArchive(id);
       const entry = await requireKeyEntry(archive, keyId);
       return toKeyValue(
         toKeyEntry(entry),
@@ -211,7 +211,7 @@ export function createContentsService(deps: {
     },
 
     async revealValue(id: string, keyId: string): Promise<RevealedValue> {
-      const archive = await snapshots.stored(id);
+      const archive = await snapshots.findStoredArchive(id);
       const value = await readArchivedValue(archive, await requireKeyEntry(archive, keyId));
       return toRevealedValue(value);
     },
@@ -230,7 +230,7 @@ export function createContentsService(deps: {
      * @param creationSignal aborts the creation of a missing or damaged index; null: only create one that is due
      */
     async openForSinglePass(id: string, creationSignal: AbortSignal | null): Promise<ContentsIndex | null> {
-      const archive = await snapshots.storedUnchecked(id);
+      const archive = await snapshots.findStoredArchiveUnchecked(id);
       const index = await openStoredOrDue(archive, 0);
       return (
         index ??

@@ -7,7 +7,7 @@ const feedPatienceMs = 15 * minuteMs;
 
 /** Finds receivers of the audit log that have stopped accepting entries. */
 export const findAuditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFinding[] =>
-  ask.audit.feeds.failing().map(({ name, fault }): AlertFinding => {
+  ask.audit.feeds.listFailures().map(({ name, fault }): AlertFinding => {
     const key = `audit-feed/${name}`;
     if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs)
       return { key, content: "as before" };

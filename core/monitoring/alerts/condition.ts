@@ -55,16 +55,16 @@ export type ConditionContext = SystemStatus & {
         before: Date,
       ) => Promise<boolean>;
     };
-    copyStore: { destinations: () => Promise<readonly DestinationRecord[]> };
+    copyStore: { listDestinations: () => Promise<readonly DestinationRecord[]> };
     listingTimes: Pick<ReturnType<typeof createListingTimes>, "hasSucceeded">;
     approvalStore: Pick<ApprovalStore, "list">;
-    audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
+    audit: { feeds: Pick<AuditService["feeds"], "listFailures" | "has"> };
     clusters: Pick<ClusterService, "list">;
     health: Pick<HealthMonitor, "hasCompared" | "getAddressSides">;
     growth: Pick<GrowthDetector, "findLargestRecordType" | "findSteadyGrowth">;
     drillStore: Pick<DrillStore, "isScheduled" | "findLatestFinished">;
     losses: Pick<LossService, "listAlerting" | "isSearched" | "readState" | "findByAlertKey" | "postpone">;
-    oldDatabase: Pick<OldDatabase, "view">;
+    oldDatabase: Pick<OldDatabase, "readView">;
     outages: {
       listOffers: () => Promise<readonly AlertOffer[]>;
       /** @param since the start of the outage's alert */

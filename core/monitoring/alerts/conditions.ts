@@ -321,7 +321,7 @@ export const alertConditions = {
         const action = createLinkAction("What to do", "/manual/troubleshooting-snapkeep#unreadable-values");
         findings.push({ key: "unreadable", content: { severity: "warning", title, detail, action } });
       }
-      const old = await ask.oldDatabase.view();
+      const old = await ask.oldDatabase.readView();
       if (old !== null) {
         const title = `${pluralize(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
         const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${formatUtcTimestamp(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;

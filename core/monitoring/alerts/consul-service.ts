@@ -23,7 +23,7 @@ type Config = Extract<ChannelConfig, { kind: "consul" }>;
 
 /** Registers the service of the Enterprise agent, in each cluster or at a single agent. */
 export function createConsulServiceReporter(deps: {
-  clusters: Pick<ClusterService, "client">;
+  clusters: Pick<ClusterService, "getClient">;
   targets: TargetPolicy;
   clock: Clock;
 }) {
@@ -60,7 +60,7 @@ export function createConsulServiceReporter(deps: {
       }
       let spread = false;
       for (const clusterId of clusterIds) {
-        const agent = await reportServiceChecks(await clusters.client(clusterId), config.service, fault);
+        const agent = await reportServiceChecks(await clusters.getClient(clusterId), config.service, fault);
         spread = recordAgentAndDetectOthers(`${channelId}/${clusterId}`, agent) || spread;
       }
       return spread ? severalAgentsText : null;

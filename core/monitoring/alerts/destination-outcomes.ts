@@ -12,7 +12,7 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
   const [topic, targetId = ""] = key.split("/");
   return {
     topic,
-    destination: (await ask.copyStore.destinations()).find(({ id }) => id === targetId),
+    destination: (await ask.copyStore.listDestinations()).find(({ id }) => id === targetId),
     async endByChange(change: string): Promise<AlertOutcome> {
       const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
       return { why: `${who ?? "A settings change"} ${change}.` };
@@ -50,7 +50,7 @@ async function hasPendingDatacenterCopies(
   { clusterId, datacenter, since }: OpenAlert,
   { ask }: ConditionContext,
 ): Promise<boolean> {
-  for (const { id: destinationId, enabled } of await ask.copyStore.destinations())
+  for (const { id: destinationId, enabled } of await ask.copyStore.listDestinations())
     if (enabled && (await ask.alertStore.hasPendingCopies({ destinationId, clusterId, datacenter }, since)))
       return true;
   return false;
@@ -74,7 +74,7 @@ export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
   const backups = await context.ask.backups();
   const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
-    if ((await context.ask.copyStore.destinations()).length > 0) return resolveIf(backups.length > 0);
+    if ((await context.ask.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
     const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }

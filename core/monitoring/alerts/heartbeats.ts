@@ -24,7 +24,7 @@ export type Heartbeats = ReturnType<typeof createHeartbeats>;
 export function createHeartbeats(deps: {
   store: AlertStore;
   deliveries: Pick<DeliveryQueue, "readChannelConfig">;
-  clusters: Pick<ClusterService, "client">;
+  clusters: Pick<ClusterService, "getClient">;
   targets: TargetPolicy;
   isRehearsal: boolean;
   /** The name of a destination that this instance has left to another one with the same database, or null. */

@@ -16,7 +16,7 @@ import { type SilenceService, toSilenceTimes } from "./silences.ts";
 
 type Deps = {
   silences: SilenceService;
-  approvals: Pick<ApprovalService, "hold">;
+  approvals: Pick<ApprovalService, "holdForApproval">;
   clusters: Pick<ClusterService, "list">;
   /** Updates open pages, and sends the alerts that are no longer silenced. */
   onChanged: () => void;
@@ -57,7 +57,7 @@ async function holdForApproval(
   if (guarded === undefined) return null;
   const from =
     input.startsAt === undefined ? "" : ` from ${formatUtcTimestamp(new Date(input.startsAt).toISOString())}`;
-  return approvals.hold(context, {
+  return approvals.holdForApproval(context, {
     operation: "silences.create",
     input,
     clusterId: guarded.id,

@@ -85,7 +85,7 @@ export type SnapkeepStatus = {
     fault: string | null;
     unchecked: number;
     /** Files that stayed readable in an encrypted destination. */
-    unencrypted: Awaited<ReturnType<CopyStore["unencrypted"]>>;
+    unencrypted: Awaited<ReturnType<CopyStore["readUnencryptedFiles"]>>;
   }[];
 };
 
@@ -98,14 +98,23 @@ export type SystemStatus = { datacenters: MonitoredDatacenter[]; own: SnapkeepSt
 
 /** Collects the data for alerts and metrics: the current state of each datacenter that Consul or the history knows. */
 export function createSystemStatusReader(deps: {
-  clusters: Pick<ClusterService, "client" | "list">;
-  health: Pick<HealthMonitor, "datacenters">;
-  snapshots: Pick<SnapshotService, "lastProven" | "latest" | "findLatestUploadTime" | "unlisted">;
+  clusters: Pick<ClusterService, "getClient" | "list">;
+  health: Pick<HealthMonitor, "listDatacenters">;
+  snapshots: Pick<
+    SnapshotService,
+    "findLatestProofs" | "readLatest" | "findLatestUploadTime" | "countUnlistedArchives"
+  >;
   copyStore: Pick<
     CopyStore,
-    "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
+    | "listDestinations"
+    | "listLateCopies"
+    | "findLatestFault"
+    | "listArchivesOnlyThere"
+    | "countUnacceptedSnapshots"
+    | "readUnencryptedFiles"
+    | "listFailedLocks"
   >;
-  drivers: Pick<Drivers, "noResponseText">;
+  drivers: Pick<Drivers, "describeUnresponsive">;
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "describeListingFailure">;
   clock: Clock;
 }) {
@@ -123,7 +132,7 @@ export function createSystemStatusReader(deps: {
     const keptMs = Math.min(hourMs, (before?.ends.lifetimeMs ?? Number.POSITIVE_INFINITY) / 50);
     if (before !== undefined && clock.monotonicMs() - before.askedMs < keptMs) return before.ends;
     const ends = await clusters
-      .client(id)
+      .getClient(id)
       .then((client) => readTokenSelf(client))
       .then(
         (self) => toValidity(self?.createdAt, self?.expiresAt),
@@ -135,28 +144,35 @@ export function createSystemStatusReader(deps: {
 
   /** Destinations on hold, folders that hang, and those that stored nothing for a day although copies were waiting. */
   async function listTroubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
-    const enabledDestinations = (await copyStore.destinations()).filter(({ enabled }) => enabled);
+    const enabledDestinations = (await copyStore.listDestinations()).filter(({ enabled }) => enabled);
     const troubled = enabledDestinations.map(async (destination) => {
       const { id, name, heldFor, heldText, failingSince } = destination;
       if (heldFor !== null && heldFor !== "confirmed" && heldFor !== "unreachable")
         return [{ id, name, held: heldText ?? "", failingSince: null, text: null }];
       const unreachableText =
-        deps.drivers.noResponseText(destination) ?? (heldFor === "unreachable" ? heldText : null);
+        deps.drivers.describeUnresponsive(destination) ?? (heldFor === "unreachable" ? heldText : null);
       if (failingSince === null || (failingSince > yesterday && unreachableText === null)) return [];
-      const text = unreachableText ?? (await copyStore.newestFault(id))?.text ?? null;
+      const text = unreachableText ?? (await copyStore.findLatestFault(id))?.text ?? null;
       return [{ id, name, held: null, failingSince: failingSince.toISOString(), text }];
     });
     return (await Promise.all(troubled)).flat();
   }
 
   async function readListingStatuses(): Promise<SystemStatus["own"]["listings"]> {
-    const pendingStatuses = (await copyStore.destinations()).map(async (destination) => {
+    const pendingStatuses = (await copyStore.listDestinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
-      const isInUse = enabled && heldFor === null && deps.drivers.noResponseText(destination) === null;
+      const isInUse = enabled && heldFor === null && deps.drivers.describeUnresponsive(destination) === null;
       const fault = isInUse ? deps.listingTimes.describeListingFailure(destination) : null;
-      const unchecked = !enabled && heldFor !== null ? (await copyStore.onlyThere(id)).length : 0;
-      const unencrypted = await copyStore.unencrypted(id);
-      return { id, name, unaccepted: await copyStore.unaccepted(id), fault, unchecked, unencrypted };
+      const unchecked = !enabled && heldFor !== null ? (await copyStore.listArchivesOnlyThere(id)).length : 0;
+      const unencrypted = await copyStore.readUnencryptedFiles(id);
+      return {
+        id,
+        name,
+        unaccepted: await copyStore.countUnacceptedSnapshots(id),
+        fault,
+        unchecked,
+        unencrypted,
+      };
     });
     return Promise.all(pendingStatuses);
   }
@@ -166,12 +182,12 @@ export function createSystemStatusReader(deps: {
     const tomorrow = new Date(clock.nowMs() + 24 * hourMs);
     const destinations = await listTroubledDestinations(yesterday);
     const [seen, latest, proven, clusterViews, late, unlocked] = await Promise.all([
-      health.datacenters(),
-      snapshots.latest(sizesCompared),
-      snapshots.lastProven(),
+      health.listDatacenters(),
+      snapshots.readLatest(sizesCompared),
+      snapshots.findLatestProofs(),
       clusters.list(),
-      copyStore.late(yesterday),
-      copyStore.unlocked(tomorrow),
+      copyStore.listLateCopies(yesterday),
+      copyStore.listFailedLocks(tomorrow),
     ]);
     const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<MonitoredDatacenter> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = datacenterHealth;
@@ -240,7 +256,7 @@ export function createSystemStatusReader(deps: {
         recordsFault: latest.recordsFault,
         destinations,
         listings: await readListingStatuses(),
-        unlisted: await snapshots.unlisted(),
+        unlisted: await snapshots.countUnlistedArchives(),
         unreached: seen.unreached,
         tokens: await Promise.all(
           clusterViews

@@ -4,7 +4,7 @@ import type { LossService, StoredLoss } from "#core/inspect/changes/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 
 export type LastGoodDeps = {
-  snapshots: Pick<SnapshotService, "lastGood">;
+  snapshots: Pick<SnapshotService, "findLatestGood">;
   losses: Pick<LossService, "listUrgent">;
 };
 type GoodSnapshot = {
@@ -60,6 +60,6 @@ export async function findLastGoodSnapshot(
 ): Promise<GoodSnapshot> {
   if (!isTakenForLoss(latest)) return latest;
   return chooseLastGoodSnapshot(latest, await losses.listUrgent(dc), async ({ takenAt }) =>
-    (await snapshots.lastGood([dc], new Date(Date.parse(takenAt) - 1))).get(toScopeKey(dc)),
+    (await snapshots.findLatestGood([dc], new Date(Date.parse(takenAt) - 1))).get(toScopeKey(dc)),
   );
 }

@@ -36,7 +36,7 @@ type Deps = {
   datacenters: DatacenterService;
   outages: Pick<OutageService, "dismissOffer">;
   clusters: Pick<ClusterService, "get">;
-  health: Pick<HealthMonitor, "datacenters">;
+  health: Pick<HealthMonitor, "listDatacenters">;
   alerts: Pick<AlertService, "list">;
 };
 
@@ -133,7 +133,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
 function createListOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
   async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
-    const list = await health.datacenters();
+    const list = await health.listDatacenters();
     return {
       datacenters: list.datacenters.filter((dc) => isPartlyInReach(reach, dc)),
       unreached: list.unreached.filter((cluster) => isPartlyInReach(reach, { ...cluster, datacenter: null })),

@@ -9,7 +9,7 @@ import {
 import { type LiveKeyResult, readLiveKeys } from "#core/restore/partial/index.ts";
 
 export type ReadLiveKeyDeps = {
-  clusters: Pick<ClusterService, "client">;
+  clusters: Pick<ClusterService, "getClient">;
   health: Pick<HealthMonitor, "assertOwnServers">;
 };
 type LiveReading = Exclude<LiveKeyResult, "hidden" | "refused"> | { problem: string };
@@ -24,7 +24,7 @@ export function readLiveKey(
 ): Promise<LiveReading> {
   const signal = AbortSignal.timeout(timeoutMs);
   async function askConsul(): Promise<LiveReading> {
-    const client = await clusters.client(dc.clusterId);
+    const client = await clusters.getClient(dc.clusterId);
     const reading = { client, datacenter: dc.datacenter, token: undefined, signal };
     // The key of other servers would say nothing about this datacenter.
     await health.assertOwnServers(dc, { servers: await readAnsweringServers(reading) });

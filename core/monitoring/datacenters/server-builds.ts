@@ -8,7 +8,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 /** The edition rarely changes, and the list of members that names it can be long. */
 const askEveryMs = 10 * minuteMs;
 
-type Deps = { clusters: Pick<ClusterService, "client">; clock: Clock; log: Logger };
+type Deps = { clusters: Pick<ClusterService, "getClient">; clock: Clock; log: Logger };
 
 /** The servers' version with their edition, for the datacenters whose page was opened. */
 export function createServerBuildCache({ clusters, clock, log }: Deps) {
@@ -16,7 +16,7 @@ export function createServerBuildCache({ clusters, clock, log }: Deps) {
   const nextAskMs = new Map<string, number>();
 
   async function readAndCacheBuild(dc: Datacenter): Promise<void> {
-    const client = await clusters.client(dc.clusterId);
+    const client = await clusters.getClient(dc.clusterId);
     const build = await readServerBuild({ client, datacenter: dc.datacenter });
     if (build !== null) builds.set(toScopeKey(dc), build);
   }

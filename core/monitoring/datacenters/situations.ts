@@ -32,10 +32,15 @@ export type FullSituation = Omit<DatacenterSituation, "facts"> & {
 export type SituationDeps = LastGoodDeps & {
   snapshots: Pick<
     SnapshotService,
-    "get" | "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
+    | "get"
+    | "findLatestAttempts"
+    | "findLatestGood"
+    | "findLatestProofs"
+    | "findLatestSuggested"
+    | "findLatestVerified"
   >;
   outages: Pick<OutageService, "check" | "loadOutageStates">;
-  health: Pick<HealthMonitor, "datacenters">;
+  health: Pick<HealthMonitor, "listDatacenters">;
   losses: Pick<LossService, "listStates" | "readState" | "readSearchedUntil">;
   alerts: Pick<AlertService, "listOpen">;
   protection: Pick<ProtectionService, "readSafeguards">;
@@ -69,7 +74,7 @@ export function createSituationReader(deps: SituationDeps) {
   /** @param viewer null: Snapkeep itself, which can see everything */
   async function listVisibleHealth(viewer: CallerRoles | null) {
     const reach = viewer === null ? null : computeReach(viewer, "snapshot.read");
-    const list = await deps.health.datacenters();
+    const list = await deps.health.listDatacenters();
     const seen = list.datacenters.filter((datacenterHealth) => isPartlyInReach(reach, datacenterHealth));
     const unreached = list.unreached.filter((cluster) =>
       isPartlyInReach(reach, { ...cluster, datacenter: null }),
@@ -93,11 +98,11 @@ export function createSituationReader(deps: SituationDeps) {
     // This comes first, so that the losses include all that a finished search has found.
     const searchedUntil = await losses.readSearchedUntil();
     const [good, suggested, verified, attempts, proven, lossReports, alerts] = await Promise.all([
-      deps.snapshots.lastGood(wanted),
-      deps.snapshots.lastSuggested(wanted),
-      deps.snapshots.lastVerified(wanted),
-      deps.snapshots.lastAttempts(wanted),
-      deps.snapshots.lastProven(),
+      deps.snapshots.findLatestGood(wanted),
+      deps.snapshots.findLatestSuggested(wanted),
+      deps.snapshots.findLatestVerified(wanted),
+      deps.snapshots.findLatestAttempts(wanted),
+      deps.snapshots.findLatestProofs(),
       only === undefined ? losses.listStates("notice") : losses.readState(only).then((report) => [report]),
       deps.alerts.listOpen(viewer).then(mergeAlertsByCause),
     ]);
@@ -200,13 +205,13 @@ export function createSituationReader(deps: SituationDeps) {
     listVisibleDatacenters: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).seen,
     loadLabeler: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).formatLabel,
     findLatestGoodSnapshot: async (dc: Datacenter) =>
-      (await deps.snapshots.lastGood([dc])).get(toScopeKey(dc)) ?? null,
+      (await deps.snapshots.findLatestGood([dc])).get(toScopeKey(dc)) ?? null,
     findSuggestedSnapshot: async (dc: Datacenter) =>
-      (await deps.snapshots.lastSuggested([dc])).get(toScopeKey(dc)) ?? null,
+      (await deps.snapshots.findLatestSuggested([dc])).get(toScopeKey(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. */
     async askServers(dc: Datacenter): Promise<void> {
       const key = toScopeKey(dc);
-      const health = (await deps.health.datacenters()).datacenters.find(
+      const health = (await deps.health.listDatacenters()).datacenters.find(
         (candidate) => toScopeKey(candidate) === key,
       );
       if (health !== undefined) await deps.outages.check(health);

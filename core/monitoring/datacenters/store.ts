@@ -139,7 +139,7 @@ export function createDatacenterStore(db: Database) {
           reason: true,
         },
       });
-      const findApproval = await approvals.ofPartialRestores(rows.map(({ id }) => id));
+      const findApproval = await approvals.loadForPartialRestores(rows.map(({ id }) => id));
       return rows.map((row) => ({ ...row, approval: findApproval(row.id) }));
     },
     /** The undos of partial restores. A row only has the time of its last one. */

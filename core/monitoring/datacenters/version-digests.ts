@@ -5,7 +5,7 @@ import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
 
 export type VersionDigestDeps = {
   contents: Pick<ContentsService, "openForSinglePass">;
-  snapshots: Pick<SnapshotService, "storedUnchecked">;
+  snapshots: Pick<SnapshotService, "findStoredArchiveUnchecked">;
 };
 
 const digestsMax = 1_000;
@@ -23,7 +23,7 @@ export function createVersionDigestReader({ contents, snapshots }: VersionDigest
   async function readFromArchive(snapshotId: string, name: string): Promise<string | null> {
     const entry = await (await contents.openForSinglePass(snapshotId, null))?.kv.find(name);
     if (!entry) return null;
-    const value = await readArchivedValue(await snapshots.storedUnchecked(snapshotId), entry);
+    const value = await readArchivedValue(await snapshots.findStoredArchiveUnchecked(snapshotId), entry);
     return hashKeyVersion(value ?? new Uint8Array(), entry.flags);
   }
 

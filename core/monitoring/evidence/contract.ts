@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
-import { type AuditOutcome, type ChainReport, edit } from "#core/platform/audit/contract.ts";
+import { type AuditOutcome, type ChainReport, auditEdit } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
 import { exceptionKinds } from "./names.ts";
@@ -175,7 +175,7 @@ export const evidenceReport = z.object({
       action: z.string(),
       target: z.string(),
       sentence: z.string(),
-      edits: z.array(edit),
+      edits: z.array(auditEdit),
       /** As the user entered it; empty if none. */
       reason: z.string(),
       /** The period that a silence was set for, also in the entry that ended it early. */

@@ -2,9 +2,9 @@ import type { z } from "zod";
 import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
+import { actorKinds, type ChainReport, type SentenceFacts } from "#core/platform/audit/contract.ts";
 import {
-  type ApprovalOf,
+  type ApprovalLookup,
   formatAuditSentence,
   listFieldEdits,
   parseChanges,
@@ -124,17 +124,26 @@ async function gatherAccess(sources: EvidenceSources, span: ReportSpan, removals
   };
 }
 
-function toChange(row: Entries[number], findApproval: ApprovalOf): EvidenceReport["changes"][number] {
+function toChange(row: Entries[number], findApproval: ApprovalLookup): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
-  const auditEntry: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
+  const auditEntry: SentenceFacts = {
+    ...row,
+    actorKind,
+    outcome: "ok",
+    changes: parseChanges(row.changesJson),
+  };
   return {
     entry,
     at: at.toISOString(),
     byName,
     action,
     target,
-    sentence: formatAuditSentence({ ...auditEntry, labelOf: formatReportLabel, approval: findApproval(row) }),
+    sentence: formatAuditSentence({
+      ...auditEntry,
+      formatDatacenter: formatReportLabel,
+      approval: findApproval(row),
+    }),
     edits: listFieldEdits(auditEntry),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? extractSilencePeriod(auditEntry) : null,
@@ -145,7 +154,7 @@ function toChange(row: Entries[number], findApproval: ApprovalOf): EvidenceRepor
 const formatReportLabel: DatacenterLabeler = ({ clusterName, datacenter }) =>
   clusterName ? formatEvidenceLabel({ clusterName, datacenter }) : datacenter;
 
-function extractSilencePeriod({ changes }: Told): EvidenceReport["changes"][number]["silenced"] {
+function extractSilencePeriod({ changes }: SentenceFacts): EvidenceReport["changes"][number]["silenced"] {
   const { startsAt: from, endsAt: until } = changes?.after ?? changes?.before ?? {};
   return typeof from === "string" && typeof until === "string" ? { from, until } : null;
 }

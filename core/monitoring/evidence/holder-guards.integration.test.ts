@@ -29,7 +29,7 @@ async function report(changes: RoleChange[] = []) {
   const tokens = createTokenService({
     store: createTokenStore(db),
     clock,
-    grantsOfUser: access.grantsOfUser,
+    readUserGrants: access.readUserGrants,
   });
   const sources = { access, tokens, clusters: { list: async () => [] } };
   const { now, histories } = await listPermissionHolders(sources, changes, ["restore.run"], []);

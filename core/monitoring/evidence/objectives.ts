@@ -1,4 +1,4 @@
-import type { ObjectiveRecord } from "#core/backup/schedules/index.ts";
+import type { RpoRecord } from "#core/backup/schedules/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { EvidenceReport } from "./contract.ts";
@@ -10,7 +10,7 @@ type RpoResults = Pick<EvidenceReport["datacenters"][number], "objectives" | "ob
 const firstCheckMs = 5 * minuteMs;
 
 /** When the RPO changed, oldest first. If the clock was set back, the later record wins. */
-export const listRpoChangeTimes = (records: readonly ObjectiveRecord[]): number[] =>
+export const listRpoChangeTimes = (records: readonly RpoRecord[]): number[] =>
   records.map((_, at) => Math.min(...records.slice(at).map(({ sinceMs }) => sinceMs))).slice(1);
 
 /**
@@ -18,7 +18,7 @@ export const listRpoChangeTimes = (records: readonly ObjectiveRecord[]): number[
  * @param currentMinutes for a datacenter without any record. null: its cluster was removed.
  */
 export function judgeRpoPeriods(
-  records: readonly ObjectiveRecord[],
+  records: readonly RpoRecord[],
   currentMinutes: number | null,
   { since, end, gapsMinutes }: SnapshotCoverage["judged"],
 ): RpoResults {

@@ -1,4 +1,4 @@
-import { createObjectiveHistory } from "#core/backup/schedules/index.ts";
+import { createRpoHistory } from "#core/backup/schedules/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
@@ -149,7 +149,7 @@ export function createEvidenceStore(db: Database) {
   return {
     ends,
     listAuditEntries,
-    loadApprovals: approvals.ofEntries,
+    loadApprovals: approvals.loadForEntries,
     listRuns: createSliceReader<RunRow>("ScheduleRun", "dueAt", [
       '"clusterName"',
       '"state"',
@@ -220,7 +220,7 @@ export function createEvidenceStore(db: Database) {
       });
       return change?.takenAt ?? null;
     },
-    readRpoHistory: createObjectiveHistory(db).read,
+    readRpoHistory: createRpoHistory(db).read,
     listSchedules: () => prisma.schedule.findMany(),
     listRetentions: () => prisma.retention.findMany(),
     listDestinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
@@ -257,7 +257,7 @@ export function createEvidenceStore(db: Database) {
       return {
         entries: auditEntries,
         plans: plans.filter((plan) => plan !== null),
-        findApproval: await approvals.ofEntries(auditEntries),
+        findApproval: await approvals.loadForEntries(auditEntries),
       };
     },
     /** The times of the oldest audit entry and the oldest run. `entry` is null if no entries were archived. */

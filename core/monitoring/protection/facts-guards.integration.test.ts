@@ -133,7 +133,7 @@ it.each([
 ] as const)("as an off-host copy, a copy %s", async (_, config, heldFor, state, expected) => {
   await fixture.prisma.copy.deleteMany();
   await fixture.prisma.destination.deleteMany();
-  const sealedConfig = drivers.encrypt("e", driverConfig.parse({ path: fixture.folder, ...config }));
+  const sealedConfig = drivers.encryptConfig("e", driverConfig.parse({ path: fixture.folder, ...config }));
   const kept = { checkDays: 7, outliveDays: 30, since: at(0), heldFor };
   await fixture.prisma.destination.create({
     data: { id: "e", name: "far", kind: config.kind, sealedConfig, ...kept, ...made },

@@ -41,7 +41,7 @@ it.each<[string, Change, Change, boolean]>([
     clusters: fixture.services.clusters,
     clock: { nowMs: Date.now, monotonicMs: () => 0 },
     approvals: fixture.createApprovals({
-      users: async () => [],
+      listUsers: async () => [],
       getRequiredPermission: () => "cluster.manage",
       perform: async () => null,
     }),

@@ -1,8 +1,8 @@
-import type { Rules } from "#core/backup/retention/index.ts";
+import type { RetentionRules } from "#core/backup/retention/index.ts";
 import type { CronSchedule } from "#core/kernel/cron.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
-import { holdsFor, type MonitoringSettings } from "#core/platform/clusters/names.ts";
+import { findApplicableSetting, type MonitoringSettings } from "#core/platform/clusters/names.ts";
 
 /** `updatedAt`: an ISO time. */
 export type SettingRowVersion = { id: string; updatedAt: string };
@@ -19,7 +19,7 @@ export type ClusterSettings = SettingRowVersion &
     watchedFolders: readonly string[];
   };
 export type ScheduleSettings = InCluster & CronSchedule & { enabled: boolean };
-export type RetentionSettings = InCluster & Rules & { enabled: boolean };
+export type RetentionSettings = InCluster & RetentionRules & { enabled: boolean };
 
 /** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */
 export type ObjectLockSetting = { days: number | "rules"; isFinal: boolean };
@@ -33,7 +33,7 @@ export type DestinationSettings = SettingRowVersion &
     /** Whether it gets backups of Snapkeep's database. */
     getsDatabase: boolean;
     /** null: copies stay as long as their snapshots, plus `outliveDays`. */
-    rules: Rules | null;
+    rules: RetentionRules | null;
     outliveDays: number;
     /** After how many days a local archive with a copy there is removed. null: never. */
     giveUpDays: number | null;
@@ -84,9 +84,9 @@ export function resolveProtection(settings: ProtectionSettings, dc: Datacenter):
     (clusterId ?? dc.clusterId) === dc.clusterId && (datacenter ?? dc.datacenter) === dc.datacenter;
   return {
     cluster,
-    schedule: holdsFor(settings.schedules, dc),
-    drillSchedule: holdsFor(settings.drillSchedules, dc),
-    retention: holdsFor(settings.retentions, dc),
+    schedule: findApplicableSetting(settings.schedules, dc),
+    drillSchedule: findApplicableSetting(settings.drillSchedules, dc),
+    retention: findApplicableSetting(settings.retentions, dc),
     destinations: settings.destinations.filter(covers),
     channels: settings.channels.filter(covers),
   };

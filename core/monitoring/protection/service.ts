@@ -1,4 +1,9 @@
-import { type CopyStore, createLostWith, type Drivers, isOnHold } from "#core/backup/destinations/index.ts";
+import {
+  type CopyStore,
+  createSharedLossDetector,
+  type Drivers,
+  isOnHold,
+} from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
@@ -15,17 +20,17 @@ type Status = Datacenter & Pick<SafeguardActivity, "lastGood" | "lastProven" | "
 export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<ProtectionSettings>;
-  copyStore: Pick<CopyStore, "destinations">;
+  copyStore: Pick<CopyStore, "listDestinations">;
   drivers: Pick<Drivers, "tryDecryptConfig">;
   archivesFolder: string;
   clock: Clock;
 }) {
   const { store, copyStore, drivers, clock } = deps;
-  const lostWith = createLostWith(deps.archivesFolder);
+  const lostWith = createSharedLossDetector(deps.archivesFolder);
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
   async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
-    const destinations = await copyStore.destinations();
+    const destinations = await copyStore.listDestinations();
     const lost = await Promise.all(
       destinations.map((destination) => lostWith(destination.kind, drivers.tryDecryptConfig(destination))),
     );

@@ -21,7 +21,7 @@ import {
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { monitoringOf } from "#core/platform/clusters/names.ts";
+import { pickMonitoringSettings } from "#core/platform/clusters/names.ts";
 import { createDrillStore } from "#core/restore/drills/index.ts";
 import type {
   ChannelSettings,
@@ -54,7 +54,7 @@ export function createProtectionSettingsReader(deps: {
       ...pick(row, "clusterId", "datacenter", ...ruleNames, "leastDays", "timeZone", "enabled"),
       ...toRowVersion(row),
     })),
-    destinations: (await copies.destinations()).map((row) => ({
+    destinations: (await copies.listDestinations()).map((row) => ({
       ...toDestination(row, drivers.tryDecryptConfig(row)),
       recoveryKit: drivers.computeRecoveryKitId(row),
       // Snapkeep doesn't back up PostgreSQL.
@@ -75,7 +75,7 @@ const toRowVersion = ({ id, updatedAt }: { id: string; updatedAt: Date }): Setti
 
 const toCluster = (cluster: ClusterView): ClusterSettings => ({
   ...pick(cluster, "id", "updatedAt", "name", "addresses", "tlsServerName", "tlsVerify", "watchedFolders"),
-  ...monitoringOf(cluster),
+  ...pickMonitoringSettings(cluster),
   requiresApproval: cluster.restoreApproval === "second-person",
 });
 

@@ -1,4 +1,4 @@
-import type { Rules } from "#core/backup/retention/index.ts";
+import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
 import { measureYearlyRuns } from "#core/kernel/cron.ts";
@@ -157,7 +157,7 @@ function findRetentionWeakenings(before: RetentionSettings | null, after: Retent
   ];
 }
 
-function describeFewerKept(start: string, before: Rules, after: Rules): string | false {
+function describeFewerKept(start: string, before: RetentionRules, after: RetentionRules): string | false {
   const fewer = [...ruleNames, "leastDays" as const].filter((name) => after[name] < before[name]);
   const words = fewer.map((name) => `${name} ${after[name]} instead of ${before[name]}`);
   return fewer.length > 0 && `${start}: ${words.join(", ")}`;

@@ -9,9 +9,9 @@ import {
   confirmationView,
   confirmInput,
   confirmTotpInput,
-  endedOthers,
+  endedOtherSessions,
   finishPasskeyInput,
-  nothing,
+  emptyOutput,
   passkeyList,
   passkeyOptions,
   passkeyRef,
@@ -21,7 +21,7 @@ import {
   sessionList,
   sessionRef,
   totpBegun,
-  withPassword,
+  currentPasswordInput,
 } from "./contract.ts";
 import type { AccessService } from "./service.ts";
 
@@ -67,7 +67,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       // Not a `change`: hashing the password would hold the only writer of the database.
       audit: "act",
       input: confirmInput,
-      output: nothing,
+      output: emptyOutput,
       signIn: "any",
       auditAction: "session.confirm",
       target,
@@ -82,7 +82,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: sessionList,
       auditAction: "account.sessions",
       target,
-      run: async ({ caller }) => ({ sessions: await account.sessions(requireUserCaller(caller)) }),
+      run: async ({ caller }) => ({ sessions: await account.listSessions(requireUserCaller(caller)) }),
     }),
     "account.endSession": defineOperation({
       ...accountChangeDefaults,
@@ -98,7 +98,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
     }),
     "account.endOtherSessions": defineOperation({
       ...accountChangeDefaults,
-      output: endedOthers,
+      output: endedOtherSessions,
       auditAction: "session.end",
       target,
       run: async ({ caller, tx }) => {
@@ -109,7 +109,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
     "account.changePassword": defineOperation({
       ...accountChangeDefaults,
       input: changePasswordInput,
-      output: endedOthers,
+      output: endedOtherSessions,
       signIn: "recent",
       auditAction: "account.change_password",
       target,
@@ -128,7 +128,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
   const codePart = {
     "account.beginTotp": defineOperation({
       ...accountChangeDefaults,
-      input: withPassword,
+      input: currentPasswordInput,
       output: totpBegun,
       signIn: "enrolling",
       auditAction: "account.begin_code",
@@ -156,8 +156,8 @@ export function createAccountOperations(deps: { access: AccessService }) {
     }),
     "account.disableTotp": defineOperation({
       ...accountChangeDefaults,
-      input: withPassword,
-      output: nothing,
+      input: currentPasswordInput,
+      output: emptyOutput,
       signIn: "recent",
       auditAction: "account.remove_code",
       target,
@@ -169,14 +169,14 @@ export function createAccountOperations(deps: { access: AccessService }) {
     }),
     "account.newRecoveryCodes": defineOperation({
       ...accountChangeDefaults,
-      input: withPassword,
+      input: currentPasswordInput,
       output: recoveryCodes,
       signIn: "recent",
       auditAction: "account.new_recovery_codes",
       target,
       run: async (context, input) => {
         const { userId } = await confirmPassword(context, input.password);
-        return { recoveryCodes: await secondFactor.newRecoveryCodes(userId, context.tx) };
+        return { recoveryCodes: await secondFactor.renewRecoveryCodes(userId, context.tx) };
       },
     }),
   };
@@ -194,7 +194,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
     }),
     "account.beginPasskey": defineOperation({
       ...accountChangeDefaults,
-      input: withPassword,
+      input: currentPasswordInput,
       output: passkeyOptions,
       signIn: "enrolling",
       auditAction: "account.begin_passkey",

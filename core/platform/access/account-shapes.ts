@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { idSchema, passwordSchema } from "./grant-shapes.ts";
 import { passwordCharsMax } from "./names.ts";
-import { grantView, signInWays } from "./user-shapes.ts";
+import { grantView, signInMethods } from "./user-shapes.ts";
 
 /** Browsers bind passkeys to a host name, never to an IP address. */
 export const passkeySupport = z.object({
@@ -19,7 +19,7 @@ export const accountView = z.object({
   breakGlass: z.boolean(),
   /** How this session started. */
   signedInWith: z.string(),
-  ways: signInWays,
+  ways: signInMethods,
   /** Unused recovery codes. 0 without an authenticator app. */
   recoveryCodesLeft: z.number().int(),
   passkeySupport,
@@ -34,7 +34,7 @@ export const codeSchema = z
   .pipe(z.string().regex(/^\d{6}$/, "Enter the 6-digit code"));
 
 export const changePasswordInput = z.object({ currentPassword, newPassword: passwordSchema });
-export const endedOthers = z.object({ ended: z.number().int() });
+export const endedOtherSessions = z.object({ ended: z.number().int() });
 
 export const sessionView = z.object({
   id: z.string(),
@@ -52,7 +52,7 @@ export const sessionList = z.object({ sessions: z.array(sessionView) });
 export const sessionRef = z.object({ id: idSchema });
 
 /** For changes of the user's own sign-in. */
-export const withPassword = z.object({ password: currentPassword });
+export const currentPasswordInput = z.object({ password: currentPassword });
 /** The new secret in three forms: as text, as a link and as a QR code. */
 export const totpBegun = z.object({
   secret: z.string(),
@@ -88,9 +88,9 @@ export const passkeyResponse = z
   .meta({ maxJsonLength });
 export const finishPasskeyInput = z.object({ name: passkeyName, response: passkeyResponse });
 export const renamePasskeyInput = passkeyRef.extend({ name: passkeyName });
-export const nothing = z.object({});
+export const emptyOutput = z.object({});
 
-export type AccountView = z.output<typeof accountView>;
+export type OwnAccountView = z.output<typeof accountView>;
 export type SessionView = z.output<typeof sessionView>;
 export type TotpBegun = z.output<typeof totpBegun>;
 export type PasskeyView = z.output<typeof passkeyView>;

@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
-import type { AccountView, SessionView } from "./contract.ts";
+import type { OwnAccountView, SessionView } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { SecondFactor } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
@@ -17,7 +17,7 @@ export function createAccount(deps: {
 }) {
   const { store, clock } = deps;
   return {
-    async get(caller: UserCaller): Promise<AccountView> {
+    async get(caller: UserCaller): Promise<OwnAccountView> {
       const user = await store.findUser(caller.userId);
       if (user === null) throw createNotFoundError("person");
       return {
@@ -29,12 +29,12 @@ export function createAccount(deps: {
         breakGlass: user.breakGlass,
         signedInWith: caller.signedInWith,
         ways: toSignInMethods(user, deps.provider),
-        recoveryCodesLeft: await deps.secondFactor.recoveryCodesLeft(user.id),
+        recoveryCodesLeft: await deps.secondFactor.countRecoveryCodes(user.id),
         passkeySupport: deps.passkeys.support,
       };
     },
 
-    async sessions(caller: UserCaller): Promise<SessionView[]> {
+    async listSessions(caller: UserCaller): Promise<SessionView[]> {
       const rows = await store.listSessions(caller.userId, new Date(clock.nowMs()));
       return rows.map((row) => ({
         id: row.id,

@@ -4,7 +4,7 @@ import type { UserRow } from "./store.ts";
 export type LocalSignIn = "all" | "break-glass";
 type LockoutCandidate = Pick<UserRow, "id" | "grantsJson" | "breakGlass" | "disabledAt" | "accounts">;
 
-export const isLocal = (user: Pick<UserRow, "accounts">): boolean =>
+export const isLocalUser = (user: Pick<UserRow, "accounts">): boolean =>
   user.accounts.some((account) => account.providerId === "credential");
 
 /**
@@ -17,7 +17,7 @@ export function listFallbackAdministrators<User extends LockoutCandidate>(
 ): User[] {
   const localAdministrators = users.filter(
     (user) =>
-      user.disabledAt === null && isLocal(user) && isGlobalAdministrator(parseGrants(user.grantsJson)),
+      user.disabledAt === null && isLocalUser(user) && isGlobalAdministrator(parseGrants(user.grantsJson)),
   );
   const breakGlass = localAdministrators.filter((user) => user.breakGlass);
   return mode === "all" || breakGlass.length === 0 ? localAdministrators : breakGlass;

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { AppError } from "#core/kernel/errors.ts";
 
 /** A sign-in in progress. */
-export type Attempt = {
+export type SignInAttempt = {
   /** For the session and the audit log: "password", "password and code", "passkey" or the provider's name. */
   method: string;
   address: string;
@@ -18,8 +18,8 @@ export type Attempt = {
  * The current attempt. The sign-in library starts sessions in the middle of its own code. It checks the attempt there,
  * so that sessions only start through our own functions.
  */
-const attempts = new AsyncLocalStorage<Attempt>();
+const attempts = new AsyncLocalStorage<SignInAttempt>();
 
 export const getCurrentSignInAttempt = () => attempts.getStore() ?? null;
-export const withAttempt = <T>(attempt: Attempt, work: () => Promise<T>): Promise<T> =>
+export const withSignInAttempt = <T>(attempt: SignInAttempt, work: () => Promise<T>): Promise<T> =>
   attempts.run(attempt, work);

@@ -10,12 +10,12 @@ import type { Database } from "#core/engine/db/index.ts";
 import { getCurrentSignInAttempt } from "./attempt.ts";
 import { passwordCharsMax, passwordCharsMin, usernameSchema } from "./contract.ts";
 import type { PasswordHasher } from "./password-hash.ts";
-import { type Policy, sessionMs } from "./policy.ts";
+import { type SignInPolicyService, sessionMs } from "./policy.ts";
 
-export const addressHeader = "x-snapkeep-address";
+export const authAddressHeader = "x-snapkeep-address";
 /** The identity provider redirects users to this path below the base URL. */
 export const providerId = "oidc";
-export const callbackPath = `/api/auth/callback/${providerId}`;
+export const providerCallbackPath = `/api/auth/callback/${providerId}`;
 
 export type Auth = ReturnType<typeof createAuth>;
 
@@ -59,7 +59,7 @@ const serverOnlyPlugin = {
 };
 
 /** Sessions record how they started. Accounts don't store the identity provider's tokens, which nothing needs. */
-const createDatabaseHooks = (policy: Policy) => ({
+const createDatabaseHooks = (policy: SignInPolicyService) => ({
   session: {
     create: {
       before: async (session: { userId: string; createdAt: Date }) => {
@@ -67,7 +67,7 @@ const createDatabaseHooks = (policy: Policy) => ({
         if (attempt === null) throw new Error("A session begins only through a door of Snapkeep.");
         attempt.refusal = await attempt.admit(session.userId);
         if (attempt.refusal !== null) return false as const;
-        const expiresAt = await policy.expiryAfterActivity(session.createdAt);
+        const expiresAt = await policy.computeExpiryAfterActivity(session.createdAt);
         const { proof, method, address } = attempt;
         return { data: { ...session, ...proof, expiresAt, signedInWith: method, ipAddress: address } };
       },
@@ -94,7 +94,7 @@ export function createAuth(deps: {
   cookiePrefix: string;
   provider: GenericOAuthConfig | null;
   hasher: PasswordHasher;
-  policy: Policy;
+  policy: SignInPolicyService;
 }) {
   return betterAuth({
     database: prismaAdapter(deps.db.prisma, { provider: "sqlite" }),
@@ -137,7 +137,7 @@ export function createAuth(deps: {
       useSecureCookies: false,
       defaultCookieAttributes: { secure: deps.baseUrl.startsWith("https:") },
       // Only trust the address that the server determined.
-      ipAddress: { ipAddressHeaders: [addressHeader] },
+      ipAddress: { ipAddressHeaders: [authAddressHeader] },
     },
     databaseHooks: createDatabaseHooks(deps.policy),
     plugins: [

@@ -3,12 +3,12 @@ import { password } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { type Proof, recommendedPolicy } from "./contract.ts";
+import { type SignInProof, recommendedPolicy } from "./contract.ts";
 
-type Prove = (r: AccountFixture) => Promise<Proof>;
+type Prove = (r: AccountFixture) => Promise<SignInProof>;
 const newFixture = prepareAccountFixtures();
 
-const confirm = (r: AccountFixture, proof: Proof) =>
+const confirm = (r: AccountFixture, proof: SignInProof) =>
   refusal(r.access.own.confirmation.confirm(r.caller, proof));
 const requireTwoFactor: Step<AccountFixture> = (r) =>
   r.transaction((tx) => r.access.policy.save({ ...recommendedPolicy, twoFactor: "everyone" }, tx));

@@ -6,7 +6,7 @@ import {
   evaluateAccess,
   findStrongestRole,
   isPartlyInReach,
-  isWithin,
+  areGrantsWithin,
   passwordSchema,
   type Role,
   roles,
@@ -169,7 +169,7 @@ describe("a token's permissions", () => {
     [[grant("auditor")], [grant("restorer")], false],
     [[grant("restorer", "c-a")], [grant("operator"), grant("restorer", "c-a")], true],
   ])("%j within %j: %s", (inner, outer, within) => {
-    expect(isWithin(inner, outer)).toBe(within);
+    expect(areGrantsWithin(inner, outer)).toBe(within);
   });
 });
 

@@ -24,7 +24,7 @@ const operator: Permission[] = [
 ];
 
 /** The identity provider redirects users to this path below the base URL. */
-export const callbackPath = "/api/auth/callback/oidc";
+export const oidcCallbackPath = "/api/auth/callback/oidc";
 
 /** The permissions of each role. No other code decides this. */
 export const permissionsOfRole: Record<Role, readonly Permission[]> = {
@@ -150,7 +150,7 @@ export function findStrongestRole(grants: readonly Grant[]): string {
 }
 
 /** Whether `outer` has all permissions of `inner` in all its scopes. */
-export function isWithin(inner: readonly Grant[], outer: readonly Grant[]): boolean {
+export function areGrantsWithin(inner: readonly Grant[], outer: readonly Grant[]): boolean {
   return inner.every((grant) => {
     const knownRole = roles.find((role) => role === grant.role);
     const scope = { clusterId: grant.clusterId, datacenter: grant.datacenter };

@@ -19,7 +19,7 @@ export function toGrantsJson(grants: readonly Grant[]): string {
 }
 
 /** The role with all permissions everywhere. */
-export const everywhereAdministrator: Grant = { role: "administrator", clusterId: null, datacenter: null };
+export const globalAdministratorGrant: Grant = { role: "administrator", clusterId: null, datacenter: null };
 
 export const isGlobalAdministrator = (grants: readonly Grant[]): boolean =>
   grants.some((grant) => grant.role === "administrator" && grant.clusterId === null);

@@ -2,11 +2,11 @@ export { createAccountOperations } from "./account-operations.ts";
 export { changeSignInKey } from "./key-change.ts";
 export { readOidcSettings } from "./oidc-settings.ts";
 export { type AccessService, createAccessService } from "./service.ts";
-export { findSessionPolicyError, requireConfirmation } from "./session-needs.ts";
+export { findSessionPolicyError, createConfirmationRequiredError } from "./session-needs.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in.ts";
 export { toClientNetwork } from "./throttle.ts";
 export {
-  type Redeemed,
+  type RedeemedTicket,
   type TicketKind,
   TicketRefused,
   type TicketService,

@@ -20,8 +20,8 @@ export function createPasswords(deps: {
 }) {
   const { hasher, store, clock, throttle } = deps;
 
-  const isRight = async (userId: string, password: string, tx?: Tx): Promise<boolean> => {
-    const hash = await store.passwordHash(userId, tx);
+  const verify = async (userId: string, password: string, tx?: Tx): Promise<boolean> => {
+    const hash = await store.readPasswordHash(userId, tx);
     return hash !== null && (await hasher.verify({ hash, password }));
   };
 
@@ -30,7 +30,7 @@ export function createPasswords(deps: {
   }
 
   async function assertNotCurrent(userId: string, password: string, tx?: Tx): Promise<void> {
-    if (!(await isRight(userId, password, tx))) return;
+    if (!(await verify(userId, password, tx))) return;
     throw new AppError({
       code: "invalid_input",
       field: "newPassword",
@@ -39,12 +39,12 @@ export function createPasswords(deps: {
   }
 
   return {
-    isRight,
+    verify,
     set,
 
     /** Replaces a hash of an earlier version. @param password the user's password, which was just verified. */
-    async upgrade(userId: string, password: string): Promise<void> {
-      const hash = await store.passwordHash(userId);
+    async upgradeHash(userId: string, password: string): Promise<void> {
+      const hash = await store.readPasswordHash(userId);
       if (hash === null || hasher.isCurrent(hash)) return;
       await store.replacePasswordHash(userId, hash, await hasher.hash(password));
     },
@@ -54,14 +54,14 @@ export function createPasswords(deps: {
      * @throws AppError `invalid_input` if it is wrong, `conflict` if the user has no local password.
      */
     async assertCurrent({ userId, password, address, field }: EnteredPassword, tx: Tx): Promise<void> {
-      if ((await store.passwordHash(userId, tx)) === null) {
+      if ((await store.readPasswordHash(userId, tx)) === null) {
         throw new AppError({
           code: "conflict",
           userMessage: "This account signs in through the identity provider and has no password.",
         });
       }
       const markSucceeded = throttle.begin(`password ${userId}`, address, true);
-      if (!(await isRight(userId, password, tx)))
+      if (!(await verify(userId, password, tx)))
         throw new AppError({
           code: "invalid_input",
           field,
@@ -78,7 +78,7 @@ export function createPasswords(deps: {
     },
 
     /** Sets a password that must be changed at the first sign-in. @returns the password, to be shown once. */
-    async giveOneTime(userId: string, tx?: Tx): Promise<string> {
+    async issueOneTime(userId: string, tx?: Tx): Promise<string> {
       const password = newOneTimePassword();
       await set(userId, password, tx);
       await store.writeSetting(userKeys.oneTime(userId), String(clock.nowMs()), tx);
@@ -86,7 +86,7 @@ export function createPasswords(deps: {
     },
 
     /** Whether the user has a one-time password, even an expired one. */
-    isOneTime: async (userId: string): Promise<boolean> =>
+    hasOneTime: async (userId: string): Promise<boolean> =>
       (await store.readSetting(userKeys.oneTime(userId))) !== null,
 
     /** @throws AppError `forbidden` if the one-time password has expired. */
@@ -105,7 +105,7 @@ export function createPasswords(deps: {
      * Replaces the one-time password by the user's own.
      * @returns false if the one-time password was used in the meantime.
      */
-    async choose(userId: string, password: string, tx: Tx): Promise<boolean> {
+    async replaceOneTime(userId: string, password: string, tx: Tx): Promise<boolean> {
       if ((await store.removeSetting(userKeys.oneTime(userId), tx)).count === 0) return false;
       await assertNotCurrent(userId, password, tx);
       await set(userId, password, tx);

@@ -3,7 +3,7 @@ import { createConflictError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { formatShortList } from "#core/kernel/words.ts";
-import { isLocal } from "./administrators.ts";
+import { isLocalUser } from "./administrators.ts";
 import type { SignInPolicy } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
 import { needsTwoFactor } from "./policy.ts";
@@ -30,7 +30,7 @@ export function isProviderReportNewlyNeeded(
   after: SignInPolicy,
 ): boolean {
   const grants = parseGrants(user.grantsJson);
-  if (isLocal(user) || user.disabledAt !== null || grants.length === 0) return false;
+  if (isLocalUser(user) || user.disabledAt !== null || grants.length === 0) return false;
   return needsReport(after, grants) && !needsReport(before, grants);
 }
 
@@ -42,7 +42,7 @@ export async function assertCallerNotLockedOut(
   if (!needsReport(after, caller.grants)) return;
   const session = await store.findSession(caller.sessionId, tx);
   const user = await store.findUser(caller.userId, tx);
-  if (session?.twoFactor === true || user === null || isLocal(user)) return;
+  if (session?.twoFactor === true || user === null || isLocalUser(user)) return;
   throw createConflictError(
     `${provider} didn't report two-factor authentication for your sign-in, so this would lock you out. Sign in with two-factor authentication first. If you already did, state in the policy that the provider enforces it.`,
   );

@@ -54,4 +54,4 @@ export const confirmInput = z.object({ proof });
 
 export type SignInPolicy = z.output<typeof signInPolicy>;
 export type ConfirmationView = z.output<typeof confirmationView>;
-export type Proof = z.output<typeof proof>;
+export type SignInProof = z.output<typeof proof>;

@@ -20,7 +20,7 @@ import {
   oidcClient,
   startOidcProvider,
 } from "#testing/servers/oidc-provider.ts";
-import { callbackPath, type Proof, type Role, type SignInPolicy } from "./contract.ts";
+import { oidcCallbackPath, type SignInProof, type Role, type SignInPolicy } from "./contract.ts";
 
 const baseUrl = "http://localhost:8680";
 const off: SignInPolicy = {
@@ -34,7 +34,7 @@ let snapkeep: TestRuntime;
 let okta: OidcProvider;
 
 beforeAll(async () => {
-  okta = await startOidcProvider([`${baseUrl}${callbackPath}`]);
+  okta = await startOidcProvider([`${baseUrl}${oidcCallbackPath}`]);
   writeFileSync(secretFile, oidcClient.secret);
   const env = {
     SNAPKEEP_BASE_URL: baseUrl,
@@ -70,7 +70,7 @@ function pass(minutes: number): void {
 const run = async <Name extends OperationName>(cookies: Headers, name: Name, input: InputOf<Name>) =>
   snapkeep.execute(name, input, await whoIs(cookies));
 const read = (cookies: Headers) => verdict(run(cookies, "snapshots.list", {}));
-const confirm = (cookies: Headers, proof: Proof) => verdict(run(cookies, "account.confirm", { proof }));
+const confirm = (cookies: Headers, proof: SignInProof) => verdict(run(cookies, "account.confirm", { proof }));
 let tokens = 0;
 const newToken = () => ({ name: `ci-${++tokens}`, grants: [everywhere("viewer")] });
 const sensitive = (cookies: Headers) => verdict(run(cookies, "tokens.create", newToken()));

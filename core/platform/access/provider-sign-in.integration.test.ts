@@ -18,13 +18,13 @@ import {
   oidcUsers,
   startOidcProvider,
 } from "#testing/servers/oidc-provider.ts";
-import { callbackPath } from "./auth.ts";
+import { providerCallbackPath } from "./auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { fetchDiscoveryDocument, toProviderConfig } from "./provider.ts";
 import type { AccessDeps, AccessService } from "./service.ts";
 
 const baseUrl = "http://127.0.0.1:8680";
-const backTo = `${baseUrl}${callbackPath}`;
+const backTo = `${baseUrl}${providerCallbackPath}`;
 let okta: OidcProvider;
 let fixture: TestAccess;
 
@@ -231,11 +231,11 @@ describe("users of the identity provider are rejected", () => {
     async (problem, change) => {
       const { caller, setCookies } = await signedIn("linus");
       const other = await signedIn("grace");
-      expect(await fixture.access.grantsOfUser(caller.userId)).toEqual([everywhere("operator")]);
+      expect(await fixture.access.readUserGrants(caller.userId)).toEqual([everywhere("operator")]);
       Object.assign(okta.people.linus ?? {}, change);
       expect(await signIn("linus")).toMatchObject({ problem });
       expect(await fixture.access.authenticate(browserAfter({ setCookies }))).toBeNull();
-      expect(await fixture.access.grantsOfUser(caller.userId)).toEqual([]);
+      expect(await fixture.access.readUserGrants(caller.userId)).toEqual([]);
       // Other users keep their roles, and this user gets them again with the next sign-in.
       expect(await fixture.access.authenticate(browserAfter(other))).toEqual(other.caller);
       Object.assign(okta.people, oidcUsers());
@@ -411,7 +411,7 @@ describe("if the userinfo endpoint fails", () => {
     okta.faults.userInfo = fault;
     const outcome = await signIn("linus", fixture.build({ oidc: settings(more) }));
     expect("problem" in outcome ? outcome.problem : "signed in").toBe(result);
-    expect((await fixture.access.grantsOfUser(earlier.caller.userId))?.map(({ role }) => role)).toEqual(
+    expect((await fixture.access.readUserGrants(earlier.caller.userId))?.map(({ role }) => role)).toEqual(
       roles,
     );
     expect((await fixture.access.authenticate(browserAfter(earlier))) !== null).toBe(roles.length > 0);

@@ -6,13 +6,13 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
-import { isLocal } from "./administrators.ts";
-import { type Attempt, getCurrentSignInAttempt, withAttempt } from "./attempt.ts";
-import { type Auth, callbackPath, providerId } from "./auth.ts";
+import { isLocalUser } from "./administrators.ts";
+import { type SignInAttempt, getCurrentSignInAttempt, withSignInAttempt } from "./attempt.ts";
+import { type Auth, providerCallbackPath, providerId } from "./auth.ts";
 import { describeProviderProblem, type ProviderProblem, toSafeNextPath } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
-import type { Policy } from "./policy.ts";
+import type { SignInPolicyService } from "./policy.ts";
 import { fetchDiscoveryDocument, toProviderAccountId, toProviderConfig } from "./provider.ts";
 import {
   type Claims,
@@ -26,10 +26,10 @@ import {
 import { buildProviderAuthParams, hasTwoFactorClaim, resolveAuthTime } from "./provider-proof.ts";
 import { toAuthLibraryHeaders, toCookieHeader } from "./request-headers.ts";
 import { type AccessStore, type UserRow, userKeys } from "./store.ts";
-import { getUserDisplayName, toRecord, type UserRecord } from "./users.ts";
+import { getUserDisplayName, toAuditedUser, type AuditedUser } from "./users.ts";
 
 /** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
-type ProviderAttempt = Attempt & {
+type ProviderAttempt = SignInAttempt & {
   granted: { grants: Grant[]; from: string } | null;
   problem: ProviderProblem | null;
   /** The name that the provider gave, for the log. */
@@ -42,8 +42,8 @@ export type GroupRoles = {
   userId: string;
   name: string;
   from: string;
-  before: UserRecord;
-  after: UserRecord;
+  before: AuditedUser;
+  after: AuditedUser;
 };
 
 /** Timeout for the whole exchange with the provider. */
@@ -62,7 +62,7 @@ export function createProviderSignIn(deps: {
   proxies: Proxies;
   readClientSecret: () => string | null;
   createAuth: (provider: GenericOAuthConfig) => Auth;
-  policy: Policy;
+  policy: SignInPolicyService;
   baseUrl: string;
   findCluster: (nameOrId: string) => Promise<string | null>;
   authenticate: (headers: Headers) => Promise<UserCaller | null>;
@@ -124,10 +124,10 @@ export function createProviderSignIn(deps: {
   /** The log has the change in the same transaction, so that it always shows who had which role. */
   async function setRoles(user: UserRow, grants: readonly Grant[], from: string, tx: Tx): Promise<void> {
     const grantsJson = toGrantsJson(grants);
-    const before = toRecord(user);
+    const before = toAuditedUser(user);
     await store.setGrants(user.id, grantsJson, from, tx);
     if (toGrantsJson(before.grants) === grantsJson) return;
-    const after = toRecord({ ...user, grantsJson });
+    const after = toAuditedUser({ ...user, grantsJson });
     const { name: provider } = settings;
     await deps.noteGroupRoles(
       { provider, userId: user.id, name: getUserDisplayName(user), from, before, after },
@@ -141,7 +141,7 @@ export function createProviderSignIn(deps: {
    */
   async function revokeAccess(claims: Claims): Promise<void> {
     const user = await store.findUserByAccount(providerId, toProviderAccountId(settings, claims));
-    if (user === null || isLocal(user)) return;
+    if (user === null || isLocalUser(user)) return;
     await deps.db.transaction(async (tx) => {
       await setRoles(user, [], "no group", tx);
       await store.endSessions(user.id, null, tx);
@@ -211,9 +211,9 @@ export function createProviderSignIn(deps: {
         refusal: null,
         admit,
       };
-      const url = new URL(`${callbackPath}?${query}`, deps.baseUrl);
+      const url = new URL(`${providerCallbackPath}?${query}`, deps.baseUrl);
       const request = new Request(url, { headers: toAuthLibraryHeaders(headers, address, "state") });
-      const answer = await withAttempt(attempt, () =>
+      const answer = await withSignInAttempt(attempt, () =>
         awaitWithTimeout(getAuth().then((ready) => ready.handler(request))),
       );
       const setCookies = answer?.headers.getSetCookie() ?? [];

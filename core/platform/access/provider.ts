@@ -20,7 +20,7 @@ const discovery = z.looseObject({
   /** According to the specification, this is the default. */
   token_endpoint_auth_methods_supported: z.array(z.string()).default(["client_secret_basic"]),
 });
-export type Discovered = z.output<typeof discovery>;
+export type DiscoveryDocument = z.output<typeof discovery>;
 
 export class ProviderError extends Error {
   constructor(
@@ -40,7 +40,7 @@ export const buildDiscoveryUrl = (issuer: string) =>
  * Reads the provider's endpoints. Only called at the start of a sign-in, never to render a page.
  * @throws ProviderError `unreachable`; also if the response is from another issuer than the configured one.
  */
-export async function fetchDiscoveryDocument(issuer: string, proxies: Proxies): Promise<Discovered> {
+export async function fetchDiscoveryDocument(issuer: string, proxies: Proxies): Promise<DiscoveryDocument> {
   const answer = await fetch(buildDiscoveryUrl(issuer), {
     signal: AbortSignal.timeout(answerMs),
     redirect: "error",
@@ -73,7 +73,7 @@ export async function fetchDiscoveryDocument(issuer: string, proxies: Proxies): 
  */
 export function toProviderConfig(
   settings: OidcSettings,
-  discovered: Discovered,
+  discovered: DiscoveryDocument,
   evaluateClaims: (claims: Claims, isPartial: boolean) => Promise<boolean>,
 ): GenericOAuthConfig {
   return {
@@ -139,7 +139,7 @@ function decodeClaims(idToken: string | undefined): Claims {
  */
 async function readUserInfo(
   settings: OidcSettings,
-  discovered: Discovered,
+  discovered: DiscoveryDocument,
   claims: Claims,
   accessToken?: string,
 ): Promise<Claims> {

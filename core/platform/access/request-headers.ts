@@ -1,4 +1,4 @@
-import { addressHeader } from "./auth.ts";
+import { authAddressHeader } from "./auth.ts";
 
 const cookieCharsMax = 16_384;
 
@@ -8,7 +8,7 @@ const cookieCharsMax = 16_384;
  * cookies.
  */
 export function toAuthLibraryHeaders(headers: Headers, address: string, cookies: string | null): Headers {
-  const libraryHeaders = new Headers({ [addressHeader]: address });
+  const libraryHeaders = new Headers({ [authAddressHeader]: address });
   const userAgent = headers.get("user-agent");
   if (userAgent !== null) libraryHeaders.set("user-agent", userAgent.slice(0, 300));
   const line = (headers.get("cookie") ?? "").slice(0, cookieCharsMax);

@@ -71,7 +71,7 @@ describe("an authenticator app", () => {
     const browser = await firstStep();
     expect(await fixture.db.prisma.session.count()).toBe(0);
     expect(await fixture.access.authenticate(browser)).toBeNull();
-    expect((await fixture.access.pendingSecondFactor(browser))?.name).toBe("ada");
+    expect((await fixture.access.findPendingSecondFactor(browser))?.name).toBe("ada");
     const { caller, cookies } = sessionOf(await withCode(browser, codeNow()));
     expect(caller).toMatchObject({ name: "ada", signedInWith: "password and code" });
     expect(await fixture.access.authenticate(cookies)).toEqual(caller);
@@ -141,7 +141,7 @@ describe("a recovery code", () => {
     const typed = ` ${first.toUpperCase().replace("-", " ")} `;
     expect(sessionOf(await withRecovery(await firstStep(), typed)).caller.name).toBe("ada");
     expect(await verdict(withRecovery(await firstStep(), first))).toBe(wrongRecovery);
-    expect(await fixture.access.own.secondFactor.recoveryCodesLeft(userId)).toBe(9);
+    expect(await fixture.access.own.secondFactor.countRecoveryCodes(userId)).toBe(9);
     expect((await withRecovery(await firstStep(), second)).next).toBe("done");
   });
 
@@ -155,7 +155,7 @@ describe("a recovery code", () => {
 
   it("is invalid after new codes were created", async () => {
     const { secondFactor } = fixture.access.own;
-    const fresh = await fixture.db.transaction((tx) => secondFactor.newRecoveryCodes(userId, tx));
+    const fresh = await fixture.db.transaction((tx) => secondFactor.renewRecoveryCodes(userId, tx));
     expect(await verdict(withRecovery(await firstStep(), recoveryCodes[0] ?? ""))).toBe(wrongRecovery);
     expect((await withRecovery(await firstStep(), fresh[0] ?? "")).next).toBe("done");
   });

@@ -54,7 +54,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   }
 
   /** If the same or an older code is used twice, only the first call returns true. Needs an open transaction. */
-  async function takeStep(userId: string, step: number, tx: Tx): Promise<boolean> {
+  async function consumeTimeStep(userId: string, step: number, tx: Tx): Promise<boolean> {
     const last = Number((await store.readSetting(userKeys.totpStep(userId), tx)) ?? -1);
     if (step <= last) return false;
     await store.writeSetting(userKeys.totpStep(userId), String(step), tx);
@@ -81,18 +81,18 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
 
   return {
     findCodeTimeStep,
-    takeStep,
-    enabled: findEnabledApp,
+    consumeTimeStep,
+    findEnabledApp: findEnabledApp,
 
     /** @returns whether this is an unused code of the user's app. It is used afterwards. */
-    async takeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
+    async consumeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
       const row = await findEnabledApp(userId, tx);
       const step = row === null ? null : await findCodeTimeStep(row, code, tx);
-      return step !== null && takeStep(userId, step, tx);
+      return step !== null && consumeTimeStep(userId, step, tx);
     },
 
     /** The same for a recovery code. */
-    async takeRecoveryCode(userId: string, code: string, tx: Tx): Promise<boolean> {
+    async consumeRecoveryCode(userId: string, code: string, tx: Tx): Promise<boolean> {
       const codes = await readRecoveryCodes(userId, tx);
       const remainingCodes = codes.filter((hash) => hash !== hashRecoveryCode(code));
       if (remainingCodes.length === codes.length) return false;
@@ -106,7 +106,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     },
 
     /** Codes of a lost key don't count. A user with a passkey still needs the account's page, to replace the app. */
-    async recoveryCodesLeft(userId: string): Promise<number> {
+    async countRecoveryCodes(userId: string): Promise<number> {
       const row = await findEnabledApp(userId);
       return parseCodes(row && (await decrypt(row.backupCodes))).length;
     },
@@ -131,14 +131,14 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
         throw new AppError({ code: "conflict", userMessage: "The setup has expired. Start again." });
       }
       const step = await findCodeTimeStep(row, code, tx);
-      if (step === null || !(await takeStep(userId, step, tx))) throw createWrongCodeError();
+      if (step === null || !(await consumeTimeStep(userId, step, tx))) throw createWrongCodeError();
       const codes = await generateRecoveryCodes();
       await store.confirmTwoFactor(userId, codes.encrypted, tx);
       await store.changeUser(userId, { twoFactorEnabled: true }, tx);
       return codes.shown;
     },
 
-    async newRecoveryCodes(userId: string, tx: Tx): Promise<string[]> {
+    async renewRecoveryCodes(userId: string, tx: Tx): Promise<string[]> {
       if ((await findEnabledApp(userId, tx)) === null) {
         throw new AppError({ code: "conflict", userMessage: "No authenticator app is set up." });
       }
@@ -159,14 +159,14 @@ function parseCodes(json: string | null): unknown[] {
   return Array.isArray(codes) ? codes : [];
 }
 
-export const wrongRecoveryCodeWords = "This code is wrong or has already been used. Each code works once.";
-export const wrongCodeWords = `${wrongRecoveryCodeWords} If new codes fail, too, check the clocks of your device and the Snapkeep host.`;
+export const wrongRecoveryCodeText = "This code is wrong or has already been used. Each code works once.";
+export const wrongCodeText = `${wrongRecoveryCodeText} If new codes fail, too, check the clocks of your device and the Snapkeep host.`;
 
 function createWrongCodeError(): AppError {
   return new AppError({
     code: "invalid_input",
     field: "code",
-    userMessage: wrongCodeWords,
+    userMessage: wrongCodeText,
   });
 }
 

@@ -34,7 +34,7 @@ const setUpAlready = "unauthenticated: Snapkeep is already set up. Sign in.";
 
 describe("before the first administrator", () => {
   it("nobody can sign in, because there is no account, not even a default one", async () => {
-    expect(await fixture.access.setupNeeded()).toBe(true);
+    expect(await fixture.access.isSetupNeeded()).toBe(true);
     expect(await fixture.db.prisma.user.count()).toBe(0);
     expect(await fixture.db.prisma.account.count()).toBe(0);
     for (const name of ["admin", "root", "snapkeep"]) {
@@ -50,7 +50,7 @@ describe("before the first administrator", () => {
     expect(caller).toMatchObject({ kind: "person", name: "ada", role: "administrator" });
     expect(await verdict(setUp(token, "eve"))).toBe(setUpAlready);
     expect(await fixture.access.prepareSetup()).toBeNull();
-    expect(await fixture.access.setupNeeded()).toBe(false);
+    expect(await fixture.access.isSetupNeeded()).toBe(false);
     expect(
       await fixture.db.prisma.user.findMany({
         select: { username: true, grantsJson: true, grantsFrom: true },

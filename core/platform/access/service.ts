@@ -10,7 +10,7 @@ import type { LocalSignIn } from "./administrators.ts";
 import { buildCookiePrefix, createAuth } from "./auth.ts";
 import { createConfirmation } from "./confirmation.ts";
 import type { SetupInput, SignInOffer } from "./contract.ts";
-import { everywhereAdministrator, parseGrants } from "./grants.ts";
+import { globalAdministratorGrant, parseGrants } from "./grants.ts";
 import { deriveAuthLibrarySecret } from "./key-change.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { createPasskeys } from "./passkeys.ts";
@@ -19,7 +19,7 @@ import { createPasswords } from "./passwords.ts";
 import { createPolicy } from "./policy.ts";
 import { createProviderSignIn, type GroupRoles } from "./provider-sign-in.ts";
 import { createSecondFactor } from "./second-factor.ts";
-import { createSessions } from "./sessions.ts";
+import { createSignInSessions } from "./sessions.ts";
 import { createLocalSignIn, type SignedIn } from "./sign-in.ts";
 import { createAccessStore } from "./store.ts";
 import { createThrottle } from "./throttle.ts";
@@ -79,7 +79,7 @@ export function createAccessService(deps: AccessDeps) {
   });
   const users = createUsers({ auth, store, clock, passwords, secondFactor, mode, provider });
 
-  const { authenticate, noteActivity, signOut } = createSessions({
+  const { authenticate, noteActivity, signOut } = createSignInSessions({
     auth,
     store,
     clock,
@@ -114,11 +114,11 @@ export function createAccessService(deps: AccessDeps) {
     policy,
     /** The data of the sign-in page. */
     offer,
-    signIn: local.withPassword,
-    secondFactor: local.withCode,
-    pendingSecondFactor: local.pending,
+    signIn: local.signInWithPassword,
+    secondFactor: local.signInWithCode,
+    findPendingSecondFactor: local.findPendingSignIn,
     beginPasskeySignIn: passkeys.beginSignIn,
-    passkeySignIn: local.withPasskey,
+    passkeySignIn: local.signInWithPasskey,
     /** null without an identity provider. */
     provider:
       oidc === null
@@ -154,16 +154,16 @@ export function createAccessService(deps: AccessDeps) {
       throttle,
       users,
       breakGlass: mode === "break-glass",
-      signIn: local.withPassword,
+      signIn: local.signInWithPassword,
     }),
 
     /**
      * The ID of an account with this user name. The log must not contain unknown names, because they can be passwords.
      */
-    knownAccount: async (username: string) => (await store.findUserByName(username))?.id ?? null,
+    findAccountId: async (username: string) => (await store.findUserByName(username))?.id ?? null,
 
     /** A user's current roles, or null if the user was removed or disabled. For API tokens. */
-    async grantsOfUser(userId: string): Promise<readonly Grant[] | null> {
+    async readUserGrants(userId: string): Promise<readonly Grant[] | null> {
       const user = await store.findUser(userId);
       return user === null || user.disabledAt !== null ? null : parseGrants(user.grantsJson);
     },
@@ -177,13 +177,13 @@ function createSetup(deps: {
   throttle: ReturnType<typeof createThrottle>;
   users: ReturnType<typeof createUsers>;
   breakGlass: boolean;
-  signIn: ReturnType<typeof createLocalSignIn>["withPassword"];
+  signIn: ReturnType<typeof createLocalSignIn>["signInWithPassword"];
 }) {
   const { db, store, throttle, users, breakGlass } = deps;
   const hashToken = (token: string) => createHash("sha256").update(token).digest("hex");
 
   return {
-    setupNeeded: async () => (await store.countUsers()) === 0,
+    isSetupNeeded: async () => (await store.countUsers()) === 0,
 
     /** Creates a new setup token if there is no account yet. Only its hash is stored. */
     async prepareSetup(): Promise<string | null> {
@@ -200,7 +200,7 @@ function createSetup(deps: {
       // In one transaction, because a crash must not leave a used token without an administrator.
       await db.transaction(async (tx) => {
         const isSetupOpen = (await store.countUsers()) === 0;
-        if (!isSetupOpen || !(await store.takeSetting(setupKey, hashToken(input.setupToken), tx))) {
+        if (!isSetupOpen || !(await store.removeSettingIfEqual(setupKey, hashToken(input.setupToken), tx))) {
           throw new AppError({
             code: "unauthenticated",
             field: "setupToken",
@@ -211,7 +211,7 @@ function createSetup(deps: {
         }
         const user = {
           name: username,
-          grants: [everywhereAdministrator],
+          grants: [globalAdministratorGrant],
           breakGlass,
           from: "setup",
           password,

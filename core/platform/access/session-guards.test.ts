@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { recommendedPolicy, roles, type SignInPolicy } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
-import { findSessionLack, needsTwoFactor } from "./policy.ts";
+import { findUnmetRequirement, needsTwoFactor } from "./policy.ts";
 import { isProviderReportNewlyNeeded } from "./policy-lockout.ts";
 import { hasTwoFactorClaim } from "./provider-proof.ts";
 import { findSessionPolicyError } from "./session-needs.ts";
@@ -36,8 +36,8 @@ it.each([
   ["the sign-in is older", { sinceProofMs: 15 * 60_000 + 1 }, "recent"],
   ["the clock was set back by a day", { sinceProofMs: -86_400_000 }, "recent"],
 ])("finds which requirement of the sign-in policy a session fails if %s", (_, change, lack) => {
-  expect(findSessionLack(recommendedPolicy, { ...fine, ...change })).toBe(lack);
-  expect(findSessionLack(off, { ...fine, ...change })).toBeNull();
+  expect(findUnmetRequirement(recommendedPolicy, { ...fine, ...change })).toBe(lack);
+  expect(findUnmetRequirement(off, { ...fine, ...change })).toBeNull();
 });
 
 it.each([
@@ -77,7 +77,7 @@ it.each([
   ["a local user without an app", true, { isUnenrolled: true }, "enrollment"],
 ])("%s without a reported second factor, if the provider enforces one: %s", (_, isStated, change, lack) => {
   const policy = { ...recommendedPolicy, providerEnforcesTwoFactor: isStated };
-  expect(findSessionLack(policy, { ...fine, usedTwoFactor: false, ...change })).toBe(lack);
+  expect(findUnmetRequirement(policy, { ...fine, usedTwoFactor: false, ...change })).toBe(lack);
 });
 
 const stated = { ...recommendedPolicy, providerEnforcesTwoFactor: true };

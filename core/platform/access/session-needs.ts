@@ -22,7 +22,7 @@ export function findSessionPolicyError(caller: Caller, need?: Need): AppError | 
           : "Sign in with it to continue.",
       );
     case "recent":
-      return need === undefined ? null : requireConfirmation();
+      return need === undefined ? null : createConfirmationRequiredError();
     default:
       return caller.lacks satisfies never;
   }
@@ -31,7 +31,7 @@ export function findSessionPolicyError(caller: Caller, need?: Need): AppError | 
 const createTwoFactorRequiredError = (todo: string) =>
   new AppError({ code: "unauthenticated", userMessage: `Two-factor authentication is required. ${todo}` });
 
-export const requireConfirmation = (): AppError =>
+export const createConfirmationRequiredError = (): AppError =>
   new AppError({
     code: "confirmation_required",
     userMessage: "This action requires a recent sign-in. Confirm your identity to continue.",

@@ -1,10 +1,10 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
-import { isLocal } from "./administrators.ts";
+import { isLocalUser } from "./administrators.ts";
 import type { Auth } from "./auth.ts";
 import { findStrongestRole } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
-import { findSessionLack, type Policy } from "./policy.ts";
+import { findUnmetRequirement, type SignInPolicyService } from "./policy.ts";
 import { toAuthLibraryHeaders } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
 import { getUserDisplayName } from "./users.ts";
@@ -17,11 +17,11 @@ const formerCookie = "__Secure-snapkeep.session_token";
 const hasTwoFactor = (user: UserRow): boolean => user.twoFactorEnabled || user._count.passkeys > 0;
 
 /** Finds the user of a session cookie, extends sessions that are in use, and ends them. */
-export function createSessions(deps: {
+export function createSignInSessions(deps: {
   auth: Auth;
   store: AccessStore;
   clock: Clock;
-  policy: Policy;
+  policy: SignInPolicyService;
   baseUrl: string;
   cookiePrefix: string;
 }) {
@@ -52,10 +52,10 @@ export function createSessions(deps: {
       // The former name only works for sessions from before the upgrade.
       if (sent?.isFormer === true && session.provedAt != null) return null;
       const grants = parseGrants(user.grantsJson);
-      const lacks = findSessionLack(await policy.read(), {
+      const lacks = findUnmetRequirement(await policy.read(), {
         grants,
-        isUnenrolled: isLocal(user) && !hasTwoFactor(user),
-        isFromProvider: !isLocal(user),
+        isUnenrolled: isLocalUser(user) && !hasTwoFactor(user),
+        isFromProvider: !isLocalUser(user),
         usedTwoFactor: session.twoFactor === true,
         sinceProofMs: clock.nowMs() - ((session.confirmedAt ?? session.provedAt)?.getTime() ?? 0),
       });
@@ -67,7 +67,7 @@ export function createSessions(deps: {
         grants,
         sessionId: session.id,
         signedInWith: session.signedInWith ?? "password",
-        ...(lacks === null ? {} : { lacks, isFromProvider: !isLocal(user) }),
+        ...(lacks === null ? {} : { lacks, isFromProvider: !isLocalUser(user) }),
       };
     },
 
@@ -76,7 +76,7 @@ export function createSessions(deps: {
       const session = await store.findSession(sessionId);
       const now = new Date(clock.nowMs());
       if (session === null || Math.abs(now.getTime() - session.updatedAt.getTime()) < activityEveryMs) return;
-      const expiresAt = await policy.expiryAfterActivity(session.createdAt);
+      const expiresAt = await policy.computeExpiryAfterActivity(session.createdAt);
       // With a full disk, users must still be able to read.
       await store.changeSession(sessionId, now, { updatedAt: now, expiresAt }).catch(() => undefined);
     },

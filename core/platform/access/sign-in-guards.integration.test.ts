@@ -186,6 +186,7 @@ it.each([
 it("of two sign-ins with one one-time password, only one sets its password", async () => {
   const r = await newFixture();
   await r.resetPassword("ada");
-  const choose = (text: string) => r.transaction((tx) => r.access.own.passwords.choose(r.ada, text, tx));
+  const choose = (text: string) =>
+    r.transaction((tx) => r.access.own.passwords.replaceOneTime(r.ada, text, tx));
   expect([await choose("the first password"), await choose("the second password")]).toEqual([true, false]);
 });

@@ -3,7 +3,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { type LocalSignIn, listFallbackAdministrators } from "./administrators.ts";
-import { type Attempt, withAttempt } from "./attempt.ts";
+import { type SignInAttempt, withSignInAttempt } from "./attempt.ts";
 import type { Auth } from "./auth.ts";
 import { listKnownAddresses, noteAddress } from "./known-addresses.ts";
 import type { Passkeys } from "./passkeys.ts";
@@ -12,8 +12,8 @@ import { toAuthLibraryHeaders, toCookieHeader } from "./request-headers.ts";
 import {
   hashRecoveryCode,
   type SecondFactor,
-  wrongCodeWords,
-  wrongRecoveryCodeWords,
+  wrongCodeText,
+  wrongRecoveryCodeText,
 } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
 import { type Throttle, toClientNetwork } from "./throttle.ts";
@@ -47,7 +47,7 @@ export function createLocalSignIn(deps: {
 }) {
   const { db, auth, store, clock, throttle, passwords, secondFactor, passkeys } = deps;
 
-  const createAttempt = (method: string, address: string): Attempt => ({
+  const createAttempt = (method: string, address: string): SignInAttempt => ({
     method,
     address,
     proof: { provedAt: new Date(clock.nowMs()), twoFactor: method !== "password" },
@@ -91,7 +91,7 @@ export function createLocalSignIn(deps: {
       if (mustChange) {
         if (newPassword === undefined) return await endIncompleteSession(caller);
         const { userId } = caller;
-        if (!(await db.transaction((tx) => passwords.choose(userId, newPassword, tx))))
+        if (!(await db.transaction((tx) => passwords.replaceOneTime(userId, newPassword, tx))))
           throw createWrongPasswordError();
       }
     } catch (error) {
@@ -117,12 +117,16 @@ export function createLocalSignIn(deps: {
 
   return {
     /** The user whose code this browser must still enter, or null. */
-    pending: findPendingSignIn,
+    findPendingSignIn: findPendingSignIn,
 
     /**
      * @throws AppError `unauthenticated` with the same text for all reasons, `rate_limited` after too many failures.
      */
-    async withPassword(input: PasswordAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
+    async signInWithPassword(
+      input: PasswordAttempt,
+      headers: Headers,
+      address: string,
+    ): Promise<SignInAnswer> {
       const { username, password, newPassword } = input;
       const user = await store.findUserByName(username);
       const markSucceeded = throttle.begin(
@@ -130,7 +134,7 @@ export function createLocalSignIn(deps: {
         address,
         await isKnownAddress(user?.id ?? null, address),
       );
-      const wasOneTime = user !== null && (await passwords.isOneTime(user.id));
+      const wasOneTime = user !== null && (await passwords.hasOneTime(user.id));
       const attempt = createAttempt("password", address);
       const verifyPassword = () =>
         auth.api.signInUsername({
@@ -138,14 +142,14 @@ export function createLocalSignIn(deps: {
           headers: toAuthLibraryHeaders(headers, address, null),
           returnHeaders: true,
         });
-      const { response, headers: answer } = await withAttempt(attempt, verifyPassword).catch(
+      const { response, headers: answer } = await withSignInAttempt(attempt, verifyPassword).catch(
         (error: unknown) => {
           throw attempt.refusal ?? (isRefusal(error) ? createWrongPasswordError() : error);
         },
       );
       if (user === null || response === null) throw createWrongPasswordError();
       markSucceeded();
-      await passwords.upgrade(user.id, password);
+      await passwords.upgradeHash(user.id, password);
       const setCookies = answer.getSetCookie();
       if (!("twoFactorRedirect" in response))
         return finalizeSession(setCookies, address, newPassword, wasOneTime);
@@ -156,12 +160,12 @@ export function createLocalSignIn(deps: {
     },
 
     /** @throws AppError `unauthenticated` for a wrong or used code, and when the password was too long ago. */
-    async withCode(input: CodeAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
+    async signInWithCode(input: CodeAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
       const pendingSignIn = await findPendingSignIn(headers);
       if (pendingSignIn === null) throw createExpiredSignInError();
       const { userId } = pendingSignIn;
       const markSucceeded = throttle.begin(`code ${userId}`, address, await isKnownAddress(userId, address));
-      const row = await secondFactor.enabled(userId);
+      const row = await secondFactor.findEnabledApp(userId);
       if (row === null) throw createExpiredSignInError();
       const libraryHeaders = toAuthLibraryHeaders(headers, address, "two_factor");
       const attempt = createAttempt("password and code", address);
@@ -171,7 +175,7 @@ export function createLocalSignIn(deps: {
       // count the failure.
       const step = recoveryCode === undefined ? await secondFactor.findCodeTimeStep(row, code) : null;
       const codeToVerify = step !== null ? code : "";
-      if (step !== null && !(await db.transaction((tx) => secondFactor.takeStep(userId, step, tx))))
+      if (step !== null && !(await db.transaction((tx) => secondFactor.consumeTimeStep(userId, step, tx))))
         throw createWrongCodeError(input);
       const verifyCode = () =>
         recoveryCode === undefined
@@ -185,7 +189,7 @@ export function createLocalSignIn(deps: {
               headers: libraryHeaders,
               returnHeaders: true,
             });
-      const { headers: answer } = await withAttempt(attempt, verifyCode).catch((error: unknown) => {
+      const { headers: answer } = await withSignInAttempt(attempt, verifyCode).catch((error: unknown) => {
         throw attempt.refusal ?? (isRefusal(error) ? toRejectedCodeError(error, input) : error);
       });
       markSucceeded();
@@ -193,11 +197,11 @@ export function createLocalSignIn(deps: {
     },
 
     /** @throws AppError `unauthenticated` if the passkey is unknown or its response is invalid. */
-    async withPasskey(response: unknown, headers: Headers, address: string): Promise<SignInAnswer> {
+    async signInWithPasskey(response: unknown, headers: Headers, address: string): Promise<SignInAnswer> {
       const markSucceeded = throttle.begin("passkey", address, true);
       const { userId } = await passkeys.finishSignIn(response);
       const attempt = createAttempt("passkey", address);
-      const { response: started, headers: answer } = await withAttempt(attempt, () =>
+      const { response: started, headers: answer } = await withSignInAttempt(attempt, () =>
         auth.api.startSession({
           body: { userId },
           headers: toAuthLibraryHeaders(headers, address, null),
@@ -234,7 +238,7 @@ const createWrongCodeError = ({ recoveryCode }: CodeAttempt) =>
   new AppError({
     code: "unauthenticated",
     field: "code",
-    userMessage: recoveryCode === undefined ? wrongCodeWords : wrongRecoveryCodeWords,
+    userMessage: recoveryCode === undefined ? wrongCodeText : wrongRecoveryCodeText,
   });
 const createExpiredSignInError = () =>
   new AppError({

@@ -94,7 +94,7 @@ function createUserQueries(db: Database) {
       await tx.user.delete({ where: { id } });
     },
     /** The number of sessions and valid API tokens per user. */
-    async countsByUser(now: Date, tx: Tx = db.prisma) {
+    async countSessionsAndTokens(now: Date, tx: Tx = db.prisma) {
       const sessions = await tx.session.groupBy({
         by: ["userId"],
         where: { expiresAt: { gt: now } },
@@ -115,7 +115,7 @@ function createUserQueries(db: Database) {
 
 function createSignInQueries(db: Database) {
   return {
-    passwordHash: async (userId: string, tx: Tx = db.prisma) =>
+    readPasswordHash: async (userId: string, tx: Tx = db.prisma) =>
       (await tx.account.findFirst({ where: { userId, providerId: credential } }))?.password ?? null,
     setPasswordHash: (userId: string, password: string, tx: Tx = db.prisma) =>
       tx.account.updateMany({ where: { userId, providerId: credential }, data: { password } }),
@@ -138,7 +138,7 @@ function createSignInQueries(db: Database) {
     endSession: async (userId: string, id: string, tx: Tx = db.prisma) =>
       (await tx.session.deleteMany({ where: { userId, id } })).count === 1,
     findSession: (id: string, tx: Tx = db.prisma) => tx.session.findUnique({ where: { id } }),
-    openSessions: (now: Date, tx: Tx) => tx.session.findMany({ where: { expiresAt: { gt: now } } }),
+    listOpenSessions: (now: Date, tx: Tx) => tx.session.findMany({ where: { expiresAt: { gt: now } } }),
     /** A session that has expired in the meantime stays expired. */
     changeSession: (id: string, now: Date, data: SessionChange, tx: Tx = db.prisma) =>
       tx.session.updateMany({ where: { id, expiresAt: { gt: now } }, data }),
@@ -170,12 +170,12 @@ function createSignInQueries(db: Database) {
 function createSettingQueries(db: Database) {
   return {
     readSetting: (key: string, tx: Tx = db.prisma) => readSetting(tx, key),
-    settingsThatBegin: (prefix: string, tx: Tx = db.prisma) =>
+    listSettingsByPrefix: (prefix: string, tx: Tx = db.prisma) =>
       tx.setting.findMany({ where: { key: { startsWith: prefix } } }),
     writeSetting: (key: string, value: string, tx: Tx = db.prisma) => writeSetting(tx, key, value),
     removeSetting: (key: string, tx: Tx = db.prisma) => tx.setting.deleteMany({ where: { key } }),
     /** Removes the setting only if it still holds `value`. @returns whether this call removed it. */
-    takeSetting: async (key: string, value: string, tx: Tx) =>
+    removeSettingIfEqual: async (key: string, value: string, tx: Tx) =>
       (await tx.setting.deleteMany({ where: { key, value } })).count === 1,
   };
 }
@@ -192,7 +192,7 @@ function createTicketQueries(db: Database) {
           data: { redeemedAt: now },
         })
       ).count === 1,
-    unusedTickets: () =>
+    listUnusedTickets: () =>
       db.prisma.ticket.findMany({
         where: { redeemedAt: null },
         select: { correlationId: true, expiresAt: true },

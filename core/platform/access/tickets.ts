@@ -14,7 +14,7 @@ const resumeMs = 12 * 3_600_000;
 /** `look` doesn't use up the ticket. `resume` also accepts a used one, for the rest of its download. */
 export type TicketUse = "once" | "look" | "resume";
 export type TicketKind = ColumnTypes["Ticket"]["kind"];
-export type Redeemed = {
+export type RedeemedTicket = {
   objectId: string;
   userId: string;
   correlationId: string;
@@ -74,7 +74,12 @@ export function createTicketService(deps: {
     },
 
     /** @throws TicketRefused with the same message for all reasons. */
-    async redeem(kind: TicketKind, text: string, userId: string, use: TicketUse = "once"): Promise<Redeemed> {
+    async redeem(
+      kind: TicketKind,
+      text: string,
+      userId: string,
+      use: TicketUse = "once",
+    ): Promise<RedeemedTicket> {
       const [id = "", givenSignature = ""] = text.split(".");
       const row = await store.findTicket(id);
       if (row === null || row.kind !== kind) throw new TicketRefused("Unknown link.", null);
@@ -105,8 +110,8 @@ export function createTicketService(deps: {
     },
 
     /** The correlation IDs of unused tickets: still valid ones, and expired ones. */
-    async unused(): Promise<{ open: Set<string>; late: Set<string> }> {
-      const rows = await store.unusedTickets();
+    async listUnused(): Promise<{ open: Set<string>; late: Set<string> }> {
+      const rows = await store.listUnusedTickets();
       const isOpen = ({ expiresAt }: { expiresAt: Date }) => expiresAt.getTime() > clock.nowMs();
       const collectCorrelationIds = (some: typeof rows) =>
         new Set(some.map(({ correlationId }) => correlationId));

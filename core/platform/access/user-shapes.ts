@@ -9,7 +9,7 @@ export const grantView = z.object({
 });
 
 /** The user's sign-in methods. */
-export const signInWays = z.object({
+export const signInMethods = z.object({
   password: z.boolean(),
   /** An authenticator app is required after the password. */
   code: z.boolean(),
@@ -30,7 +30,7 @@ export const userView = z.object({
   disabledAt: z.iso.datetime().nullable(),
   lastSignInAt: z.iso.datetime().nullable(),
   createdAt: z.iso.datetime(),
-  ways: signInWays,
+  ways: signInMethods,
   /** Has only used a one-time password so far, and must still choose their own. */
   mustChangePassword: z.boolean(),
   sessions: z.number().int(),

@@ -2,7 +2,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { describeAdministratorLockout, isLocal, type LocalSignIn } from "./administrators.ts";
+import { describeAdministratorLockout, isLocalUser, type LocalSignIn } from "./administrators.ts";
 import { type Auth, providerId } from "./auth.ts";
 import { findStrongestRole, type UserView } from "./contract.ts";
 import { parseGrants, toGrantsJson } from "./grants.ts";
@@ -14,8 +14,8 @@ import { type AccessStore, type UserRow, userKeys } from "./store.ts";
 const mailDomain = "snapkeep.invalid";
 
 /** A user's fields in the audit log. */
-export type UserRecord = { name: string; grants: Grant[]; breakGlass: boolean; disabled: boolean };
-type Changed = { before: UserRecord; after: UserRecord | null };
+export type AuditedUser = { name: string; grants: Grant[]; breakGlass: boolean; disabled: boolean };
+type Changed = { before: AuditedUser; after: AuditedUser | null };
 
 /** Manages accounts: users, their roles, and new ways to sign in for those who lost theirs. */
 export function createUsers(deps: {
@@ -56,18 +56,21 @@ export function createUsers(deps: {
     });
     if (refusalText !== null) throw new AppError({ code: "conflict", userMessage: refusalText });
     await work();
-    return { before: toRecord(before), after: after === null ? null : toRecord({ ...before, ...after }) };
+    return {
+      before: toAuditedUser(before),
+      after: after === null ? null : toAuditedUser({ ...before, ...after }),
+    };
   }
 
   /** Users with an unused one-time password. */
   async function listOneTimePasswordUserIds(tx?: Tx): Promise<Set<string>> {
     const prefix = userKeys.oneTime("");
-    return new Set((await store.settingsThatBegin(prefix, tx)).map(({ key }) => key.slice(prefix.length)));
+    return new Set((await store.listSettingsByPrefix(prefix, tx)).map(({ key }) => key.slice(prefix.length)));
   }
 
   async function requireLocalUser(id: string, tx: Tx, refusalText: string): Promise<UserRow> {
     const user = await get(id, tx);
-    if (isLocal(user)) return user;
+    if (isLocalUser(user)) return user;
     throw new AppError({ code: "conflict", userMessage: refusalText });
   }
   const describeProvider = () => provider ?? "the identity provider";
@@ -78,7 +81,7 @@ export function createUsers(deps: {
 
     async list(callerId: string | null): Promise<UserView[]> {
       const users = await store.listUsers();
-      const counts = await store.countsByUser(getCurrentDate());
+      const counts = await store.countSessionsAndTokens(getCurrentDate());
       const oneTimeUserIds = await listOneTimePasswordUserIds();
       return users.map((user) => ({
         ...toUserView(user, provider),
@@ -106,7 +109,7 @@ export function createUsers(deps: {
         password: string | null;
       },
       tx: Tx,
-    ): Promise<{ id: string; password: string | null; record: UserRecord }> {
+    ): Promise<{ id: string; password: string | null; record: AuditedUser }> {
       const { name } = account;
       if ((await store.findUserByName(name, tx)) !== null) {
         throw new AppError({
@@ -128,8 +131,8 @@ export function createUsers(deps: {
       if (account.password !== null) await passwords.set(user.id, account.password, tx);
       await store.setGrants(user.id, toGrantsJson(account.grants), account.from, tx);
       await store.changeUser(user.id, { breakGlass: account.breakGlass }, tx);
-      const oneTimePassword = account.password === null ? await passwords.giveOneTime(user.id, tx) : null;
-      return { id: user.id, password: oneTimePassword, record: toRecord(await get(user.id, tx)) };
+      const oneTimePassword = account.password === null ? await passwords.issueOneTime(user.id, tx) : null;
+      return { id: user.id, password: oneTimePassword, record: toAuditedUser(await get(user.id, tx)) };
     },
 
     async setGrants(id: string, grants: readonly Grant[], from: string, tx: Tx): Promise<Changed> {
@@ -173,7 +176,7 @@ export function createUsers(deps: {
         tx,
         `This user signs in with ${describeProvider()} and has no password.`,
       );
-      const password = await passwords.giveOneTime(id, tx);
+      const password = await passwords.issueOneTime(id, tx);
       await store.endSessions(id, null, tx);
       return { name: getUserDisplayName(user), password };
     },
@@ -196,7 +199,7 @@ export function createUsers(deps: {
 export const getUserDisplayName = (user: Pick<UserRow, "username" | "name">): string =>
   user.username ?? user.name;
 
-export function toRecord(user: UserRow): UserRecord {
+export function toAuditedUser(user: UserRow): AuditedUser {
   return {
     name: getUserDisplayName(user),
     grants: parseGrants(user.grantsJson),
@@ -208,7 +211,7 @@ export function toRecord(user: UserRow): UserRecord {
 export function toSignInMethods(user: UserRow, provider: string | null): UserView["ways"] {
   const isFromProvider = user.accounts.some((account) => account.providerId === providerId);
   return {
-    password: isLocal(user),
+    password: isLocalUser(user),
     code: user.twoFactorEnabled,
     passkeys: user._count.passkeys,
     provider: isFromProvider ? (provider ?? "identity provider") : null,

@@ -14,14 +14,14 @@ import {
   user,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import type { ApprovalService, ChangeRequest } from "./service.ts";
+import type { ApprovalService, ApprovalChangeRequest } from "./service.ts";
 
 const weekMs = 7 * dayMs;
 const [ada, bob] = [user("ada"), user("bob")];
 const dc2 = { ...dc1, datacenter: "dc2" };
 const inDc1 = user("bob", "administrator", dc1);
 const inDc2 = user("bob", "administrator", dc2);
-const asked: ChangeRequest = {
+const asked: ApprovalChangeRequest = {
   operation: "schedules.save",
   input: { on: false },
   ...dc1,
@@ -45,12 +45,12 @@ let state: string;
 let made: { by: string; operation: string; input: object }[];
 
 /** An operation that asks for approval before it changes anything. @returns the ID of its request. */
-function change(caller: Caller, more: Partial<ChangeRequest> = {}, cause?: RequestContext["cause"]) {
+function change(caller: Caller, more: Partial<ApprovalChangeRequest> = {}, cause?: RequestContext["cause"]) {
   const wanted = { ...asked, state, ...more };
   return fixture.act(
     caller,
     async (context) => {
-      const id = await approvals.hold(context, wanted);
+      const id = await approvals.holdForApproval(context, wanted);
       expect(context.subject.action).toBe(id === null ? "change" : "change.request");
       if (id === null) made.push({ by: caller.name, operation: wanted.operation, input: wanted.input });
       return id ?? "";
@@ -64,7 +64,7 @@ const approve = (id: string, caller: Caller) => refusal(approvals.approve(id, { 
 beforeAll(async () => {
   fixture = await openApprovalFixture();
   approvals = fixture.createApprovals({
-    users: async () => accounts,
+    listUsers: async () => accounts,
     getRequiredPermission: (operation) =>
       operation === "snapshots.get" ? "snapshot.read" : "cluster.manage",
     perform: (operation, caller, input, { cause }) => change(caller, { operation, input }, cause),
@@ -94,7 +94,7 @@ describe("a change", () => {
     expect([(await waiting()).length, made.length]).toEqual(isHeld ? [1, 0] : [0, 1]);
   });
 
-  it.each<[string, Account, Caller, Partial<ChangeRequest>, boolean]>([
+  it.each<[string, Account, Caller, Partial<ApprovalChangeRequest>, boolean]>([
     ["waits for another user with the permission there", account("bob", "administrator", dc1), ada, {}, true],
     ["doesn't wait for its own user", account("ada"), ada, {}, false],
     ["doesn't wait for the creator of its token", account("ada"), tokenOf("ada"), {}, false],
@@ -179,7 +179,7 @@ describe("a request", () => {
     expect([await refusal(approved), made]).toEqual([expect.stringMatching(/^conflict/), []]);
   });
 
-  it.each<[string, Caller, Partial<ChangeRequest>, boolean]>([
+  it.each<[string, Caller, Partial<ApprovalChangeRequest>, boolean]>([
     ["is declined by a user with the permission there", inDc1, {}, true],
     ["is withdrawn by its user", ada, {}, true],
     ["is declined by Snapkeep itself", system, {}, true],

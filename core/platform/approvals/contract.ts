@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { permissions } from "#core/kernel/permission.ts";
 
-export const approval = z.object({
+export const waitingApproval = z.object({
   id: z.string(),
   clusterId: z.string(),
   clusterName: z.string(),
@@ -22,10 +22,10 @@ export const approval = z.object({
   /** The reason for a partial restore. Only for callers who can read its plan. */
   reason: z.string().optional(),
 });
-export const approvalList = z.object({ waiting: z.array(approval) });
+export const approvalList = z.object({ waiting: z.array(waitingApproval) });
 export type ApprovalList = z.infer<typeof approvalList>;
 export const approvalRef = z.object({ id: z.string().min(1).max(60) });
-export const declineInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
+export const declineApprovalInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });
 /** The response of an operation that waits for approval. The ID is that of the request. */

@@ -1,10 +1,10 @@
 export { describeRequestPublicly } from "./audience.ts";
 export { createApprovalOperations } from "./operations.ts";
-export { findPlanId, type PlanRequest, type RequestedPlan } from "./plan-requests.ts";
+export { findPlanId, type PlanApprovalRequest, type RequestedPlan } from "./plan-requests.ts";
 export {
   type ApprovalService,
   createApprovalService,
   createSettingsChangedError,
-  type Effect,
+  type ChangeEffect,
 } from "./service.ts";
 export { type ApprovalStore, createApprovalStore } from "./store.ts";

@@ -1,5 +1,5 @@
 import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
-import { approvalList, approvalRef, declineInput } from "./contract.ts";
+import { approvalList, approvalRef, declineApprovalInput } from "./contract.ts";
 import type { ApprovalService } from "./service.ts";
 
 export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
@@ -38,7 +38,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     "approvals.decline": defineOperation({
       api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
       ...decisionDefaults,
-      input: declineInput,
+      input: declineApprovalInput,
       auditAction: "approval.decline",
       reason: (input) => input.reason || null,
       run: async (context, { id }) => {

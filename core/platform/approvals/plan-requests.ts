@@ -7,7 +7,7 @@ import type { ApprovalRecord } from "./store.ts";
 export type RequestedPlan = { scopes: readonly Scope[]; expiresAt: Date };
 
 /** The stored request to apply a plan. */
-export type PlanRequest = Pick<ApprovalRecord, "id" | "byUserId" | "byName" | "at"> & {
+export type PlanApprovalRequest = Pick<ApprovalRecord, "id" | "byUserId" | "byName" | "at"> & {
   planId: string;
   reason: string;
   accepted: string[];

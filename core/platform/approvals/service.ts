@@ -18,20 +18,20 @@ import {
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { describeRequestPublicly, getApprovalScopes } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
-import { findPlanId, type PlanRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
+import { findPlanId, type PlanApprovalRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
 
 const storedInput = defineStoredJson("a change that waits for approval", z.looseObject({}));
 
 /** What a change does. `text`: as a part of a sentence, "disable the schedule"; null: it needs no approval. */
-export type Effect = {
+export type ChangeEffect = {
   text: string | null;
   /** The state at the time of the request. */
   state: string;
 };
 
 /** The requested operation. */
-export type ChangeRequest = {
+export type ApprovalChangeRequest = {
   operation: string;
   input: object;
   clusterId: string;
@@ -42,7 +42,7 @@ export type ChangeRequest = {
    * Skip the approval if no other user could give it. Otherwise, a single administrator could never disable approvals.
    */
   skipWithoutApprover?: boolean;
-} & Effect;
+} & ChangeEffect;
 /** Older requests are probably no longer wanted. */
 const validMs = 7 * 24 * 3_600_000;
 const inputContext = encryptedColumns.Approval.sealedInput;
@@ -50,16 +50,16 @@ export const createSettingsChangedError = (): AppError =>
   createConflictError(
     "The settings have changed since this was requested. Decline it and make the change again.",
   );
-type RequestTarget = Pick<ChangeRequest, "operation" | "clusterId" | "datacenter">;
+type RequestTarget = Pick<ApprovalChangeRequest, "operation" | "clusterId" | "datacenter">;
 export type ApprovalService = ReturnType<typeof createApprovalService>;
 
 /** Holds changes until another user approves them. */
 export function createApprovalService(deps: {
   store: ApprovalStore;
-  clusters: Pick<ClusterService, "names" | "get">;
+  clusters: Pick<ClusterService, "readNames" | "get">;
   box: SecretBox;
   clock: Clock;
-  users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
+  listUsers: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
   /** The permission that an operation requires. */
   getRequiredPermission: (operation: string) => Permission;
   /** @returns null if the plan of a partial restore is gone or was used. */
@@ -91,12 +91,12 @@ export function createApprovalService(deps: {
 
   /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
   async function mustWait(
-    change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">,
+    change: RequestTarget & Pick<ApprovalChangeRequest, "skipWithoutApprover">,
     caller: Caller,
   ): Promise<boolean> {
     if (change.skipWithoutApprover !== true) return true;
     const { permission, places: scopes } = getRequiredAccess(change);
-    return (await deps.users()).some(
+    return (await deps.listUsers()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
         id !== findCallerUserId(caller) &&
         disabledAt === null &&
@@ -108,7 +108,7 @@ export function createApprovalService(deps: {
   /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
   async function request(
     { caller, subject, tx }: OperationRunContext,
-    change: ChangeRequest,
+    change: ApprovalChangeRequest,
   ): Promise<string> {
     const { operation, clusterId, datacenter, state, alsoIn } = change;
     const { name } = await clusters.get(clusterId);
@@ -132,7 +132,7 @@ export function createApprovalService(deps: {
     sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id));
 
   /** A request with an unreadable input is still listed, so that users can decline it. */
-  function readShownInput(record: ApprovalRecord): Pick<PlanRequest, "reason" | "accepted"> {
+  function readShownInput(record: ApprovalRecord): Pick<PlanApprovalRequest, "reason" | "accepted"> {
     try {
       return shownInput.read(decryptInput(record));
     } catch {
@@ -162,7 +162,10 @@ export function createApprovalService(deps: {
      * @returns the ID of the waiting request; null: the change can be made now.
      * @throws AppError `conflict` if the state has changed since the request.
      */
-    async hold(context: OperationRunContext, change: ChangeRequest): Promise<string | null> {
+    async holdForApproval(
+      context: OperationRunContext,
+      change: ApprovalChangeRequest,
+    ): Promise<string | null> {
       const { caller } = context;
       const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
       if (approved !== null && approved.state !== change.state) throw createSettingsChangedError();
@@ -175,7 +178,7 @@ export function createApprovalService(deps: {
       const waitingRequests = (await store.list(getExpiryCutoff())).filter((pendingRequest) =>
         isPartlyInReach(reach, pendingRequest),
       );
-      const names = await clusters.names();
+      const names = await clusters.readNames();
       const formatDatacenter = createDatacenterLabeler([...names.keys()].map((clusterId) => ({ clusterId })));
       const addDatacenterLabel = (text: string, clusterId: string, datacenter: string | null): string => {
         if (datacenter === null) return text;
@@ -209,7 +212,7 @@ export function createApprovalService(deps: {
     },
 
     /** The stored requests for these plans, newest first. The caller checks who can read the plans. */
-    async listPlanRequests(planIds: readonly string[]): Promise<PlanRequest[]> {
+    async listPlanRequests(planIds: readonly string[]): Promise<PlanApprovalRequest[]> {
       const records = planIds.length === 0 ? [] : await store.list(getExpiryCutoff());
       return records
         .filter((record) => planIds.includes(findPlanId(record) ?? ""))

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { buildActionFilters } from "./action-filters.ts";
-import { actionWords } from "./action-words.ts";
+import { auditActionTexts } from "./action-words.ts";
 
 it("every action has a label without IDs and placeholders", () => {
-  const labels = buildActionFilters(Object.keys(actionWords)).map(({ label }) => label);
+  const labels = buildActionFilters(Object.keys(auditActionTexts)).map(({ label }) => label);
   expect(labels.filter((label) => /[._{]|unknown/.test(label))).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { AuditFacets } from "./contract.ts";
 import { getActionWording } from "./sentence.ts";
-import { targetWords } from "./target-words.ts";
+import { auditTargetTexts } from "./target-words.ts";
 import { blankEntry } from "./terms.ts";
 
 /** Labels for the groups of actions whose prefix isn't the word that users read. */
@@ -37,7 +37,7 @@ function describeAction(action: string): string {
   const requested = /^(.+\..+)\.request$/.exec(action)?.[1];
   if (requested !== undefined) return `ask for approval to ${describeAction(requested)}`;
   const wording = labels.get(action) ?? getActionWording({ ...blankEntry, action });
-  return wording.replace(/\{(\w+)\}/g, (_, kind: string) => targetWords[kind]?.unknown ?? action);
+  return wording.replace(/\{(\w+)\}/g, (_, kind: string) => auditTargetTexts[kind]?.unknown ?? action);
 }
 
 const formatActionLabel = (action: string): string =>

@@ -1,40 +1,40 @@
-import type { Told } from "./contract.ts";
+import type { SentenceFacts } from "./contract.ts";
 import { withoutKeyNames } from "./names.ts";
 import { restoreSuffix } from "./target-words.ts";
 import type { Verb } from "./verbs.ts";
 
 /** What the actor does, in the infinitive. `target-text.ts` explains what can be in braces. */
 export type Wording = `${Verb} ${string}`;
-type WordingSource = Wording | ((entry: Told) => Wording);
+type WordingSource = Wording | ((entry: SentenceFacts) => Wording);
 
 /** A refused entry has no changes. Then only a missing ID shows that the object is new. */
-const isNew = ({ changes, targetId }: Told): boolean =>
+const isNew = ({ changes, targetId }: SentenceFacts): boolean =>
   changes === null ? targetId === null : changes.before === null;
 
 const createAddOrChangeWording =
   (object: string) =>
-  (entry: Told): Wording =>
+  (entry: SentenceFacts): Wording =>
     `${isNew(entry) ? "add" : "change"} ${object}`;
 
 /** For settings of a datacenter, whose entries have no ID. */
 const createSetOrChangeWording =
   (object: string) =>
-  ({ changes }: Told): Wording =>
+  ({ changes }: SentenceFacts): Wording =>
     `${changes?.before == null ? "set" : "change"} ${object}`;
 
 /** Whether the entry ends an expired request. Its outcome is a failure, but the sentence says that Snapkeep ended it. */
-export const isExpiry = ({ actorKind, actorName }: Told): boolean =>
+export const isExpiry = ({ actorKind, actorName }: SentenceFacts): boolean =>
   actorKind === "system" && actorName === "expiry";
 
-const describeSignInMethod = ({ target }: Told): Wording =>
+const describeSignInMethod = ({ target }: SentenceFacts): Wording =>
   target === "password" || target === "passkey" ? `sign in with a ${target}` : "sign in with {name}";
 
-function describePinChange({ detail, outcome }: Told): Wording {
+function describePinChange({ detail, outcome }: SentenceFacts): Wording {
   if (outcome !== "ok") return "change the pin of {snapshot}";
   return detail === "unpinned" ? "unpin {snapshot}" : "pin {snapshot}";
 }
 
-function describeDatabaseChoice({ changes }: Told): Wording {
+function describeDatabaseChoice({ changes }: SentenceFacts): Wording {
   const choice = changes?.after?.databaseChoice;
   if (choice === undefined) return "decide whether {destination} gets Snapkeep's database";
   return `decide that {destination} ${choice === "chosen" ? "gets" : "doesn't get"} Snapkeep's database`;
@@ -44,7 +44,7 @@ function describeDatabaseChoice({ changes }: Told): Wording {
  * The words for each action, also for those that only earlier versions wrote. Lists and other plain reads have an entry
  * only if they are refused.
  */
-export const actionWords: Readonly<Record<string, WordingSource>> = {
+export const auditActionTexts: Readonly<Record<string, WordingSource>> = {
   "account.add_passkey": "add a passkey",
   "account.begin_code": "begin setting up an authenticator app",
   "account.begin_passkey": "begin adding a passkey",

@@ -16,13 +16,13 @@ const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
 /** A restore of s-before, and its rollback to s-safety, which an old version logged as another restore of s-before. */
 const [restore, rollback] = [entry(1, {}), entry(2, {})];
 const rollbacks = {
-  restoredByRollbacks: async (ids: readonly string[]) =>
+  findRollbackSnapshotIds: async (ids: readonly string[]) =>
     new Map(ids.includes("x-2") ? [["x-2", "s-safety"]] : []),
-  rollbacksTo: async (id: string) => (id === "s-safety" ? ["x-2"] : []),
+  listRollbackCorrelationIds: async (id: string) => (id === "s-safety" ? ["x-2"] : []),
 };
 const audit = {
-  activity: async (id: string) => ({ events: id === "s-before" ? [rollback, restore] : [], more: false }),
-  correlated: async (ids: readonly string[]) =>
+  readActivity: async (id: string) => ({ events: id === "s-before" ? [rollback, restore] : [], more: false }),
+  listCorrelated: async (ids: readonly string[]) =>
     ids.includes("x-2") ? [entry(2, { outcome: "intent" }), rollback] : [],
 };
 const of = async (id: string) =>
@@ -45,8 +45,8 @@ it.each([
   ["has also taken a snapshot", [], [rollback, entry(3, { action: "snapshot.take", correlationId: "x-2" })]],
 ])("a rollback that %s is one event", async (_, events, entries) => {
   const log = {
-    activity: async () => ({ events, more: false }),
-    correlated: async (ids: readonly string[]) => (ids.includes("x-2") ? entries : []),
+    readActivity: async () => ({ events, more: false }),
+    listCorrelated: async (ids: readonly string[]) => (ids.includes("x-2") ? entries : []),
   };
   expect((await readSnapshotActivity(log, rollbacks, "s-safety")).events).toMatchObject([{ entry: 2 }]);
 });

@@ -9,26 +9,26 @@ import type { AuditService } from "./service.ts";
  */
 export type Rollbacks = {
   /** By correlation ID: the snapshot restored by a rollback. */
-  restoredByRollbacks: (correlationIds: readonly string[]) => Promise<Map<string, string>>;
+  findRollbackSnapshotIds: (correlationIds: readonly string[]) => Promise<Map<string, string>>;
   /** The correlation IDs of the rollbacks that restored this snapshot. */
-  rollbacksTo: (snapshotId: string) => Promise<string[]>;
+  listRollbackCorrelationIds: (snapshotId: string) => Promise<string[]>;
 };
 
 type Event = AuditEntry & Pick<ActivityEvent, "reallyOf">;
 
 /** The events of a snapshot, including the rollbacks to it. */
 export async function readSnapshotActivity(
-  audit: Pick<AuditService, "activity" | "correlated">,
+  audit: Pick<AuditService, "readActivity" | "listCorrelated">,
   rollbacks: Rollbacks,
   id: string,
 ): Promise<{ events: Event[]; more: boolean }> {
-  const { events, more } = await audit.activity(id);
-  const restoredBy = await rollbacks.restoredByRollbacks(getRestoreCorrelationIds(events));
+  const { events, more } = await audit.readActivity(id);
+  const restoredBy = await rollbacks.findRollbackSnapshotIds(getRestoreCorrelationIds(events));
   const listedCorrelationIds = new Set(events.map(({ correlationId }) => correlationId));
-  const unlistedRollbackIds = (await rollbacks.rollbacksTo(id)).filter(
+  const unlistedRollbackIds = (await rollbacks.listRollbackCorrelationIds(id)).filter(
     (rollbackId) => !listedCorrelationIds.has(rollbackId),
   );
-  const filedElsewhere = (await audit.correlated(unlistedRollbackIds)).filter(
+  const filedElsewhere = (await audit.listCorrelated(unlistedRollbackIds)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
   const combinedEvents = [...events.filter(isFirstFiling), ...filedElsewhere].map((event) => ({
@@ -46,7 +46,7 @@ export async function findActuallyRestoredSnapshot(
 ): Promise<string | null> {
   return findOtherRestoredSnapshot(
     entry.snapshotId,
-    await rollbacks.restoredByRollbacks(getRestoreCorrelationIds([entry])),
+    await rollbacks.findRollbackSnapshotIds(getRestoreCorrelationIds([entry])),
     entry,
   );
 }

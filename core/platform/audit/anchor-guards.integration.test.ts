@@ -10,7 +10,7 @@ import { createAnchors, readAnchors } from "./anchors.ts";
 import { createSeals } from "./canonical.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { type AuditStore, createAuditStore, type SegmentRow } from "./store.ts";
-import { verifyChain } from "./verify.ts";
+import { verifyAuditChain } from "./verify.ts";
 
 const seals = createSeals(testChainKey);
 const otherHash = "a".repeat(64);
@@ -31,7 +31,7 @@ beforeAll(async () => {
   }
   fixture.now.ms += 2 * dayMs;
   await fixture.audit.archive(1);
-  segment = (await store.segments())[0] ?? expect.unreachable();
+  segment = (await store.listSegments())[0] ?? expect.unreachable();
 });
 beforeEach(async () => {
   rmSync(file, { recursive: true, force: true });
@@ -104,14 +104,14 @@ const { signal } = new AbortController();
 
 it("a wrong anchor is found although an older one follows it", async () => {
   writeFileSync(file, line(3, otherHash) + line(2));
-  const { broken } = await verifyChain({ ...host(), readAnchors: openAnchors().read, signal });
+  const { broken } = await verifyAuditChain({ ...host(), readAnchors: openAnchors().read, signal });
   expect(broken).toMatchObject({ kind: "anchor", entry: 3 });
 });
 
 it("a wrong anchor is found although the fast query fails", async () => {
   writeFileSync(file, line(3, otherHash));
-  const failing = { ...store, chainLines: () => Promise.reject(new Error("The connection was lost.")) };
-  const { broken } = await verifyChain({
+  const failing = { ...store, readChainLines: () => Promise.reject(new Error("The connection was lost.")) };
+  const { broken } = await verifyAuditChain({
     ...host(),
     store: failing,
     readAnchors: openAnchors().read,
@@ -121,9 +121,9 @@ it("a wrong anchor is found although the fast query fails", async () => {
 });
 
 it("entries that another process archives during a verification don't count as deleted", async () => {
-  const earlier = [{ ...(await store.bounds()), first: 1, segments: [] }];
-  const overtaken = { ...store, bounds: async () => earlier.pop() ?? store.bounds() };
-  const { state } = await verifyChain({
+  const earlier = [{ ...(await store.readBounds()), first: 1, segments: [] }];
+  const overtaken = { ...store, readBounds: async () => earlier.pop() ?? store.readBounds() };
+  const { state } = await verifyAuditChain({
     ...host(),
     store: overtaken,
     readAnchors: openAnchors().read,
@@ -136,14 +136,14 @@ it("a check that is abandoned between two batches stops reading, and doesn't rep
   await fixture.audit.write(actOf(), "ok");
   const stopping = new AbortController();
   let batchCount = 0;
-  const chainLines: typeof store.chainLines = (first, through) => {
+  const readChainLines: typeof store.readChainLines = (first, through) => {
     batchCount += 1;
     stopping.abort();
-    return store.chainLines(first, through, 1);
+    return store.readChainLines(first, through, 1);
   };
-  const check = verifyChain({
+  const check = verifyAuditChain({
     ...host(),
-    store: { ...store, chainLines },
+    store: { ...store, readChainLines },
     readAnchors: openAnchors().read,
     signal: stopping.signal,
   });

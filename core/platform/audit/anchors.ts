@@ -79,7 +79,7 @@ export function createAnchors(deps: {
     const knownAnchors: KnownAnchors = { anchors: [], fault: null };
     for (const file of files) {
       // Read before the file: if a round writes both in between, the file already has the stored line.
-      const storedLine = await store.setting(await resolveSettingKey(file));
+      const storedLine = await store.readSetting(await resolveSettingKey(file));
       const anchors = await readAnchors(file);
       knownAnchors.fault ??= describeAnchorFileFault(file, anchors, storedLine);
       knownAnchors.anchors.push(...(file === ownFile ? selectAnchorsToCheck(anchors) : anchors));
@@ -88,7 +88,7 @@ export function createAnchors(deps: {
   }
 
   async function readHeadAnchor(): Promise<Anchor | null> {
-    const { head } = await store.bounds();
+    const { head } = await store.readBounds();
     if (head === null) return null;
     // Later checks must not compare with a forged head.
     if (head.seal !== seals.head(head.entry, head.hash)) throw new Error("the head of the chain is forged");
@@ -104,13 +104,13 @@ export function createAnchors(deps: {
     // The rows of an archived segment are in its file; verifying looks there.
     const isArchived = (segment: SegmentRow) =>
       entry <= segment.lastEntry && segment.seal === seals.segment(segment);
-    if (hash === null && (await store.segments()).some(isArchived)) return;
+    if (hash === null && (await store.listSegments()).some(isArchived)) return;
     if (hash !== last.hash) throw new Error(`entry ${entry} was anchored with another hash`);
   }
 
   /** The last anchor in a file, or null if the file doesn't exist yet. @throws Error if lines were removed. */
   async function readLastAnchor(file: string, head: Anchor | null): Promise<Anchor | null> {
-    const storedLine = await store.setting(await resolveSettingKey(file));
+    const storedLine = await store.readSetting(await resolveSettingKey(file));
     const anchors = await readAnchors(file);
     const fault = describeAnchorFileFault(file, anchors, storedLine);
     if (fault !== null) throw new Error(fault);
@@ -124,7 +124,7 @@ export function createAnchors(deps: {
     if (last?.entry !== head.entry) await appendLine(file, line);
     // Stored last: a crash in between leaves an extra line, but never a stored line that is missing in the file.
     const key = await resolveSettingKey(file);
-    if ((await store.setting(key)) === null) await store.putSetting(key, JSON.stringify(last ?? head));
+    if ((await store.readSetting(key)) === null) await store.putSetting(key, JSON.stringify(last ?? head));
   }
 
   async function postAnchor(url: string, head: Anchor): Promise<void> {

@@ -1,7 +1,7 @@
 import type { Database } from "#core/engine/db/index.ts";
 
-export type ApprovalEntries = ReturnType<typeof createApprovalEntries>;
-export type LinkedEntry = Awaited<ReturnType<ApprovalEntries["ofRestores"]>>[number];
+export type ApprovalEntryStore = ReturnType<typeof createApprovalEntryStore>;
+export type LinkedEntry = Awaited<ReturnType<ApprovalEntryStore["listRestoreSteps"]>>[number];
 
 const oldestFirst = {
   orderBy: { entry: "asc" },
@@ -19,16 +19,16 @@ const oldestFirst = {
 const restoreSteps = ["restore.approve", "restore.run", "recovery.apply.request", "recovery.apply"];
 
 /** Reads the entries around an approval. The request ID has no index, so it is never the only condition. */
-export function createApprovalEntries({ prisma }: Database) {
+export function createApprovalEntryStore({ prisma }: Database) {
   return {
-    ofRestores: async (ids: string[]) =>
+    listRestoreSteps: async (ids: string[]) =>
       ids.length === 0
         ? []
         : prisma.auditEntry.findMany({
             where: { targetId: { in: ids }, action: { in: restoreSteps } },
             ...oldestFirst,
           }),
-    approvals: (requestIds: string[], approvalIds: string[]) =>
+    listApprovals: (requestIds: string[], approvalIds: string[]) =>
       prisma.auditEntry.findMany({
         where: {
           action: "approval.agree",
@@ -37,12 +37,15 @@ export function createApprovalEntries({ prisma }: Database) {
         ...oldestFirst,
       }),
     /** What the HTTP request of an intent wrote before its outcome. */
-    during: ({ entry, requestId }: { entry: number; requestId: string }, outcomeEntry: number | undefined) =>
+    listEntriesDuring: (
+      { entry, requestId }: { entry: number; requestId: string },
+      outcomeEntry: number | undefined,
+    ) =>
       prisma.auditEntry.findMany({
         where: { requestId, entry: { gt: entry, ...(outcomeEntry !== undefined && { lt: outcomeEntry }) } },
         ...oldestFirst,
       }),
-    requests: (correlationId: string) =>
+    listRequests: (correlationId: string) =>
       prisma.auditEntry.findMany({
         where: { correlationId, action: { endsWith: ".request" } },
         ...oldestFirst,

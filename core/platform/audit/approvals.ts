@@ -1,13 +1,13 @@
 // An approved action runs as its approver, so its own entries don't name who wanted it. The README has the links.
 import type { Database } from "#core/engine/db/index.ts";
-import { type ApprovalEntries, createApprovalEntries, type LinkedEntry } from "./approval-store.ts";
-import type { Approval, AuditEntry } from "./contract.ts";
+import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } from "./approval-store.ts";
+import type { AuditApproval, AuditEntry } from "./contract.ts";
 import { createPlanHistory } from "./plan-history-store.ts";
 
 type EntryIds = Pick<AuditEntry, "targetId" | "requestId" | "correlationId">;
 /** `correlationIds`: those of the request, the approval and the action. `targetId`: that of the action. */
-export type ApprovedAction = Approval & { targetId: string | null; correlationIds: string[] };
-export type ApprovalOf = (entry: Pick<AuditEntry, "correlationId">) => ApprovedAction | null;
+export type ApprovedAction = AuditApproval & { targetId: string | null; correlationIds: string[] };
+export type ApprovalLookup = (entry: Pick<AuditEntry, "correlationId">) => ApprovedAction | null;
 
 const entriesAtOnce = 200;
 
@@ -15,16 +15,16 @@ const isRestoreId = (id: string | null): id is string => /^[rv]-/.test(id ?? "")
 
 /** Finds out from the log who requested and who approved an action. */
 export function createApprovalReader(db: Database) {
-  const store = createApprovalEntries(db);
+  const store = createApprovalEntryStore(db);
 
   async function findApprovedActions(
     restoreIds: string[],
     entries: readonly EntryIds[],
   ): Promise<ApprovedAction[]> {
-    const steps = await store.ofRestores(restoreIds);
+    const steps = await store.listRestoreSteps(restoreIds);
     const requestIds = [...new Set([...entries, ...steps].map(({ requestId }) => requestId))];
     if (requestIds.length === 0) return [];
-    const approvals = await store.approvals(
+    const approvals = await store.listApprovals(
       requestIds,
       entries.map(({ correlationId }) => correlationId),
     );
@@ -37,7 +37,7 @@ export function createApprovalReader(db: Database) {
   return {
     ...createPlanHistory(db),
 
-    async ofEntries(entries: readonly EntryIds[]): Promise<ApprovalOf> {
+    async loadForEntries(entries: readonly EntryIds[]): Promise<ApprovalLookup> {
       const byCorrelation = new Map<string, ApprovedAction>();
       for (let from = 0; from < entries.length; from += entriesAtOnce) {
         const batch = entries.slice(from, from + entriesAtOnce);
@@ -51,7 +51,7 @@ export function createApprovalReader(db: Database) {
     },
 
     /** For one page of partial restores, whose rows only name the user who applied them. */
-    async ofPartialRestores(ids: string[]): Promise<(id: string) => ApprovedAction | null> {
+    async loadForPartialRestores(ids: string[]): Promise<(id: string) => ApprovedAction | null> {
       const actions = await findApprovedActions(ids, []);
       return (id) => actions.find(({ targetId }) => targetId === id) ?? null;
     },
@@ -59,7 +59,7 @@ export function createApprovalReader(db: Database) {
 }
 
 async function readApprovedFullRestores(
-  store: ApprovalEntries,
+  store: ApprovalEntryStore,
   steps: readonly LinkedEntry[],
 ): Promise<ApprovedAction[]> {
   const actions: ApprovedAction[] = [];
@@ -70,13 +70,13 @@ async function readApprovedFullRestores(
       ({ action, requestId }) => action === "restore.run" && requestId === approval.requestId,
     );
     if (run !== undefined)
-      actions.push(toApprovedAction(await store.requests(run.correlationId), approval, [run]));
+      actions.push(toApprovedAction(await store.listRequests(run.correlationId), approval, [run]));
   }
   return actions;
 }
 
 async function readOtherApprovedActions(
-  store: ApprovalEntries,
+  store: ApprovalEntryStore,
   approvals: readonly LinkedEntry[],
 ): Promise<ApprovedAction[]> {
   const actions: ApprovedAction[] = [];
@@ -84,13 +84,13 @@ async function readOtherApprovedActions(
     const end = approvals.find(
       ({ correlationId, outcome }) => correlationId === approval.correlationId && outcome !== "intent",
     );
-    const effects = (await store.during(approval, end?.entry)).filter(
+    const effects = (await store.listEntriesDuring(approval, end?.entry)).filter(
       ({ outcome }) => outcome === "ok" || outcome === "intent",
     );
     const [effect] = effects;
     // The approval was refused, or its action was.
     if (effect === undefined) continue;
-    const requests = await store.requests(approval.targetId ?? "");
+    const requests = await store.listRequests(approval.targetId ?? "");
     if (requests.length > 0) actions.push(toApprovedAction(requests, approval, effects));
     else if (effect.action === "recovery.apply")
       actions.push(toApprovedAction(await findUnlinkedRequests(store, effect), approval, effects));
@@ -99,8 +99,8 @@ async function readOtherApprovedActions(
 }
 
 /** Versions up to 1.6 didn't link a request to its approval. It is one of those with the same plan and reason. */
-async function findUnlinkedRequests(store: ApprovalEntries, start: LinkedEntry): Promise<LinkedEntry[]> {
-  return (await store.ofRestores([start.targetId ?? ""])).filter(
+async function findUnlinkedRequests(store: ApprovalEntryStore, start: LinkedEntry): Promise<LinkedEntry[]> {
+  return (await store.listRestoreSteps([start.targetId ?? ""])).filter(
     ({ action, outcome, reason, actorName }) =>
       action === "recovery.apply.request" &&
       outcome === "ok" &&

@@ -70,6 +70,6 @@ it.each<[string, string | null, Step[]]>([
     last = await audit.write({ ...subject, request: { ...createSystemRequest(), requestId: own(http) } }, outcome);
   }
   const entry = await audit.get(last);
-  const users = (await audit.approvals.ofEntries([entry]))(entry);
+  const users = (await audit.approvals.loadForEntries([entry]))(entry);
   expect(users && [users.requestedBy, users.approvedBy]).toEqual(requestedBy && [requestedBy, "grace"]);
 });

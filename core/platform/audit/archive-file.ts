@@ -38,7 +38,7 @@ export const formatSegmentFileName = (firstEntry: number, lastEntry: number): st
   `audit-${firstEntry}-${lastEntry}.jsonl.gz`;
 
 /** Writes the file under a temporary name first, so that a file with the final name is complete. */
-export async function writeArchive(
+export async function writeAuditArchive(
   file: string,
   rows: readonly StoredRow[],
   facts: Omit<ArchiveHeader, "format" | "seal">,
@@ -75,7 +75,7 @@ const archivedRow = z.tuple([
 export const hashSegmentBytes = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
 
 /** @throws Error when the file can't be read, or is no archive of an audit log. */
-export async function readArchive(
+export async function readAuditArchive(
   file: string,
 ): Promise<{ header: ArchiveHeader; rows: StoredRow[]; fileSha256: string }> {
   const bytes = await readFile(file);
@@ -89,15 +89,15 @@ export async function readArchive(
 }
 
 /** Verifies a file without a database. @param chainKey the key of the log */
-export async function verifyArchive(
+export async function verifyAuditArchiveFile(
   file: string,
   chainKey: string,
   earlierKeys: readonly EarlierKey[] = [],
 ): Promise<ArchiveCheck> {
   const seals = createSeals(chainKey, earlierKeys);
   try {
-    const { header: facts, rows } = await readArchive(file);
-    return { header: facts, ...(await checkArchive(facts, rows, seals)) };
+    const { header: facts, rows } = await readAuditArchive(file);
+    return { header: facts, ...(await checkAuditArchive(facts, rows, seals)) };
   } catch (error) {
     const words = `Can't read the file: ${error instanceof Error ? error.message : String(error)}`;
     const isUnread =
@@ -118,7 +118,7 @@ export async function findFirstChangedEntry(
   return intact.includes(false) ? firstEntry + intact.indexOf(false) : null;
 }
 
-export async function checkArchive(
+export async function checkAuditArchive(
   facts: ArchiveHeader,
   rows: readonly StoredRow[],
   seals: Seals,

@@ -6,7 +6,7 @@ import {
   createSeals,
   hashedColumns,
   toCanonicalText,
-  toFields,
+  toCanonicalFields,
   toStorableText,
 } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
@@ -16,7 +16,7 @@ const [row] = plausibleRows(1, Date.UTC(2026, 0, 1));
 describe("the canonical form", () => {
   it("is one JSON array: its version, then every field in the order that never changes", () => {
     if (row === undefined) throw new Error("no row");
-    const read: unknown = JSON.parse(toCanonicalText(toFields(row)));
+    const read: unknown = JSON.parse(toCanonicalText(toCanonicalFields(row)));
     expect(read).toEqual(["snapkeep-audit-1", ...hashedColumns.map((column) => row[column])]);
     expect(hashedColumns.join(" ")).toBe(
       "entry at actorKind actorId actorName role signedInWith address userAgent door action target targetId snapshotId clusterId datacenter reason outcome detail changesJson requestId correlationId",

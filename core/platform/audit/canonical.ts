@@ -27,14 +27,14 @@ export const hashedColumns = [
   "correlationId",
 ] as const;
 
-export type Column = (typeof hashedColumns)[number];
+export type AuditColumn = (typeof hashedColumns)[number];
 /** The columns of a row as stored. `at` is in ISO 8601 with ms, as Prisma writes it. */
-export type Columns = Record<Exclude<Column, "entry">, string | null> & { entry: number };
+export type AuditColumns = Record<Exclude<AuditColumn, "entry">, string | null> & { entry: number };
 /** The version, then the hashed columns. */
 export type CanonicalFields = readonly (string | number | null)[];
 /** A row as read and archived. Hash and seal are null before the first start with the chain. */
 export type StoredRow = readonly [fields: CanonicalFields, hash: string | null, seal: string | null];
-export type Link = { entry: number; hash: string };
+export type ChainLink = { entry: number; hash: string };
 /** The data covered by a segment's seal. The header of the file itself has no `fileSha256`. */
 export type SegmentFacts = {
   firstEntry: number;
@@ -46,7 +46,7 @@ export type SegmentFacts = {
 
 export const canonicalVersion = "snapkeep-audit-1";
 
-export const toFields = (row: Columns): CanonicalFields => [
+export const toCanonicalFields = (row: AuditColumns): CanonicalFields => [
   canonicalVersion,
   ...hashedColumns.map((column) => row[column]),
 ];
@@ -55,11 +55,11 @@ export const toFields = (row: Columns): CanonicalFields => [
 export const toCanonicalText = (fields: CanonicalFields): string => JSON.stringify(fields);
 
 const columnPositions = Object.fromEntries(hashedColumns.map((column, at) => [column, at + 1])) as Record<
-  Column,
+  AuditColumn,
   number
 >;
 /** A column of a row as stored. */
-export const getAuditColumn = (fields: CanonicalFields, column: Column): string | number | null =>
+export const getAuditColumn = (fields: CanonicalFields, column: AuditColumn): string | number | null =>
   fields[columnPositions[column]] ?? null;
 export const getEntryNumber = ([fields]: StoredRow): number => Number(getAuditColumn(fields, "entry"));
 

@@ -4,7 +4,7 @@ import {
   computeChainHash,
   getAuditColumn,
   getEntryNumber,
-  type Link,
+  type ChainLink,
   type Seals,
   type StoredRow,
   toCanonicalText,
@@ -12,7 +12,7 @@ import {
 import { type BrokenEntry, firstPreviousHash } from "./contract.ts";
 
 /** Yields the rows of a range in order, batch by batch. */
-export type RowsOf = (first: number, through: number) => AsyncIterable<readonly StoredRow[]>;
+export type RowBatchReader = (first: number, through: number) => AsyncIterable<readonly StoredRow[]>;
 
 /** Whether a row is in its original position and unchanged. */
 export function isIntact(row: StoredRow, entry: number, previousHash: string, seals: Seals): boolean {
@@ -33,7 +33,11 @@ const hexChars = 64;
  * hashing.
  * @returns the link after the last good line, and whether all were good.
  */
-export function followLines(text: string, from: Link, seals: Seals): Link & { whole: boolean } {
+export function verifyChainLines(
+  text: string,
+  from: ChainLink,
+  seals: Seals,
+): ChainLink & { whole: boolean } {
   let { entry, hash: before } = from;
   for (const line of text === "" ? [] : text.split("\n")) {
     const hash = line.slice(0, hexChars);
@@ -56,7 +60,7 @@ export function followLines(text: string, from: Link, seals: Seals): Link & { wh
 export async function diagnoseBrokenEntry(
   row: StoredRow,
   expected: { entry: number; previousHash: string; lastEntry: number },
-  readRows: RowsOf,
+  readRows: RowBatchReader,
   seals: Seals,
 ): Promise<BrokenEntry> {
   const { entry, previousHash } = expected;
@@ -99,7 +103,7 @@ const createMissingFinding = (first: number, last: number): BrokenEntry => ({
 async function diagnoseChangedContent(
   [fields]: StoredRow,
   { entry, lastEntry, previousHash }: { entry: number; lastEntry: number; previousHash: string },
-  readRows: RowsOf,
+  readRows: RowBatchReader,
 ): Promise<BrokenEntry> {
   const renumberFields = (other: number): CanonicalFields =>
     fields.map((value, index) => (index === 1 ? other : value));
@@ -118,7 +122,7 @@ async function diagnoseChangedContent(
 async function explainPosition(
   [, hash, seal]: StoredRow,
   { entry, lastEntry }: { entry: number; lastEntry: number },
-  readRows: RowsOf,
+  readRows: RowBatchReader,
   seals: Seals,
 ): Promise<BrokenEntry> {
   /** `currentPosition`: where the row that belongs here is now. `originalPosition`: where the row found here belongs. */

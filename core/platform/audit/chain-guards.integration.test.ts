@@ -72,7 +72,7 @@ it.each([
   const store = createAuditStore(fixture.db, seals);
   const folderFiles = { hadArchive: async (_entry: number) => false } as FolderFiles;
   const host = { store, seals, folder: path.join(fixture.folder, "empty"), folderFiles };
-  const bounds = await store.bounds();
+  const bounds = await store.readBounds();
   const broken = await checkSegment(host, bounds.segments[0] ?? expect.unreachable(), {
     bounds,
     noteUnread: (what) => expect.unreachable(what),

@@ -1,6 +1,6 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditCluster, AuditEntry } from "./contract.ts";
-import { sql } from "./filter-sql.ts";
+import { auditSql } from "./filter-sql.ts";
 import { buildOwnOrIntentSql } from "./row-sql.ts";
 import type { AuditStore } from "./store.ts";
 
@@ -10,7 +10,7 @@ type Store = Pick<AuditStore, "queryJson" | "dialect">;
 export async function listAuditClusters({ queryJson, dialect }: Store): Promise<AuditCluster[]> {
   const { jsonText, jsonList, jsonArray, unindexed } = dialect;
   const idNamePairs = await queryJson<[string, string][]>(
-    sql(`SELECT ${jsonText(jsonList(jsonArray(`"id"`, `"name"`)))} AS "json" FROM (
+    auditSql(`SELECT ${jsonText(jsonList(jsonArray(`"id"`, `"name"`)))} AS "json" FROM (
       SELECT "id", "name" FROM "Cluster" UNION ALL SELECT "targetId", "target" FROM "AuditEntry"
         WHERE "action" = 'cluster.remove' AND ${unindexed(`"outcome"`)} = 'ok' AND ${unindexed(`"targetId"`)} IS NOT NULL
         AND "targetId" NOT IN (SELECT "id" FROM "Cluster")) AS "clusters"`),
@@ -34,7 +34,7 @@ export async function loadEntryClusterLookup(
     entriesWithoutCluster.length === 0
       ? []
       : await store.queryJson<[number, string | null][]>(
-          sql(
+          auditSql(
             `SELECT ${jsonText(jsonList(jsonArray(`"entry"`, buildOwnOrIntentSql("clusterId"))))} AS "json"
         FROM "AuditEntry" AS "row" WHERE "entry" IN (${integers("?")})`,
             [JSON.stringify(entriesWithoutCluster)],

@@ -43,14 +43,14 @@ export const auditEntry = z.object({
 export type AuditEntry = z.infer<typeof auditEntry>;
 
 /** What the sentence of an entry is made of. */
-export type Told = Pick<
+export type SentenceFacts = Pick<
   AuditEntry,
   "actorKind" | "actorName" | "action" | "target" | "targetId" | "outcome" | "detail" | "changes"
 >;
 /** `name` and `code` are texts from users, such as a datacenter and a key. */
 const sentencePart = z.object({ text: z.string(), kind: z.enum(["words", "name", "code"]) });
 export type SentencePart = z.infer<typeof sentencePart>;
-export const edit = z.object({
+export const auditEdit = z.object({
   /** The path in `changes`, such as `config.lockDays`. */
   field: z.string(),
   label: z.string(),
@@ -74,15 +74,15 @@ const mentions = z.object({
 });
 export type Mentions = z.infer<typeof mentions>;
 /** The two users behind an approved action. `requestedBy` is "unknown" if the request's entry is archived. */
-export const approval = z.object({ requestedBy: z.string(), approvedBy: z.string() });
-export type Approval = z.infer<typeof approval>;
+export const auditApproval = z.object({ requestedBy: z.string(), approvedBy: z.string() });
+export type AuditApproval = z.infer<typeof auditApproval>;
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
 const sentenceFields = {
   sentence: z.array(sentencePart),
-  edits: z.array(edit),
+  edits: z.array(auditEdit),
   mentions,
   /** Set for an approved action, for its request and for its approval. */
-  approval: approval.nullable(),
+  approval: auditApproval.nullable(),
   /** The API token that acted. */
   token: auditToken.nullable(),
   /** Only for the deletion of a snapshot. Versions up to 1.3 didn't record it. */
@@ -239,7 +239,7 @@ export const activityEvent = auditEntry
     requestId: true,
     address: true,
   })
-  .extend({ reallyOf: z.string().nullable(), approval: approval.optional() });
+  .extend({ reallyOf: z.string().nullable(), approval: auditApproval.optional() });
 export type ActivityEvent = z.infer<typeof activityEvent>;
 /** The events of a snapshot, newest first, at most 100. */
 export const activity = z.object({ events: z.array(activityEvent), more: z.boolean() });
@@ -248,7 +248,7 @@ export type Activity = z.infer<typeof activity>;
 export const exportInput = auditFilter.extend({ format: z.enum(exportFormats) });
 export type ExportInput = z.input<typeof exportInput>;
 /** Opens the export once, only for the user who requested it and until it expires. */
-export const exportTicket = z.object({ url: z.string(), expiresAt: z.string() });
+export const auditExportTicket = z.object({ url: z.string(), expiresAt: z.string() });
 
 /** A sealed range of entries that is, or is about to be, in an archive file. */
 export const auditSegment = z.object({

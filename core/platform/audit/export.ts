@@ -1,8 +1,8 @@
 import { stringify } from "csv-stringify/sync";
 import { type AuditEntry, auditEntry, type ExportFormat } from "./contract.ts";
-import type { Cursor, Filter } from "./filter-sql.ts";
-import { type AuditReads, toCursor } from "./reads.ts";
-import { toEntry } from "./rows.ts";
+import type { AuditCursor, AuditQueryFilter } from "./filter-sql.ts";
+import { type AuditReads, toAuditCursor } from "./reads.ts";
+import { toAuditEntry } from "./rows.ts";
 
 /** Few enough that other requests hardly wait. */
 const stepRows = 200;
@@ -13,7 +13,7 @@ const csvColumns = auditEntry.keyof().options;
 /** A spreadsheet's times have no zone, and its readers don't know the IDs of clusters. */
 const sheetColumns = [...csvColumns, "timeZone", "clusterName"];
 
-export const exportTypes: Record<ExportFormat, string> = {
+export const auditExportTypes: Record<ExportFormat, string> = {
   csv: "text/csv; charset=utf-8",
   sheet: "text/csv; charset=utf-8",
   jsonl: "application/jsonl; charset=utf-8",
@@ -22,19 +22,19 @@ export const exportTypes: Record<ExportFormat, string> = {
 /** All matching entries, newest first, in texts of some hundred rows. */
 export async function* exportRows(
   reads: AuditReads,
-  filter: Filter,
+  filter: AuditQueryFilter,
   format: ExportFormat,
 ): AsyncGenerator<string, void, undefined> {
-  let cursor: Cursor | null = null;
+  let cursor: AuditCursor | null = null;
   if (format === "csv") yield formatCsv([csvColumns]);
   if (format === "sheet") yield `${byteOrderMark}${formatCsv([sheetColumns])}`;
   for (;;) {
-    const rows = await reads.step(filter, cursor, stepRows);
-    const entries = rows.map(toEntry);
+    const rows = await reads.readBatch(filter, cursor, stepRows);
+    const entries = rows.map(toAuditEntry);
     if (entries.length > 0) yield await formatEntries(reads, entries, format);
     const last = rows.at(-1);
     if (last === undefined || rows.length < stepRows) return;
-    cursor = toCursor(last);
+    cursor = toAuditCursor(last);
   }
 }
 
@@ -83,7 +83,10 @@ const numberOrDate =
 const escapeForSpreadsheet = (text: string): string => (numberOrDate.test(text) ? `'${text}` : text);
 
 /** `snapkeep-audit-2026-10-01-to-2026-12-31.csv`, with the days of the filter. */
-export function exportName(format: ExportFormat, { from, to }: Pick<Filter, "from" | "to">): string {
+export function formatAuditExportName(
+  format: ExportFormat,
+  { from, to }: Pick<AuditQueryFilter, "from" | "to">,
+): string {
   // The end of a time range isn't included.
   const last = to === undefined ? undefined : new Date(Date.parse(to) - 1).toISOString();
   const days = [from, last].filter((time) => time !== undefined).map((time) => time.slice(0, 10));

@@ -3,11 +3,11 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { AuditEntry } from "./contract.ts";
-import { toEntry } from "./rows.ts";
+import { toAuditEntry } from "./rows.ts";
 import type { AuditStore } from "./store.ts";
 
 /** A program that collects the log, such as a SIEM. */
-export type Receiver = {
+export type AuditReceiver = {
   /** Names it for users, and identifies it across starts. It contains no secret. */
   name: string;
   /** Resolves only if the receiver has accepted the lines. */
@@ -29,13 +29,14 @@ const pauseMsMax = 60_000;
  * Sends every entry to each receiver, in order. The position is saved after the receiver has the entries, so a crash in
  * between repeats some, and loses none.
  */
-export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly Receiver[] }) {
+export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly AuditReceiver[] }) {
   const feeds = receivers.map((receiver) => createFeed(deps, receiver));
   return {
-    sentThrough: async (): Promise<number> =>
-      Math.min(...(await Promise.all(feeds.map((feed) => feed.sentThrough())))),
+    readLastSentEntry: async (): Promise<number> =>
+      Math.min(...(await Promise.all(feeds.map((feed) => feed.readLastSentEntry())))),
     has: (name: string): boolean => receivers.some((receiver) => receiver.name === name),
-    failing: (): Failing[] => feeds.map((feed) => feed.getFailure()).filter((failure) => failure !== null),
+    listFailures: (): Failing[] =>
+      feeds.map((feed) => feed.getFailure()).filter((failure) => failure !== null),
     start(): void {
       for (const feed of feeds) feed.start();
     },
@@ -45,17 +46,17 @@ export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly
   };
 }
 
-function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
+function createFeed({ store, clock, log }: Deps, { name, send }: AuditReceiver) {
   const key = `audit.sent:${name}`;
-  const sentThrough = async (): Promise<number> => Number((await store.setting(key)) ?? 0);
+  const readLastSentEntry = async (): Promise<number> => Number((await store.readSetting(key)) ?? 0);
   let failing: Failing | null = { name, fault: null };
   let pauseMs = 0;
   let nextMs = 0;
 
   async function sendNext(): Promise<void> {
     if (clock.monotonicMs() < nextMs) return;
-    const rows = await store.chainRows((await sentThrough()) + 1, 2 ** 31 - 1, entriesAtOnce);
-    const entries = rows.map(toEntry);
+    const rows = await store.readChainRows((await readLastSentEntry()) + 1, 2 ** 31 - 1, entriesAtOnce);
+    const entries = rows.map(toAuditEntry);
     const lines = toBatchLines(entries);
     const first = entries[0];
     const last = entries[lines.length - 1];
@@ -81,7 +82,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
     failure: "the audit log could not be read",
   });
   return {
-    sentThrough,
+    readLastSentEntry,
     getFailure: (): Failing | null => failing,
     start: rounds.start,
     send: sendNext,

@@ -1,8 +1,8 @@
 import type { DownloadName } from "#core/kernel/download-name.ts";
 import { buildRowsByEntrySql } from "./page-sql.ts";
-import { toEntry } from "./rows.ts";
+import { toAuditEntry } from "./rows.ts";
 import type { AuditStore } from "./store.ts";
-import { type Term, toActionSearchKey } from "./terms.ts";
+import { type AuditSearchTerm, toActionSearchKey } from "./terms.ts";
 
 /** Snapshots only share a name if they have the same datacenter name, raft index and second. */
 const deletionsMax = 100;
@@ -11,7 +11,7 @@ const deletionsMax = 100;
  * Entries name a snapshot by its ID, so a file name stands for the IDs of its snapshots. The history knows them, and
  * after a deletion, that entry does.
  */
-export async function toFileTerm(store: AuditStore, name: DownloadName): Promise<Term> {
+export async function resolveFileNameTerm(store: AuditStore, name: DownloadName): Promise<AuditSearchTerm> {
   const { queryJson, dialect, onDatabase } = store;
   const term = { text: name.fileName, keys: [] };
   const phrase = onDatabase.buildSearchPhrase(
@@ -19,10 +19,10 @@ export async function toFileTerm(store: AuditStore, name: DownloadName): Promise
     {},
     false,
   );
-  const range = { low: 1, high: (await store.bounds()).last ?? 0 };
-  const entries = await onDatabase.matches(queryJson, phrase, range, "older", deletionsMax);
-  const deletedIds = (await store.rows(buildRowsByEntrySql(dialect, entries)))
-    .map((row) => toEntry(row).targetId)
+  const range = { low: 1, high: (await store.readBounds()).last ?? 0 };
+  const entries = await onDatabase.findMatches(queryJson, phrase, range, "older", deletionsMax);
+  const deletedIds = (await store.queryRows(buildRowsByEntrySql(dialect, entries)))
+    .map((row) => toAuditEntry(row).targetId)
     .filter((id) => id !== null);
-  return { ...term, ids: [...(await store.snapshotsNamed(name)), ...deletedIds] };
+  return { ...term, ids: [...(await store.listSnapshotIdsByFileName(name)), ...deletedIds] };
 }

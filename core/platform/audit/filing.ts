@@ -9,7 +9,7 @@ type Target = AuditedAction["target"];
 type FindWriter = (snapshotId: string) => Promise<Scope | null>;
 
 /** Puts entries about an uploaded or imported file under the datacenter whose secrets it has, whatever its label says. */
-export function createFiling(store: Pick<AuditStore, "filesAmong">) {
+export function createUploadScopeResolver(store: Pick<AuditStore, "listUploadsAmong">) {
   let findWriter: FindWriter = async () => null;
   // When the outcome of a deletion is written, only its intent still knows the file.
   const resolvedTargets = new WeakMap<Target, Target>();
@@ -23,7 +23,7 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
       // A restore also names a snapshot, but is about its target. The source gets `restore.send`.
       if (!target.id?.startsWith("s-") && !action.startsWith("drill.")) return target;
       const ids = [target.id, target.snapshotId].filter((id) => id != null);
-      for (const file of await store.filesAmong(ids, tx)) {
+      for (const file of await store.listUploadsAmong(ids, tx)) {
         const writer = await findWriter(file.id);
         if (writer !== null)
           resolvedTargets.set(

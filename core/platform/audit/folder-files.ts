@@ -39,7 +39,7 @@ export function createFolderFiles({
   let folderIdPromise: Promise<string> | null = null;
 
   async function readRegister(): Promise<FolderRegister | null> {
-    const text = await store.setting(foldersKey);
+    const text = await store.readSetting(foldersKey);
     return text === null ? null : storedFolders.read(text);
   }
   const save = (register: FolderRegister) => store.putSetting(foldersKey, JSON.stringify(register));
@@ -57,7 +57,7 @@ export function createFolderFiles({
     if (before?.hosts[host] === id) return id;
     // The first folder that the database knows has all files from before. They came from SQLite together.
     const archives = before?.archives ?? {
-      [id]: (await store.segments()).map((segment) => segment.firstEntry),
+      [id]: (await store.listSegments()).map((segment) => segment.firstEntry),
     };
     await save({ hosts: { ...before?.hosts, [host]: id }, archives });
     if (before === null) await store.renameSettings("audit.anchors:", `:${id}`);

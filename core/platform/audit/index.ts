@@ -1,9 +1,9 @@
 export { listFieldEdits } from "#core/kernel/edits.ts";
 export { readAnchors } from "./anchors.ts";
-export { type ApprovalOf, createApprovalReader } from "./approvals.ts";
-export { verifyArchive } from "./archive-file.ts";
-export { exportName, exportTypes } from "./export.ts";
-export type { Receiver } from "./feeds.ts";
+export { type ApprovalLookup, createApprovalReader } from "./approvals.ts";
+export { verifyAuditArchiveFile } from "./archive-file.ts";
+export { formatAuditExportName, auditExportTypes } from "./export.ts";
+export type { AuditReceiver } from "./feeds.ts";
 export { createAuditOperations } from "./operations.ts";
 export type { LoggedRequest, PlanEvent } from "./plan-history-store.ts";
 export { buildIntentColumnSql, buildOwnOrIntentSql } from "./row-sql.ts";

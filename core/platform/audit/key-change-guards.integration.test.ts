@@ -8,7 +8,7 @@ import {
   type Intruder,
   openAuditFixture,
 } from "#testing/fixtures/audit-fixture.ts";
-import { verifyArchive } from "./archive-file.ts";
+import { verifyAuditArchiveFile } from "./archive-file.ts";
 import { createSeals } from "./canonical.ts";
 
 const nextKey = "the chain key of the next generation";
@@ -41,7 +41,9 @@ it("the log verifies across a change of its key, also in archive files from befo
   await audit.archive(1);
   expect(await audit.verify()).toMatchObject({ state: "intact", archivedThrough: 8 });
   for (const name of ["audit-1-4.jsonl.gz", "audit-5-8.jsonl.gz"])
-    expect((await verifyArchive(path.join(fixture.archives, name), nextKey, earlierKeys)).ok).toBe(true);
+    expect((await verifyAuditArchiveFile(path.join(fixture.archives, name), nextKey, earlierKeys)).ok).toBe(
+      true,
+    );
 });
 
 it.each<[string, (ask: Intruder, oldSegmentSeal: unknown) => Promise<unknown>, string]>([
@@ -82,5 +84,5 @@ it("a process with the replaced key records no archive file", async () => {
   fixture.now.ms += 2 * dayMs;
   const late = await fixture.another({ assertKey: () => Promise.reject(new Error("replaced")) });
   await expect(late.audit.archive(1)).rejects.toThrow("replaced");
-  expect(await fixture.audit.segments()).toEqual([]);
+  expect(await fixture.audit.listSegments()).toEqual([]);
 });

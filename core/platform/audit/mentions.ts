@@ -13,12 +13,14 @@ const getMentionedIds = ({ action, targetId, snapshotId, detail }: AuditEntry) =
 
 /** Looks up what the IDs in these entries stand for. @returns a function that gives the answer for one entry. */
 export async function readMentions(
-  store: Pick<AuditStore, "mentioned">,
+  store: Pick<AuditStore, "findMentionedObjects">,
   entries: readonly AuditEntry[],
 ): Promise<(entry: AuditEntry) => Mentions> {
   const findRestoreIdInReason = ({ reason }: AuditEntry) => parseRestoreNote(reason ?? "")?.id;
   const ids = new Set(entries.flatMap((entry) => [...getMentionedIds(entry), findRestoreIdInReason(entry)]));
-  const { snapshots, restores, partialRestores } = await store.mentioned([...ids].filter((id) => id != null));
+  const { snapshots, restores, partialRestores } = await store.findMentionedObjects(
+    [...ids].filter((id) => id != null),
+  );
   return (entry) => ({
     snapshots: snapshots
       .filter(({ id }) => getMentionedIds(entry).includes(id))

@@ -6,7 +6,7 @@ import { fillLog, plausibleRows } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { databaseUrlOf, isOnPostgresql } from "#testing/test-records.ts";
-import { type Columns, toStorableText } from "./canonical.ts";
+import { type AuditColumns, toStorableText } from "./canonical.ts";
 
 let fixture: AuditFixture;
 
@@ -42,7 +42,7 @@ it("a log with any text still verifies after a move from SQLite, which stored th
   // SQLite has no lone surrogates either.
   const texts = sampled.map((text) => Buffer.from(text.replaceAll(hashedNull, "")).toString());
   const rows = [...plausibleRows(texts.length, Date.UTC(2026, 0, 1))].map(
-    (row, at): Columns => ({ ...row, reason: texts[at] ?? null, detail: texts.at(-at) ?? null }),
+    (row, at): AuditColumns => ({ ...row, reason: texts[at] ?? null, detail: texts.at(-at) ?? null }),
   );
   if (isOnPostgresql) {
     const file = path.join(fixture.folder, "snapkeep.db");

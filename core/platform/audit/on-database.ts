@@ -1,11 +1,11 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { CanonicalFields } from "./canonical.ts";
-import type { Direction, Filter, Sql } from "./filter-sql.ts";
-import type { Plan, Range } from "./page-sql.ts";
-import type { Term } from "./terms.ts";
+import type { AuditPageDirection, AuditQueryFilter, AuditSql } from "./filter-sql.ts";
+import type { AuditQueryPlan, AuditEntryRange } from "./page-sql.ts";
+import type { AuditSearchTerm } from "./terms.ts";
 
 /** A row with the values that are written with it. */
-export type NewRow = {
+export type ChainedAuditRow = {
   fields: CanonicalFields;
   hash: string;
   seal: string;
@@ -14,12 +14,12 @@ export type NewRow = {
 };
 
 /** The parts of the audit log that differ between the databases. All other SQL works on both. */
-export type OnDatabase = {
+export type AuditDialect = {
   /**
    * Adds a row after the head and moves the head. One statement, because every action waits for it.
    * @returns false if the head has moved or the position is taken. Nothing is written then, and the transaction continues.
    */
-  append: (tx: Tx, row: NewRow) => Promise<boolean>;
+  append: (tx: Tx, row: ChainedAuditRow) => Promise<boolean>;
   /** Adds entries to the search table that were written in another way. @returns how many */
   fillSearch: (tx: Tx) => Promise<number>;
   /**
@@ -27,17 +27,17 @@ export type OnDatabase = {
    * and a rare outcome are combined there, not row by row. Those are checked again in any case.
    * @param isOpen whether the last word of the last term can be incomplete
    */
-  buildSearchPhrase: (terms: readonly Term[], filter: Filter, isOpen: boolean) => string;
+  buildSearchPhrase: (terms: readonly AuditSearchTerm[], filter: AuditQueryFilter, isOpen: boolean) => string;
   /** Entries of a range that a phrase finds, in the direction's order of entries. */
-  matches: (
-    ask: (query: Sql) => Promise<number[]>,
+  findMatches: (
+    ask: (query: AuditSql) => Promise<number[]>,
     phrase: string,
-    range: Range,
-    direction: Direction,
+    range: AuditEntryRange,
+    direction: AuditPageDirection,
     limit: number,
   ) => Promise<number[]>;
   /** The entries of a rare driver that match a phrase, newest first. */
-  rareMatchesSql: (phrase: string, plan: Plan) => Sql;
+  buildRareMatchesSql: (phrase: string, plan: AuditQueryPlan) => AuditSql;
 };
 
 /** The columns that a text is looked for in. */

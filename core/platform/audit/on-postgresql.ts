@@ -1,8 +1,8 @@
 import { postgresqlDialect } from "#core/engine/db/index.ts";
 import { type CanonicalFields, getAuditColumn, getEntryNumber, hashedColumns } from "./canonical.ts";
-import { type Direction, normalizeSearchText, sql } from "./filter-sql.ts";
-import { type OnDatabase, searchedColumns } from "./on-database.ts";
-import { buildWhereClauses, type Range } from "./page-sql.ts";
+import { type AuditPageDirection, normalizeSearchText, auditSql } from "./filter-sql.ts";
+import { type AuditDialect, searchedColumns } from "./on-database.ts";
+import { buildWhereClauses, type AuditEntryRange } from "./page-sql.ts";
 import { buildOwnOrIntentSql, buildStoredRowSql } from "./row-sql.ts";
 import { parseStoredRow } from "./rows.ts";
 
@@ -29,7 +29,7 @@ const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
  * The search table stores the words of each entry with their positions. They are split here, because PostgreSQL's rules
  * for letters and capitals depend on the locale of the database.
  */
-export const onPostgresql: OnDatabase = {
+export const postgresqlAuditDialect: AuditDialect = {
   async append(tx, { fields, hash, seal, previousHash, headSeal }) {
     const before = Number(getAuditColumn(fields, "entry")) - 1;
     const values = [...fields.slice(1), hash, seal, before, previousHash, toVector(fields), hash, headSeal];
@@ -63,7 +63,7 @@ export const onPostgresql: OnDatabase = {
    * PostgreSQL finds all matches before it sorts them, which takes long for a frequent text. So this first searches a
    * small part of the range, and then as much as should have the missing matches.
    */
-  async matches(queryEntries, phrase, { low, high }, direction, limit) {
+  async findMatches(queryEntries, phrase, { low, high }, direction, limit) {
     const matchingEntries: number[] = [];
     let searchedCount = 0;
     while (searchedCount <= high - low && matchingEntries.length < limit) {
@@ -82,12 +82,12 @@ export const onPostgresql: OnDatabase = {
     return matchingEntries;
   },
 
-  rareMatchesSql(phrase, plan) {
+  buildRareMatchesSql(phrase, plan) {
     const subqueries = buildWhereClauses(postgresqlDialect, plan, []).map((where) =>
-      sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
+      auditSql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
     );
-    if (subqueries.length === 0) return sql(`SELECT '[]' AS "json"`);
-    return sql(
+    if (subqueries.length === 0) return auditSql(`SELECT '[]' AS "json"`);
+    return auditSql(
       `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${subqueries.map((subquery) => subquery.text).join(" UNION ALL ")}) AS "wanted" USING ("entry")
         WHERE "words" @@ ?::tsquery ORDER BY "entry" DESC) AS "found"`,
       [...subqueries.flatMap((subquery) => subquery.params), phrase],
@@ -98,8 +98,13 @@ export const onPostgresql: OnDatabase = {
 /** The number of entries that show how frequent a text is. */
 const firstEntries = 20_000;
 
-const buildMatchesSql = (phrase: string, { low, high }: Range, direction: Direction, limit: number) =>
-  sql(
+const buildMatchesSql = (
+  phrase: string,
+  { low, high }: AuditEntryRange,
+  direction: AuditPageDirection,
+  limit: number,
+) =>
+  auditSql(
     `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" WHERE "words" @@ ?::tsquery
       AND "entry" BETWEEN ?::bigint AND ?::bigint ORDER BY "entry" ${direction === "older" ? "DESC" : "ASC"} LIMIT ${limit}) AS "found"`,
     [phrase, low, high],

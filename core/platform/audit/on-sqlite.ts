@@ -1,7 +1,7 @@
 import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "./canonical.ts";
-import { parseSearchTerms, sql } from "./filter-sql.ts";
-import { type OnDatabase, searchedColumns } from "./on-database.ts";
+import { parseSearchTerms, auditSql } from "./filter-sql.ts";
+import { type AuditDialect, searchedColumns } from "./on-database.ts";
 import { buildWhereClauses } from "./page-sql.ts";
 
 const appendedColumns = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
@@ -14,7 +14,7 @@ const positionTakenErrors = [
 ];
 
 /** Uses FTS5 for the search table, which triggers update. */
-export const onSqlite: OnDatabase = {
+export const sqliteAuditDialect: AuditDialect = {
   async append(tx, { fields, hash, seal, previousHash, headSeal }) {
     try {
       await tx.$executeRawUnsafe(appendSql, ...fields.slice(1), hash, seal, previousHash, headSeal);
@@ -44,9 +44,9 @@ export const onSqlite: OnDatabase = {
     ].join(" AND ");
   },
 
-  matches: (queryEntries, phrase, range, direction, limit) =>
+  findMatches: (queryEntries, phrase, range, direction, limit) =>
     queryEntries(
-      sql(
+      auditSql(
         `SELECT json_group_array("rowid") AS "json" FROM (SELECT "rowid" FROM "AuditSearch" WHERE "AuditSearch" MATCH ?
           AND "rowid" BETWEEN ? AND ? ORDER BY "rowid" ${direction === "older" ? "DESC" : "ASC"} LIMIT ${limit})`,
         [phrase, range.low, range.high],
@@ -54,12 +54,12 @@ export const onSqlite: OnDatabase = {
     ),
 
   /** Reads the matches of the search only once. */
-  rareMatchesSql(phrase, plan) {
+  buildRareMatchesSql(phrase, plan) {
     const subqueries = buildWhereClauses(sqliteDialect, plan, []).map((where) =>
-      sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
+      auditSql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
     );
-    if (subqueries.length === 0) return sql(`SELECT '[]' AS "json"`);
-    return sql(
+    if (subqueries.length === 0) return auditSql(`SELECT '[]' AS "json"`);
+    return auditSql(
       `WITH "wanted" AS MATERIALIZED (${subqueries.map((subquery) => subquery.text).join(" UNION ALL ")})
         SELECT json_group_array("rowid") AS "json" FROM (SELECT "rowid" FROM "AuditSearch" WHERE "AuditSearch" MATCH ?
           AND "rowid" BETWEEN (SELECT min("entry") FROM "wanted") AND (SELECT max("entry") FROM "wanted")

@@ -23,13 +23,13 @@ import {
   chainReport,
   deletedSnapshot,
   exportInput,
-  exportTicket,
+  auditExportTicket,
   lastChainReport,
   withoutKeyNames,
 } from "./contract.ts";
 import { buildAuditSentence } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
-import type { Shown } from "./target-words.ts";
+import type { SentenceEntry } from "./target-words.ts";
 
 /** The data in the ticket of an export. */
 export type AuditExportContext = z.output<typeof exportInput>;
@@ -58,20 +58,20 @@ const readDefaults = { permission: "audit.read" as const, audit: "none" as const
 
 /** Removed clusters count for the labels, because the log still has their entries. */
 async function createEntryDescriber(audit: AuditService, entries: readonly AuditEntry[]) {
-  const getMentions = await audit.mentions(entries);
-  const findApproval = await audit.approvals.ofEntries(entries);
-  const clusters = await audit.clusters();
+  const getMentions = await audit.readMentions(entries);
+  const findApproval = await audit.approvals.loadForEntries(entries);
+  const clusters = await audit.listClusters();
   const formatDatacenter = createDatacenterLabeler(
     clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })),
   );
-  const tokens = await audit.tokens();
-  return <Entry extends Shown & AuditEntry>(entry: Entry) => {
+  const tokens = await audit.listTokens();
+  return <Entry extends SentenceEntry & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
     const approval = findApproval(entry);
     return {
       ...entry,
       approval,
-      sentence: buildAuditSentence({ ...entry, cluster, labelOf: formatDatacenter, approval }),
+      sentence: buildAuditSentence({ ...entry, cluster, formatDatacenter: formatDatacenter, approval }),
       edits: listFieldEdits(entry),
       mentions: getMentions(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
@@ -108,11 +108,11 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       ...readDefaults,
       run: async (_, input) => {
         const entryDetail = await audit.get(input.entry);
-        const findApproval = await audit.approvals.ofEntries(entryDetail.correlated);
+        const findApproval = await audit.approvals.loadForEntries(entryDetail.correlated);
         const linkedIds = findApproval(entryDetail)?.correlationIds.filter(
           (id) => id !== entryDetail.correlationId,
         );
-        const linked = await audit.correlated(linkedIds ?? []);
+        const linked = await audit.listCorrelated(linkedIds ?? []);
         const describeEntry = await createEntryDescriber(audit, [
           entryDetail,
           ...entryDetail.correlated,
@@ -132,17 +132,17 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       auditAction: "audit.facets",
       ...readDefaults,
       run: async () => {
-        const { actors, actions } = await audit.facets();
+        const { actors, actions } = await audit.readFacets();
         return {
           actors,
           actions,
           actionFilters: buildActionFilters(actions),
           tokenCreators: [
             ...new Set(
-              (await audit.tokens()).map(({ creator }) => creator).filter((creator) => creator !== null),
+              (await audit.listTokens()).map(({ creator }) => creator).filter((creator) => creator !== null),
             ),
           ],
-          clusters: await audit.clusters(),
+          clusters: await audit.listClusters(),
           beginsAt: await audit.readFirstEntryTime(),
         };
       },
@@ -152,14 +152,14 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       output: lastChainReport,
       auditAction: "audit.chain",
       ...readDefaults,
-      run: ({ request }) => audit.chainNow({ mayCheck: request.isAhead !== true }),
+      run: ({ request }) => audit.readChainStatus({ mayCheck: request.isAhead !== true }),
     }),
     "audit.segments": defineOperation({
       api: ["GET /audit/segments", "List archive files of the log"],
       output: auditSegments,
       auditAction: "audit.segments",
       ...readDefaults,
-      run: async () => ({ segments: await audit.segments() }),
+      run: async () => ({ segments: await audit.listSegments() }),
     }),
     "audit.custody": defineOperation({
       api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot, also after its deletion"],
@@ -173,7 +173,7 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
         loadSnapshotTarget(id).catch((error: unknown) => loadDeletedSnapshotTarget(audit, id, error)),
       run: async ({ reach }, { id }) => {
         const { events, more } = await readSnapshotActivity(audit, rollbacks, id);
-        const findApproval = await audit.approvals.ofEntries(
+        const findApproval = await audit.approvals.loadForEntries(
           events.filter(({ action }) => action === "restore.run" || action === "recovery.apply"),
         );
         const visibleEvents = events.map((event) => ({
@@ -223,7 +223,7 @@ function createMaintenanceOperations({ audit, issueTicket }: AuditOperationDeps)
       ],
       uses: "transfer",
       input: exportInput,
-      output: exportTicket,
+      output: auditExportTicket,
       permission: "audit.read",
       audit: "long-act",
       auditAction: "audit.export",

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { fillLog, plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { type Columns, createSeals } from "./canonical.ts";
+import { type AuditColumns, createSeals } from "./canonical.ts";
 import {
   type AuditEntry,
   type AuditListInput,
@@ -9,9 +9,9 @@ import {
   auditListInput,
   type ExportFormat,
 } from "./contract.ts";
-import { type Sql, toCursorText } from "./filter-sql.ts";
-import { createReads } from "./reads.ts";
-import { toIso } from "./rows.ts";
+import { type AuditSql, toCursorText } from "./filter-sql.ts";
+import { createAuditReads } from "./reads.ts";
+import { storedTimeToIso } from "./rows.ts";
 import { createAuditStore } from "./store.ts";
 
 const count = 13_000;
@@ -53,11 +53,11 @@ async function walkAll(log: AuditFixture, filter: AuditListInput): Promise<numbe
   return found.map((row) => row.entry);
 }
 
-type Test = (row: Columns) => boolean;
-const newestFirst = (a: Columns, b: Columns) =>
+type Test = (row: AuditColumns) => boolean;
+const newestFirst = (a: AuditColumns, b: AuditColumns) =>
   (a.at ?? "") < (b.at ?? "") ? 1 : a.at === b.at ? b.entry - a.entry : -1;
 const by = (test: Test) => rows.filter(test).sort(newestFirst);
-const words = (row: Columns) =>
+const words = (row: AuditColumns) =>
   [
     `${row.target} `,
     row.targetId,
@@ -72,12 +72,12 @@ const words = (row: Columns) =>
     .toLowerCase()
     .replace(/[^a-z0-9|]+/g, " ");
 const wordsOf = new Map(rows.map((row) => [row, ` ${words(row)}`]));
-const says = (text: string) => (row: Columns) => wordsOf.get(row)?.includes(` ${text}`) === true;
+const says = (text: string) => (row: AuditColumns) => wordsOf.get(row)?.includes(` ${text}`) === true;
 const at = (day: number) => new Date(fromMs + day * 86_400_000).toISOString();
 const within =
   (from: number, to: number): Test =>
   (row) =>
-    toIso(row.at ?? "") >= at(from) && toIso(row.at ?? "") < at(to);
+    storedTimeToIso(row.at ?? "") >= at(from) && storedTimeToIso(row.at ?? "") < at(to);
 
 const cases: [string, AuditListInput, Test][] = [
   ["nothing", {}, () => true],
@@ -214,7 +214,7 @@ it("an invalid cursor is rejected", async () => {
 
 it("facets are every actor and action that there is, once, in order", async () => {
   const names = (column: "actorName" | "action") => [...new Set(rows.map((row) => row[column]))].sort();
-  expect(await fixture.audit.facets()).toEqual({ actors: names("actorName"), actions: names("action") });
+  expect(await fixture.audit.readFacets()).toEqual({ actors: names("actorName"), actions: names("action") });
 });
 
 it("an entry includes its neighbors, their hashes, and the other entries of the same action", async () => {
@@ -249,7 +249,7 @@ describe("the history of a snapshot", () => {
       }),
       "intent",
     );
-    const { events, more } = await fixture.audit.activity(id);
+    const { events, more } = await fixture.audit.readActivity(id);
     expect(events.map((event) => [event.action, event.outcome])).toEqual([
       ["restore.run", "intent"],
       ["snapshot.values", "ok"],
@@ -257,7 +257,7 @@ describe("the history of a snapshot", () => {
       ["snapshot.take", "ok"],
     ]);
     expect(more).toBe(false);
-    expect((await fixture.audit.activity("s-unknown")).events).toEqual([]);
+    expect((await fixture.audit.readActivity("s-unknown")).events).toEqual([]);
   });
 });
 
@@ -335,13 +335,13 @@ describe("many matches", () => {
     const looked: number[] = [];
     const watched = {
       ...store,
-      rows: async (query: Sql) => {
-        const found = await store.rows(query);
+      queryRows: async (query: AuditSql) => {
+        const found = await store.queryRows(query);
         looked.push(found.length);
         return found;
       },
     };
-    const page = await createReads(watched).list(auditListInput.parse(filter));
+    const page = await createAuditReads(watched).list(auditListInput.parse(filter));
     expect(page.rows.map((row) => row.entry)).toEqual(both);
     expect(looked).toEqual([2, 0, 3]);
   });

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { computeChainHash, getEntryNumber, type Seals, toCanonicalText } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
-import type { AuditStore, Bounds, Head } from "./store.ts";
+import type { AuditStore, AuditBounds, ChainHead } from "./store.ts";
 
 const batchRows = 2_000;
 
@@ -19,19 +19,19 @@ export async function prepareChain(
   isUpgrade: boolean,
 ): Promise<{ chained: number; fault: string | null }> {
   const chained = isUpgrade && (await store.isUnchained()) ? await buildHashChain(store, seals) : 0;
-  return { chained, fault: await findChainEndFault(store, seals, await store.bounds()) };
+  return { chained, fault: await findChainEndFault(store, seals, await store.readBounds()) };
 }
 
 function buildHashChain(store: AuditStore, seals: Seals): Promise<number> {
-  return store.inLongTransaction(async (tx) => {
-    const { last } = await store.bounds(tx);
+  return store.runLongTransaction(async (tx) => {
+    const { last } = await store.readBounds(tx);
     let hash: string = firstPreviousHash;
     let entry = 0;
     let count = 0;
     for (;;) {
-      const rows = await store.chainRows(entry + 1, last ?? 0, batchRows, tx);
+      const rows = await store.readChainRows(entry + 1, last ?? 0, batchRows, tx);
       if (rows.length === 0) break;
-      const links: Head[] = rows.map((row) => {
+      const links: ChainHead[] = rows.map((row) => {
         entry = getEntryNumber(row);
         hash = computeChainHash(hash, toCanonicalText(row[0]));
         return { entry, hash, seal: seals.row(entry, hash) };
@@ -48,7 +48,7 @@ function buildHashChain(store: AuditStore, seals: Seals): Promise<number> {
 async function findChainEndFault(
   store: AuditStore,
   seals: Seals,
-  { head, last, segments }: Bounds,
+  { head, last, segments }: AuditBounds,
 ): Promise<string | null> {
   if (head === null) return last === null && segments.length === 0 ? null : "the head is missing";
   if (head.seal !== seals.head(head.entry, head.hash)) return "the head is forged";
@@ -57,6 +57,6 @@ async function findChainEndFault(
     return end?.lastEntry === head.entry && end.lastHash === head.hash ? null : "the entries are missing";
   }
   if (last !== head.entry) return `the head is entry ${head.entry}, the last entry is ${last}`;
-  const [row] = await store.chainRows(last, last, 1);
+  const [row] = await store.readChainRows(last, last, 1);
   return row?.[1] === head.hash ? null : "the last entry has another hash than the head";
 }

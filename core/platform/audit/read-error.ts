@@ -1,5 +1,5 @@
 /** `The archive file x couldn't be read (EIO).` The error's own message can have paths and SQL, so it is only logged. */
-export function readErrorText(subject: string, error: unknown): string {
+export function describeAuditReadError(subject: string, error: unknown): string {
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
   return `${subject} couldn't be read${/^E[A-Z]+$/.test(code) ? ` (${code})` : ""}.`;
 }

@@ -1,5 +1,5 @@
 import { hashedNull, type SqlDialect } from "#core/engine/db/index.ts";
-import { type Column, canonicalVersion, hashedColumns } from "./canonical.ts";
+import { type AuditColumn, canonicalVersion, hashedColumns } from "./canonical.ts";
 
 const columns = hashedColumns.map((column) => `"${column}"`);
 const [entryColumn, ...textColumns] = columns;
@@ -32,7 +32,7 @@ export const buildStoredRowSql = (dialect: SqlDialect): string =>
   dialect.jsonText(buildStoredRowJsonSql(dialect));
 
 /** SQL for a column of the intent that belongs to the entry `"row"`. With FILTER, only the correlation ID can choose the index. */
-export const buildIntentColumnSql = (column: Column): string =>
+export const buildIntentColumnSql = (column: AuditColumn): string =>
   `(SELECT max("intent"."${column}") FILTER (WHERE "intent"."outcome" = 'intent') FROM "AuditEntry" AS "intent"
     WHERE "intent"."correlationId" = "row"."correlationId")`;
 

@@ -1,5 +1,5 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { type Column, getAuditColumn, type StoredRow } from "./canonical.ts";
+import { type AuditColumn, getAuditColumn, type StoredRow } from "./canonical.ts";
 import { type AuditEntry, actorKinds, auditOutcomes } from "./contract.ts";
 
 /** Parses the result of `buildStoredRowSql`. Its structure doesn't depend on the values in the columns. */
@@ -9,13 +9,13 @@ export const parseStoredRows = (text: string): StoredRow[] => parseTransientJson
 /**
  * Converts a row for display. Unreadable values of a manipulated row become "unknown"; the chain reports the problem.
  */
-export function toEntry([fields, hash]: StoredRow): AuditEntry {
-  const getText = (column: Column) => String(getAuditColumn(fields, column) ?? "");
-  const getTextOrNull = (column: Column) =>
+export function toAuditEntry([fields, hash]: StoredRow): AuditEntry {
+  const getText = (column: AuditColumn) => String(getAuditColumn(fields, column) ?? "");
+  const getTextOrNull = (column: AuditColumn) =>
     getAuditColumn(fields, column) === null ? null : getText(column);
   return {
     entry: Number(getAuditColumn(fields, "entry")),
-    at: toIso(getText("at")),
+    at: storedTimeToIso(getText("at")),
     actorKind: actorKinds.find((actorKind) => actorKind === getText("actorKind")) ?? "unknown",
     actorId: getTextOrNull("actorId"),
     actorName: getText("actorName"),
@@ -43,7 +43,7 @@ export function toEntry([fields, hash]: StoredRow): AuditEntry {
 /** The time format of Prisma. Texts in this format are sorted by time. */
 export const toStoredTime = (at: Date | string): string => new Date(at).toISOString().replace("Z", "+00:00");
 
-export function toIso(stored: string): string {
+export function storedTimeToIso(stored: string): string {
   return stored.endsWith("+00:00") ? `${stored.slice(0, -"+00:00".length)}Z` : stored;
 }
 

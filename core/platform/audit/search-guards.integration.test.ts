@@ -3,7 +3,7 @@ import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { createSeals } from "./canonical.ts";
 import { type AuditListInput, type AuditOutcome, auditListInput, restoreActions } from "./contract.ts";
-import { createReads } from "./reads.ts";
+import { createAuditReads } from "./reads.ts";
 import { createAuditStore } from "./store.ts";
 
 const log: [
@@ -41,7 +41,7 @@ async function list(input: AuditListInput) {
   const filter = auditListInput.parse(input);
   const { rows } = await fixture.audit.list(filter);
   const store = createAuditStore(fixture.db, createSeals(testChainKey));
-  expect(await createReads(store).step(filter, null, filter.limit)).toHaveLength(rows.length);
+  expect(await createAuditReads(store).readBatch(filter, null, filter.limit)).toHaveLength(rows.length);
   return rows;
 }
 
@@ -96,7 +96,7 @@ it("an old outcome is shown with the cluster of its intent, and exported as it w
 it("a search reads the clusters once, for its words and for its rows", async () => {
   const store = createAuditStore(fixture.db, createSeals(testChainKey));
   const asked = vi.spyOn(store, "queryJson");
-  const { rows } = await createReads(store).list({ q: "prod", limit: 1 });
+  const { rows } = await createAuditReads(store).list({ q: "prod", limit: 1 });
   expect(rows).toMatchObject([{ cluster: { name: "Production Zürich" } }]);
   expect(asked.mock.calls.filter(([{ text }]) => text.includes('FROM "Cluster"'))).toHaveLength(1);
 });
@@ -119,5 +119,5 @@ it("a user's name finds what her API token did, but not another user's token of 
   for (const q of ["carol", "Caro", "carol pinned"])
     expect(await list({ q })).toMatchObject([{ actorId: "k-5" }]);
   expect(await list({ actor: "carol" })).toEqual([]);
-  expect(await fixture.audit.tokens()).toContainEqual({ id: "k-5", name: "nightly", creator: "carol" });
+  expect(await fixture.audit.listTokens()).toContainEqual({ id: "k-5", name: "nightly", creator: "carol" });
 });

@@ -17,7 +17,7 @@ export const outcomesByWord = new Map(
 const signIn = "login logon signin log logged attempt";
 
 /** Words that find an action although its sentence lacks them: synonyms, and the words of released versions. */
-export const otherWords = new Map([
+export const actionSynonyms = new Map([
   ["account.begin_code", "to set"],
   ["account.begin_passkey", "to add"],
   ["approval.list", "that wait"],

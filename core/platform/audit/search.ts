@@ -1,11 +1,22 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { findDownloadName } from "#core/kernel/download-name.ts";
 import { countMax } from "./contract.ts";
-import { toFileTerm } from "./file-term.ts";
-import { type Direction, type Filter, parseSearchTerms } from "./filter-sql.ts";
-import { buildEntryRangeSql, buildFilterEntriesSql, type Plan, type Range } from "./page-sql.ts";
+import { resolveFileNameTerm } from "./file-term.ts";
+import { type AuditPageDirection, type AuditQueryFilter, parseSearchTerms } from "./filter-sql.ts";
+import {
+  buildEntryRangeSql,
+  buildFilterEntriesSql,
+  type AuditQueryPlan,
+  type AuditEntryRange,
+} from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
-import { type Names, type Term, toActionSearchKey, toClusterSearchKey, toTerms } from "./terms.ts";
+import {
+  type SearchableNames,
+  type AuditSearchTerm,
+  toActionSearchKey,
+  toClusterSearchKey,
+  toAuditSearchTerms,
+} from "./terms.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;
 export type SearchResult = {
@@ -15,8 +26,8 @@ export type SearchResult = {
   totalIsExact: boolean;
   offset: number;
 };
-type Search = { plan: Plan; range: Range; terms: Term[] };
-type Page = { bound: number | null; direction: Direction; limit: number };
+type Search = { plan: AuditQueryPlan; range: AuditEntryRange; terms: AuditSearchTerm[] };
+type Page = { bound: number | null; direction: AuditPageDirection; limit: number };
 /** The latest entries that match the text, newest first, and those that also match the other conditions. */
 type CachedSearch = {
   phrase: string;
@@ -38,10 +49,10 @@ const matchMax = 3_000;
  * any number of results.
  * @param rare whether the plan's driver has at most `countMax` rows
  */
-export async function search(
+export async function searchAuditLog(
   store: AuditStore,
-  filter: Filter,
-  { plan, rare, names, ...page }: Page & { plan: Plan; rare: boolean; names: Names },
+  filter: AuditQueryFilter,
+  { plan, rare, names, ...page }: Page & { plan: AuditQueryPlan; rare: boolean; names: SearchableNames },
 ): Promise<SearchResult> {
   const [low, high] = await store.queryJson<[number | null, number | null]>(
     buildEntryRangeSql(store.dialect, filter),
@@ -67,21 +78,26 @@ export async function search(
 }
 
 /** Only the search table knows the cluster of every entry. */
-export const needsSearch = ({ q = "", clusterId = "" }: Filter): boolean => q !== "" || clusterId !== "";
+export const needsSearch = ({ q = "", clusterId = "" }: AuditQueryFilter): boolean =>
+  q !== "" || clusterId !== "";
 
-async function resolveTypedTerms(store: AuditStore, { q = "" }: Filter, names: Names): Promise<Term[]> {
+async function resolveTypedTerms(
+  store: AuditStore,
+  { q = "" }: AuditQueryFilter,
+  names: SearchableNames,
+): Promise<AuditSearchTerm[]> {
   const file = findDownloadName(q);
   return file === null
-    ? toTerms(q, names)
-    : [await toFileTerm(store, file), ...toTerms(file.otherText, names)];
+    ? toAuditSearchTerms(q, names)
+    : [await resolveFileNameTerm(store, file), ...toAuditSearchTerms(file.otherText, names)];
 }
 
 /** The filter's cluster, its actions and then its text. null: no entry can match. */
 function combineSearchTerms(
-  { q = "", clusterId = "" }: Filter,
-  plan: Plan,
-  typedTerms: Term[],
-): Term[] | null {
+  { q = "", clusterId = "" }: AuditQueryFilter,
+  plan: AuditQueryPlan,
+  typedTerms: AuditSearchTerm[],
+): AuditSearchTerm[] | null {
   const chosenActions = [plan.driver, ...plan.residual].find(
     (condition) => condition?.column === "action",
   )?.values;
@@ -95,7 +111,7 @@ function combineSearchTerms(
 
 async function loadSearchMatches(
   { queryJson, dialect, onDatabase }: Store,
-  filter: Filter,
+  filter: AuditQueryFilter,
   { plan, range, terms }: Search,
   rare: boolean,
 ): Promise<CachedSearch> {
@@ -103,7 +119,7 @@ async function loadSearchMatches(
   // If a rare condition could be used instead, find out whether the text has more matches than that.
   const matchesMax = isAll || rare ? countMax : matchMax;
   const findNewestMatches = (phrase: string) =>
-    onDatabase.matches(queryJson, phrase, range, "older", matchesMax + 1);
+    onDatabase.findMatches(queryJson, phrase, range, "older", matchesMax + 1);
   let phrase = onDatabase.buildSearchPhrase(terms, filter, false);
   let matching = await findNewestMatches(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
@@ -114,7 +130,7 @@ async function loadSearchMatches(
   const isWhole = matching.length <= matchesMax;
   if (isAll) return { phrase, matching, left: matching, looked: matching.length, whole: isWhole };
   if (rare && matching.length > countMax) {
-    const left = await queryJson<number[]>(onDatabase.rareMatchesSql(phrase, plan));
+    const left = await queryJson<number[]>(onDatabase.buildRareMatchesSql(phrase, plan));
     return { phrase, matching: left, left, looked: left.length, whole: true };
   }
   const left = await queryJson<number[]>(
@@ -176,7 +192,7 @@ async function readFurtherMatches(
   for (let at = from; ; ) {
     if (direction === "older") left.high = Math.min(left.high, at - 1);
     else left.low = Math.max(left.low, at + 1);
-    const matching = await onDatabase.matches(queryJson, phrase, left, direction, countMax);
+    const matching = await onDatabase.findMatches(queryJson, phrase, left, direction, countMax);
     matchingEntries.push(
       ...(await queryJson<number[]>(buildFilterEntriesSql(dialect, plan, matching, direction))),
     );

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { formatSegmentFileName, hashSegmentBytes, readArchive } from "./archive-file.ts";
+import { formatSegmentFileName, hashSegmentBytes, readAuditArchive } from "./archive-file.ts";
 import {
   computeChainHash,
   getEntryNumber,
@@ -11,21 +11,21 @@ import {
 } from "./canonical.ts";
 import type { BrokenEntry } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
+import type { AuditStore, AuditBounds, SegmentRow } from "./store.ts";
 
 /** The archive files in this folder, by their first entry, and how many only other hosts have. */
-export type Archives = { here: number[]; elsewhere: number };
+export type ArchiveFileCounts = { here: number[]; elsewhere: number };
 /** The current position in the chain. */
-export type Walk = { entry: number; hash: string };
+export type ChainWalk = { entry: number; hash: string };
 /** Records a failed read. The check goes on, so that it still finds a break elsewhere. */
 export type NoteUnread = (what: string, error: unknown) => null;
 
 type Deps = { store: AuditStore; seals: Seals; folder: string; folderFiles: FolderFiles };
 type Context = {
-  walk: Walk;
-  bounds: Bounds;
+  walk: ChainWalk;
+  bounds: AuditBounds;
   anchored: Map<number, string>;
-  archives: Archives;
+  archives: ArchiveFileCounts;
   noteUnread: NoteUnread;
 };
 
@@ -53,7 +53,7 @@ export async function checkSegment(
   // An interrupted archiving leaves rows that are also in the file. Other rows were inserted.
   const leftoverRows =
     bounds.first !== null && bounds.first <= lastEntry
-      ? await store.chainRows(Number.MIN_SAFE_INTEGER, lastEntry, lastEntry - entry + 2)
+      ? await store.readChainRows(Number.MIN_SAFE_INTEGER, lastEntry, lastEntry - entry + 2)
       : [];
   if (bytes === null) {
     if (!(await folderFiles.hadArchive(entry))) archives.elsewhere += 1;
@@ -68,7 +68,7 @@ export async function checkSegment(
     (anchoredEntry) => anchoredEntry >= entry && anchoredEntry <= lastEntry,
   );
   if (anchoredEntries.length === 0 && leftoverRows.length === 0) return null;
-  const { rows } = await readArchive(filePath);
+  const { rows } = await readAuditArchive(filePath);
   const mismatchedEntry = anchoredEntries
     .sort((a, b) => a - b)
     .find((anchoredEntry) => rows[anchoredEntry - entry]?.[1] !== anchored.get(anchoredEntry));
@@ -91,7 +91,7 @@ function findFirstUnlinkedRow(
   segment: SegmentRow,
   seals: Seals,
 ): StoredRow | undefined {
-  let before: Walk = { entry: segment.firstEntry - 1, hash: segment.previousHash };
+  let before: ChainWalk = { entry: segment.firstEntry - 1, hash: segment.previousHash };
   return rows.find((row) => {
     const [fields, hash, seal] = row;
     const entry = getEntryNumber(row);

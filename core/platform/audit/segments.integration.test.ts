@@ -15,7 +15,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { readArchive, verifyArchive } from "./archive-file.ts";
+import { readAuditArchive, verifyAuditArchiveFile } from "./archive-file.ts";
 import { createSeals } from "./canonical.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { createSegments } from "./segments.ts";
@@ -73,7 +73,7 @@ describe("archiving", () => {
       removedEntries: 0,
       archivedThrough: 30,
     });
-    expect((await fixture.audit.segments()).map((segment) => segment.lastEntry)).toEqual([10, 20, 30]);
+    expect((await fixture.audit.listSegments()).map((segment) => segment.lastEntry)).toEqual([10, 20, 30]);
     expect(await verdict()).toBe("intact");
   });
 
@@ -94,7 +94,7 @@ describe("archiving", () => {
       seals: { ...seals, segment: () => randomUUID() },
       clock: { nowMs: () => fixture.now.ms, monotonicMs: () => 0 },
       folderFiles: createFolderFiles(deps),
-      sentThrough: async () => 35,
+      readLastSentEntry: async () => 35,
       entriesPerSegment: size,
     });
     await expect(segments.archive(1)).rejects.toThrow("Could not verify the new archive file");
@@ -108,7 +108,9 @@ describe("archiving", () => {
     expect((await page("day 3")).rows).toEqual([]);
     expect(await page()).toMatchObject({ total: 5, all: 5 });
     expect(await fixture.audit.get(31)).toMatchObject({ neighbours: { previous: null } });
-    expect((await fixture.audit.get(31)).previousHash).toBe((await fixture.audit.segments())[2]?.lastHash);
+    expect((await fixture.audit.get(31)).previousHash).toBe(
+      (await fixture.audit.listSegments())[2]?.lastHash,
+    );
   });
 
   it("continues writing after every row was archived", async () => {
@@ -135,28 +137,34 @@ describe("a file alone", () => {
   beforeEach(() => fixture.audit.archive(1));
 
   it("verifies with the key, and with no other", async () => {
-    expect(await verifyArchive(fileOf(11), testChainKey)).toMatchObject({
+    expect(await verifyAuditArchiveFile(fileOf(11), testChainKey)).toMatchObject({
       ok: true,
       header: { firstEntry: 11, lastEntry: 20 },
       broken: null,
     });
-    expect(await verifyArchive(fileOf(11), "another key")).toMatchObject({ ok: false });
+    expect(await verifyAuditArchiveFile(fileOf(11), "another key")).toMatchObject({ ok: false });
   });
 
   it("that was shortened together with its header doesn't verify", async () => {
-    const { header, rows } = await readArchive(fileOf(11));
+    const { header, rows } = await readAuditArchive(fileOf(11));
     const lines = [{ ...header, lastEntry: 11, lastHash: rows[0]?.[1] }, rows[0]];
     rewrite(11, () => lines.map((line) => JSON.stringify(line)).join("\n"));
-    expect(await verifyArchive(fileOf(11), testChainKey)).toMatchObject({ ok: false });
+    expect(await verifyAuditArchiveFile(fileOf(11), testChainKey)).toMatchObject({ ok: false });
   });
 
   it("that was changed is found out, with the entry", async () => {
     rewrite(11, (text) => text.replace("day 14", "day 41"));
-    expect(await verifyArchive(fileOf(11), testChainKey)).toMatchObject({ ok: false, broken: { entry: 14 } });
+    expect(await verifyAuditArchiveFile(fileOf(11), testChainKey)).toMatchObject({
+      ok: false,
+      broken: { entry: 14 },
+    });
     rewrite(21, (text) => text.split("\n").slice(0, -2).join("\n"));
-    expect(await verifyArchive(fileOf(21), testChainKey)).toMatchObject({ ok: false, broken: { entry: 30 } });
+    expect(await verifyAuditArchiveFile(fileOf(21), testChainKey)).toMatchObject({
+      ok: false,
+      broken: { entry: 30 },
+    });
     writeFileSync(fileOf(1), "no archive");
-    expect(await verifyArchive(fileOf(1), testChainKey)).toMatchObject({
+    expect(await verifyAuditArchiveFile(fileOf(1), testChainKey)).toMatchObject({
       ok: false,
       broken: { entry: null },
     });
@@ -191,7 +199,7 @@ describe("is found by the check of the whole log:", () => {
 
   it("a record of a file that was changed with it", async () => {
     rewrite(11, (text) => text.replace("day 14", "day 41"));
-    const { fileSha256 } = await readArchive(fileOf(11));
+    const { fileSha256 } = await readAuditArchive(fileOf(11));
     await fixture.tamper((ask) =>
       ask(`UPDATE "AuditSegment" SET "fileSha256" = '${fileSha256}' WHERE "firstEntry" = 11`),
     );
@@ -228,7 +236,7 @@ describe("is found by the check of the whole log:", () => {
     const { audit } = await fixture.another({
       anchors: { file, url: null, everyMs: 60_000, post: () => Promise.resolve() },
     });
-    const lastHash = (await fixture.audit.segments())[1]?.lastHash;
+    const lastHash = (await fixture.audit.listSegments())[1]?.lastHash;
     writeFileSync(file, `${JSON.stringify({ at: "2026-01-01T00:00:00.000Z", entry: 20, hash: lastHash })}\n`);
     expect(await audit.verify()).toMatchObject({ state: "intact", anchors: { checked: 1 } });
     writeFileSync(file, `${JSON.stringify({ at: "2026-01-01T00:00:00.000Z", entry: 19, hash: lastHash })}\n`);
@@ -297,7 +305,7 @@ it("an unreadable archive file is neither a break nor intact, and hides no later
   mkdirSync(fileOf(1));
   const readError = "The archive file audit-1-10.jsonl.gz couldn't be read (EISDIR).";
   expect(await fixture.audit.verify()).toMatchObject({ state: "unchecked", broken: null, readError });
-  expect(await verifyArchive(fileOf(1), testChainKey)).toMatchObject({ ok: false, isUnread: true });
+  expect(await verifyAuditArchiveFile(fileOf(1), testChainKey)).toMatchObject({ ok: false, isUnread: true });
   await fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET "reason" = 'x' WHERE "entry" = 30`));
   expect(await verdict()).toBe("changed 30");
 });

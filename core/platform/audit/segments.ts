@@ -6,17 +6,17 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { makePrivateFolder } from "#core/kernel/owner.ts";
 import {
-  checkArchive,
+  checkAuditArchive,
   findFirstChangedEntry,
   formatSegmentFileName,
   hashSegmentBytes,
-  readArchive,
-  writeArchive,
+  readAuditArchive,
+  writeAuditArchive,
 } from "./archive-file.ts";
 import { getAuditColumn, type Seals, type StoredRow, toCanonicalText } from "./canonical.ts";
 import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import { toIso, toStoredTime } from "./rows.ts";
+import { storedTimeToIso, toStoredTime } from "./rows.ts";
 import type { AuditStore, SegmentRow } from "./store.ts";
 import { createRowBatchReader } from "./verify.ts";
 import { mapWithBreaks } from "./with-breaks.ts";
@@ -31,7 +31,7 @@ type Deps = {
   folder: string;
   folderFiles: FolderFiles;
   /** The last entry that every receiver has. Later ones must stay in the database. */
-  sentThrough: () => Promise<number>;
+  readLastSentEntry: () => Promise<number>;
   signal: AbortSignal;
   entriesPerSegment?: number;
 };
@@ -47,7 +47,7 @@ export function createSegments(deps: Deps) {
 
   async function removeArchived(segments: readonly SegmentRow[]): Promise<number> {
     let removed = 0;
-    const { first } = await store.bounds();
+    const { first } = await store.readBounds();
     for (const { firstEntry, lastEntry, fileSha256 } of segments) {
       if (first === null || first > lastEntry) continue;
       // The file can be damaged, or on another host that is gone. Then these rows are all that is left.
@@ -71,8 +71,9 @@ export function createSegments(deps: Deps) {
     const firstEntry = (before?.lastEntry ?? 0) + 1;
     const lastEntry = firstEntry + size - 1;
     // The last row is usually too recent, so the others needn't be read.
-    const [end] = await store.chainRows(lastEntry, lastEntry, 1);
-    if (end === undefined || getRowTime(end) >= cutoff || lastEntry > (await deps.sentThrough())) return null;
+    const [end] = await store.readChainRows(lastEntry, lastEntry, 1);
+    if (end === undefined || getRowTime(end) >= cutoff || lastEntry > (await deps.readLastSentEntry()))
+      return null;
     const rows: StoredRow[] = [];
     for await (const batch of createRowBatchReader(store, signal)(firstEntry, lastEntry)) rows.push(...batch);
     const previousHash = before?.lastHash ?? firstPreviousHash;
@@ -89,7 +90,7 @@ export function createSegments(deps: Deps) {
     if (rows.length !== size || lastAt >= cutoff) return null;
     const facts = { firstEntry, lastEntry, previousHash, lastHash };
     const file = formatSegmentFileName(firstEntry, lastEntry);
-    const written = await writeArchive(path.join(folder, file), rows, facts, seals);
+    const written = await writeAuditArchive(path.join(folder, file), rows, facts, seals);
     await verifyWrittenFile(path.join(folder, file), rows, written.fileSha256, seals);
     const seal = seals.segment({ ...facts, fileSha256: written.fileSha256 });
     const archivedAt = toStoredTime(new Date(clock.nowMs()));
@@ -100,13 +101,13 @@ export function createSegments(deps: Deps) {
   }
 
   return {
-    list: async (): Promise<AuditSegment[]> => (await store.segments()).map(toSegment),
+    list: async (): Promise<AuditSegment[]> => (await store.listSegments()).map(toSegment),
 
     /** @throws AppError `conflict` if the chain is broken in the segment. */
     async archive(keepDays: number): Promise<ArchiveReport> {
       await makePrivateFolder(folder);
       const cutoff = toStoredTime(new Date(clock.nowMs() - keepDays * dayMs));
-      const segments = (await store.segments()).filter((segment) => segment.archivedAt !== null);
+      const segments = (await store.listSegments()).filter((segment) => segment.archivedAt !== null);
       let removed = await removeArchived(segments);
       const archived: SegmentRow[] = [];
       for (;;) {
@@ -133,13 +134,13 @@ async function verifyWrittenFile(
   fileSha256: string,
   seals: Seals,
 ): Promise<void> {
-  const read = await readArchive(file);
+  const read = await readAuditArchive(file);
   const isSame = ([fields]: StoredRow, index: number) =>
     toCanonicalText(fields) === toCanonicalText(rows[index]?.[0] ?? []);
   const isIdentical =
     read.fileSha256 === fileSha256 &&
     read.rows.length === rows.length &&
-    (await checkArchive(read.header, read.rows, seals)).ok &&
+    (await checkAuditArchive(read.header, read.rows, seals)).ok &&
     (await mapWithBreaks(read.rows, isSame)).every(Boolean);
   if (!isIdentical)
     throw new AppError({
@@ -151,9 +152,9 @@ async function verifyWrittenFile(
 function toSegment(row: SegmentRow): AuditSegment {
   const { firstEntry, lastEntry, file, fileBytes, fileSha256, lastHash, archivedAt } = row;
   const times = {
-    firstAt: toIso(row.firstAt),
-    lastAt: toIso(row.lastAt),
-    archivedAt: archivedAt === null ? null : toIso(archivedAt),
+    firstAt: storedTimeToIso(row.firstAt),
+    lastAt: storedTimeToIso(row.lastAt),
+    archivedAt: archivedAt === null ? null : storedTimeToIso(archivedAt),
   };
   return { firstEntry, lastEntry, file, fileBytes, fileSha256, lastHash, ...times };
 }

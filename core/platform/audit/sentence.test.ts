@@ -3,13 +3,13 @@ import { expect, it } from "vitest";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { listFieldEdits } from "#core/kernel/edits.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
-import { actionWords } from "./action-words.ts";
+import { auditActionTexts } from "./action-words.ts";
 import { auditOutcomes, formatAuditEdit } from "./contract.ts";
 import { formatAuditSentence } from "./sentence.ts";
-import type { Shown } from "./target-words.ts";
+import type { SentenceEntry } from "./target-words.ts";
 
 const usual = { actorKind: "person", actorName: "ada", targetId: null, outcome: "ok" } as const;
-const said = (action: string, target: string, more: Partial<Shown> = {}) =>
+const said = (action: string, target: string, more: Partial<SentenceEntry> = {}) =>
   formatAuditSentence({ ...usual, detail: null, changes: null, action, target, ...more });
 
 /** The actions that the code names, in operations and outside of them. */
@@ -37,7 +37,7 @@ it("no sentence has the name of an action or operation, even if the request was 
 });
 
 it("only the outcome ok says that something was done", () => {
-  for (const action of Object.keys(actionWords)) {
+  for (const action of Object.keys(auditActionTexts)) {
     const [started, done, ...others] = auditOutcomes.map((outcome) => said(action, "x", { outcome }));
     expect(done, action).toMatch(/^ada (?!started|failed|tried|was|undefined)[^.{}]+$/);
     for (const text of [started, ...others])
@@ -49,14 +49,17 @@ const routes = "part of s-88jan (payments/routes/*) into dc1 in prod";
 const added = { before: null, after: { location: "/mnt/backup" } };
 const system = (actorName: string) => ({ actorKind: "system", actorName }) as const;
 const prod = { clusterId: "c-1", clusterName: "production" };
-const alone = { cluster: { id: "c-1", name: "production" }, labelOf: createDatacenterLabeler([prod]) };
+const alone = {
+  cluster: { id: "c-1", name: "production" },
+  formatDatacenter: createDatacenterLabeler([prod]),
+};
 const amongTwo = {
   ...alone,
-  labelOf: createDatacenterLabeler([prod, { clusterId: "c-2", clusterName: "lab" }]),
+  formatDatacenter: createDatacenterLabeler([prod, { clusterId: "c-2", clusterName: "lab" }]),
 };
 
 // biome-ignore format: a table
-it.each<[string, string, Partial<Shown>, string]>([
+it.each<[string, string, Partial<SentenceEntry>, string]>([
   ["snapshot.compare", "s-1 and dc1 in lab (live)", amongTwo, "ada compared s-1 and lab/dc1 (live)"],
   ["snapshot.compare", "s-1 and dc1 in production (live)", alone, "ada compared s-1 and dc1 (live)"],
   ["snapshot.compare", "s-1 and dc1 (live)", amongTwo, "ada compared s-1 and dc1 (live)"],

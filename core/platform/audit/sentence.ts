@@ -1,6 +1,6 @@
-import { actionWords, isExpiry, type Wording } from "./action-words.ts";
-import type { AuditOutcome, SentencePart, Told } from "./contract.ts";
-import { type Shown, targetWords, toNamePart, toPlainPart } from "./target-words.ts";
+import { auditActionTexts, isExpiry, type Wording } from "./action-words.ts";
+import type { AuditOutcome, SentencePart, SentenceFacts } from "./contract.ts";
+import { type SentenceEntry, auditTargetTexts, toNamePart, toPlainPart } from "./target-words.ts";
 import { pastTenses, type Verb } from "./verbs.ts";
 
 /** The parts of Snapkeep that act without a user. */
@@ -25,7 +25,7 @@ const vagueTargets = ["a link", "clusters", "snapshots"];
 const requestActionPattern = /^(.+\..+)\.request$/;
 
 /** Who did what, as a sentence without a full stop. It claims that something was done only if the outcome is `ok`. */
-export function buildAuditSentence(entry: Shown): SentencePart[] {
+export function buildAuditSentence(entry: SentenceEntry): SentencePart[] {
   const wording = getActionWording(entry);
   // Nobody is signed in yet, so there is no actor. The detail has the username.
   const isFailedSignIn =
@@ -41,7 +41,7 @@ export function buildAuditSentence(entry: Shown): SentencePart[] {
 }
 
 /** Programs read a sentence from its start, so the other user comes last. */
-function buildApprovalParts({ action, approval }: Shown): SentencePart[] {
+function buildApprovalParts({ action, approval }: SentenceEntry): SentencePart[] {
   // Nobody requests or approves a restore's safety snapshot.
   if (approval == null || action === "snapshot.take") return [];
   const requested = [toPlainPart("requested by "), toNamePart(approval.requestedBy)];
@@ -51,21 +51,21 @@ function buildApprovalParts({ action, approval }: Shown): SentencePart[] {
   return [toPlainPart(" ("), ...requested, toPlainPart(", "), ...approved, toPlainPart(")")];
 }
 
-const fillSentenceTemplate = (template: string, entry: Shown): SentencePart[] =>
+const fillSentenceTemplate = (template: string, entry: SentenceEntry): SentencePart[] =>
   template.split(/\{(\w+)\}/).flatMap((text, at) => {
     if (at % 2 === 1) return buildTargetParts(text, entry);
     return text === "" ? [] : [toPlainPart(text)];
   });
 
-export const formatAuditSentence = (entry: Shown): string =>
+export const formatAuditSentence = (entry: SentenceEntry): string =>
   buildAuditSentence(entry)
     .map(({ text }) => text)
     .join("");
 
-export function getActionWording(entry: Told): Wording {
+export function getActionWording(entry: SentenceFacts): Wording {
   const [, requestedAction] = requestActionPattern.exec(entry.action) ?? [];
   const action = requestedAction ?? entry.action;
-  const template = Object.hasOwn(actionWords, action) ? actionWords[action] : undefined;
+  const template = Object.hasOwn(auditActionTexts, action) ? auditActionTexts[action] : undefined;
   if (template === undefined) return "run the action {action} on {name}";
   const wording = typeof template === "string" ? template : template(entry);
   return requestedAction === undefined ? wording : `ask for approval to ${wording}`;
@@ -88,9 +88,9 @@ function conjugateForOutcome(wording: Wording, outcome: AuditOutcome): string {
   }
 }
 
-function buildTargetParts(kind: string, entry: Shown): SentencePart[] {
+function buildTargetParts(kind: string, entry: SentenceEntry): SentencePart[] {
   const { action, outcome, target, targetId } = entry;
-  const reader = targetWords[kind];
+  const reader = auditTargetTexts[kind];
   if (reader === undefined) return [{ text: action, kind: "code" }];
   const isMissing =
     outcome === "denied" &&
@@ -99,7 +99,7 @@ function buildTargetParts(kind: string, entry: Shown): SentencePart[] {
   return isMissing ? [toPlainPart(reader.unknown)] : reader.read(target, entry);
 }
 
-function buildActorPart({ actorKind, actorName, action }: Told): SentencePart {
+function buildActorPart({ actorKind, actorName, action }: SentenceFacts): SentencePart {
   if (actorKind === "unknown")
     return toPlainPart(action === "session.password_accepted" ? "A user" : "An unauthenticated client");
   if (actorKind !== "system") return toNamePart(actorName);

@@ -212,7 +212,7 @@ describe("unfinished actions", () => {
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "ok");
     await fixture.audit.write(actOf({ correlationId: "x-c" }), "intent");
-    const open = await fixture.audit.openIntents();
+    const open = await fixture.audit.listOpenIntents();
     expect(open.map((act) => act.correlationId)).toEqual(["x-a", "x-c"]);
     expect(open[0]).toMatchObject({
       action: "snapshot.pin",
@@ -225,13 +225,13 @@ describe("unfinished actions", () => {
   it("are still found after a restart, and the next search starts at the oldest one", async () => {
     await fixture.audit.write(actOf({ correlationId: "x-a" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-a" }), "ok");
-    expect(await fixture.audit.openIntents()).toEqual([]);
+    expect(await fixture.audit.listOpenIntents()).toEqual([]);
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-c" }), "intent");
     const later = await fixture.another();
-    expect((await later.audit.openIntents()).map((act) => act.correlationId)).toEqual(["x-b", "x-c"]);
+    expect((await later.audit.listOpenIntents()).map((act) => act.correlationId)).toEqual(["x-b", "x-c"]);
     await later.audit.write(actOf({ correlationId: "x-b" }), "unknown");
-    expect((await later.audit.openIntents()).map((act) => act.correlationId)).toEqual(["x-c"]);
+    expect((await later.audit.listOpenIntents()).map((act) => act.correlationId)).toEqual(["x-c"]);
     expect(await later.db.prisma.setting.findMany()).toEqual([{ key: "audit.openFrom", value: "4" }]);
   });
 });

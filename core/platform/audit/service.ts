@@ -18,19 +18,19 @@ import type {
   LastChainReport,
 } from "./contract.ts";
 import { exportRows } from "./export.ts";
-import { createFeeds, type Receiver } from "./feeds.ts";
-import { createFiling, findSecondScope } from "./filing.ts";
+import { createFeeds, type AuditReceiver } from "./feeds.ts";
+import { createUploadScopeResolver, findSecondScope } from "./filing.ts";
 import { createFolderFiles } from "./folder-files.ts";
-import { openIntentsSql } from "./lookups-sql.ts";
+import { buildOpenIntentsSql } from "./lookups-sql.ts";
 import { readMentions } from "./mentions.ts";
 import { prepareChain } from "./prepare.ts";
-import { createReads } from "./reads.ts";
-import { toEntry, toStoredTime } from "./rows.ts";
+import { createAuditReads } from "./reads.ts";
+import { toAuditEntry, toStoredTime } from "./rows.ts";
 import { createSegments } from "./segments.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 import { createSystemSubject } from "./system-subject.ts";
 import { listAuditTokens } from "./tokens.ts";
-import { verifyChain } from "./verify.ts";
+import { verifyAuditChain } from "./verify.ts";
 
 export type AuditSubject = AuditedAction;
 export type AuditService = ReturnType<typeof createAuditService>;
@@ -48,7 +48,7 @@ export type AuditDeps = {
   /** The folder for archived segments. */
   folder: string;
   anchors?: AnchorSettings;
-  receivers?: readonly Receiver[];
+  receivers?: readonly AuditReceiver[];
   /** Only for tests. */
   entriesPerSegment?: number;
   /** Only for tests: the name of this host. */
@@ -72,8 +72,8 @@ export function createAuditService(deps: AuditDeps) {
   const { db, clock, log, folder, entriesPerSegment } = deps;
   const seals = createSeals(deps.chainKey, deps.earlierKeys);
   const store = createAuditStore(db, seals, deps.assertKey);
-  const { list, get, facets, activity, ...reads } = createReads(store);
-  const filing = createFiling(store);
+  const { list, get, readFacets, readActivity, ...reads } = createAuditReads(store);
+  const filing = createUploadScopeResolver(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? noAnchors;
   const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
@@ -88,7 +88,7 @@ export function createAuditService(deps: AuditDeps) {
     store,
     seals,
     folderFiles,
-    sentThrough: feeds.sentThrough,
+    readLastSentEntry: feeds.readLastSentEntry,
   });
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
@@ -122,14 +122,14 @@ export function createAuditService(deps: AuditDeps) {
     write,
     list,
     get,
-    facets,
-    activity,
-    clusters: () => listAuditClusters(store),
-    tokens: () => listAuditTokens(store),
-    mentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
+    readFacets,
+    readActivity,
+    listClusters: () => listAuditClusters(store),
+    listTokens: () => listAuditTokens(store),
+    readMentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
     approvals: createApprovalReader(db),
     setWriterLookup: filing.setWriterLookup,
-    correlated: reads.correlated,
+    listCorrelated: reads.listCorrelated,
     findSnapshotDeletion: reads.findSnapshotDeletion,
     readFirstEntryTime: reads.readFirstEntryTime,
     anchors,
@@ -168,10 +168,10 @@ export function createAuditService(deps: AuditDeps) {
      * Actions without an outcome, with the data for their outcome entry. They are in progress or were interrupted by a
      * crash.
      */
-    async openIntents(): Promise<AuditSubject[]> {
-      const from = Number((await store.setting(openFromKey)) ?? 0);
-      const { head } = await store.bounds();
-      const intents = (await store.rows(openIntentsSql(store.dialect, from))).map(toEntry);
+    async listOpenIntents(): Promise<AuditSubject[]> {
+      const from = Number((await store.readSetting(openFromKey)) ?? 0);
+      const { head } = await store.readBounds();
+      const intents = (await store.queryRows(buildOpenIntentsSql(store.dialect, from))).map(toAuditEntry);
       const openFrom = intents[0]?.entry ?? (head?.entry ?? 0) + 1;
       if (openFrom > from) await store.putSetting(openFromKey, String(openFrom));
       return intents.map(toOpenActionSubject);
@@ -180,7 +180,7 @@ export function createAuditService(deps: AuditDeps) {
     /** A call during a running check gets its result. */
     verify(): Promise<ChainReport> {
       verifying ??= inTurn(async () => {
-        lastReport = await verifyChain({
+        lastReport = await verifyAuditChain({
           store,
           seals,
           clock,
@@ -201,8 +201,8 @@ export function createAuditService(deps: AuditDeps) {
      * The result of the last check, and the number of entries since then.
      * @param mayCheck checks them now, unless a long check has just ended
      */
-    async chainNow({ mayCheck }: { mayCheck: boolean }): Promise<LastChainReport> {
-      const { last } = await store.bounds();
+    async readChainStatus({ mayCheck }: { mayCheck: boolean }): Promise<LastChainReport> {
+      const { last } = await store.readBounds();
       const unchecked = Math.max(
         0,
         (last ?? 0) - (lastReport?.lastEntry ?? lastReport?.archivedThrough ?? 0),
@@ -214,8 +214,8 @@ export function createAuditService(deps: AuditDeps) {
       return { report: lastReport, unchecked, isChecking: verifying !== null };
     },
     export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
-      exportRows({ list, get, facets, activity, ...reads }, filter, format),
-    segments: segments.list,
+      exportRows({ list, get, readFacets, readActivity, ...reads }, filter, format),
+    listSegments: segments.list,
     archive: (keepDays: number) => inTurn(() => segments.archive(keepDays)),
     /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */
     async stopChecks(): Promise<void> {

@@ -9,28 +9,28 @@ import {
 import type { DownloadName } from "#core/kernel/download-name.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import {
-  type Columns,
+  type AuditColumns,
   computeChainHash,
   hashedColumns,
-  type Link,
+  type ChainLink,
   type Seals,
   type StoredRow,
   toCanonicalText,
-  toFields,
+  toCanonicalFields,
   toStorableText,
 } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
-import { givenEntry, type Sql, sql } from "./filter-sql.ts";
-import type { NewRow, OnDatabase } from "./on-database.ts";
-import { onPostgresql } from "./on-postgresql.ts";
-import { onSqlite } from "./on-sqlite.ts";
+import { entryParameterSql, type AuditSql, auditSql } from "./filter-sql.ts";
+import type { ChainedAuditRow, AuditDialect } from "./on-database.ts";
+import { postgresqlAuditDialect } from "./on-postgresql.ts";
+import { sqliteAuditDialect } from "./on-sqlite.ts";
 import { buildChainLineSql, buildStoredRowJsonSql } from "./row-sql.ts";
 import { parseStoredRow, parseStoredRows } from "./rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */
-export type NewAuditEntry = Omit<Columns, "entry"> & ColumnTypes["AuditEntry"];
+export type NewAuditEntry = Omit<AuditColumns, "entry"> & ColumnTypes["AuditEntry"];
 /** The number and hash of the latest entry, with their signature. */
-export type Head = Link & { seal: string };
+export type ChainHead = ChainLink & { seal: string };
 /** A segment's row in the database, with times as stored. */
 export type SegmentRow = {
   firstEntry: number;
@@ -46,7 +46,12 @@ export type SegmentRow = {
   archivedAt: string | null;
 };
 /** `first` and `last` are the entry numbers in the database, without archived entries. */
-export type Bounds = { head: Head | null; first: number | null; last: number | null; segments: SegmentRow[] };
+export type AuditBounds = {
+  head: ChainHead | null;
+  first: number | null;
+  last: number | null;
+  segments: SegmentRow[];
+};
 export type AuditStore = ReturnType<typeof createAuditStore>;
 
 const columns = [...hashedColumns, "hash", "seal"];
@@ -87,10 +92,10 @@ function createBoundsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: Sq
   });
   return {
     // Changes nothing, but locks the head before it is read, so that no other process can add a row to the same head.
-    lockHead: sql(`UPDATE "AuditHead" SET "id" = "id" WHERE "id" = 1
+    lockHead: auditSql(`UPDATE "AuditHead" SET "id" = "id" WHERE "id" = 1
       RETURNING ${jsonText(jsonArray(head, `(SELECT max("entry") FROM "AuditEntry")`))} AS "json"`),
-    segments: sql(`SELECT ${jsonText(segments)} AS "json"`),
-    bounds: sql(`SELECT ${jsonText(bounds)} AS "json"`),
+    segments: auditSql(`SELECT ${jsonText(segments)} AS "json"`),
+    bounds: auditSql(`SELECT ${jsonText(bounds)} AS "json"`),
   };
 }
 
@@ -101,13 +106,14 @@ function createBoundsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: Sq
  */
 export function createAuditStore(db: Database, seals: Seals, assertKey?: () => Promise<void>) {
   const { dialect } = db;
-  const onDatabase: OnDatabase = dialect.database === "sqlite" ? onSqlite : onPostgresql;
+  const onDatabase: AuditDialect =
+    dialect.database === "sqlite" ? sqliteAuditDialect : postgresqlAuditDialect;
   const boundsSql = createBoundsSql(dialect);
-  const queryTexts = async (query: Sql, tx: Tx = db.prisma) => {
+  const queryTexts = async (query: AuditSql, tx: Tx = db.prisma) => {
     const rows = await tx.$queryRawUnsafe<{ json: string }[]>(query.text, ...query.params);
     return rows.map((row) => row.json);
   };
-  const queryJson = async <T>(query: Sql, tx?: Tx): Promise<T> => {
+  const queryJson = async <T>(query: AuditSql, tx?: Tx): Promise<T> => {
     const [text = "null"] = await queryTexts(query, tx);
     return parseTransientJson<T>(text);
   };
@@ -116,7 +122,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    * The last head written by this process. A rollback or another process may have moved it, and then the row is
    * rejected.
    */
-  let knownHead: Link | null = null;
+  let knownHead: ChainLink | null = null;
 
   async function appendInTransaction(tx: Tx, newEntry: NewAuditEntry): Promise<number> {
     if (knownHead !== null) {
@@ -151,8 +157,8 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     return position.entry;
   }
 
-  function toChainedRow(newEntry: NewAuditEntry, { entry, previousHash }: ChainPosition): NewRow {
-    const fields = toFields({ ...toStorableRow(newEntry), entry });
+  function toChainedRow(newEntry: NewAuditEntry, { entry, previousHash }: ChainPosition): ChainedAuditRow {
+    const fields = toCanonicalFields({ ...toStorableRow(newEntry), entry });
     const hash = computeChainHash(previousHash, toCanonicalText(fields));
     return { fields, hash, seal: seals.row(entry, hash), previousHash, headSeal: seals.head(entry, hash) };
   }
@@ -164,7 +170,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   async function lockNextPosition(tx: Tx): Promise<ChainPosition & { followsHead: boolean }> {
     const [locked] = await queryTexts(boundsSql.lockHead, tx);
     if (locked !== undefined) {
-      const [head, last] = parseTransientJson<[Head, number | null]>(locked);
+      const [head, last] = parseTransientJson<[ChainHead, number | null]>(locked);
       if (head.seal === seals.head(head.entry, head.hash)) {
         const entry = Math.max(head.entry, last ?? 0) + 1;
         return { entry, previousHash: head.hash, followsHead: entry === head.entry + 1 };
@@ -172,7 +178,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     }
     // To a process with a replaced key, the head only looks forged. Its row would break the chain forever.
     await assertKey?.();
-    const { last, segments } = await queryJson<Bounds>(boundsSql.bounds, tx);
+    const { last, segments } = await queryJson<AuditBounds>(boundsSql.bounds, tx);
     return {
       entry: Math.max(last ?? 0, segments.at(-1)?.lastEntry ?? 0) + 1,
       previousHash: firstPreviousHash,
@@ -186,28 +192,28 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     onDatabase,
 
     /** The number of the latest entry that records a restore of the database, up to `entry`; null if there is none. */
-    async restoredBefore(entry: number): Promise<number | null> {
+    async findDatabaseRestoreEntry(entry: number): Promise<number | null> {
       const latest = dialect.jsonText(dialect.jsonArray(`max("entry")`));
-      const query = `SELECT ${latest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
-      const [restoreEntry] = await queryJson<[number | null]>(sql(query, [entry]));
+      const query = `SELECT ${latest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${entryParameterSql}`;
+      const [restoreEntry] = await queryJson<[number | null]>(auditSql(query, [entry]));
       return restoreEntry;
     },
 
     /** The IDs of the stored snapshots with this file name. */
-    async snapshotsNamed({ fileName, takenIn: [gte, lt] }: DownloadName): Promise<string[]> {
+    async listSnapshotIdsByFileName({ fileName, takenIn: [gte, lt] }: DownloadName): Promise<string[]> {
       const where = { fileName, takenAt: { gte, lt } };
       return (await db.prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id);
     },
 
     /** The uploaded and imported ones of these snapshots, with their labels. */
-    filesAmong: (ids: string[], tx: Tx = db.prisma) =>
+    listUploadsAmong: (ids: string[], tx: Tx = db.prisma) =>
       tx.snapshot.findMany({
         where: { id: { in: ids }, mode: "file" },
         select: { id: true, clusterId: true, datacenter: true },
       }),
 
     /** The snapshots, restores and partial restores with these IDs. */
-    async mentioned(ids: string[]) {
+    async findMentionedObjects(ids: string[]) {
       const where = { id: { in: ids } };
       const select = { id: true, clusterId: true } as const;
       return {
@@ -223,10 +229,10 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       return db.transaction((ownTx) => appendInTransaction(ownTx, entry));
     },
 
-    rows: async (query: Sql): Promise<StoredRow[]> => (await queryTexts(query)).map(parseStoredRow),
+    queryRows: async (query: AuditSql): Promise<StoredRow[]> => (await queryTexts(query)).map(parseStoredRow),
     /** Entries from `first` to `through` in order; at most `limit`. */
-    async chainRows(first: number, through: number, limit: number, tx?: Tx): Promise<StoredRow[]> {
-      const query = sql(
+    async readChainRows(first: number, through: number, limit: number, tx?: Tx): Promise<StoredRow[]> {
+      const query = auditSql(
         `SELECT ${dialect.jsonText(dialect.jsonList(buildStoredRowJsonSql(dialect)))} AS "json" FROM ${buildEntryRangeSubquery(limit)}`,
         [first, through],
       );
@@ -234,8 +240,8 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       return parseStoredRows(text);
     },
     /** The same rows as lines, for the regular check, which rarely finds anything. Rows without a hash have no line. */
-    async chainLines(first: number, through: number, limit: number): Promise<string> {
-      const query = sql(
+    async readChainLines(first: number, through: number, limit: number): Promise<string> {
+      const query = auditSql(
         `SELECT coalesce(string_agg(${buildChainLineSql(dialect)}, '\n'), '') AS "json" FROM ${buildEntryRangeSubquery(limit)}`,
         [first, through],
       );
@@ -243,18 +249,18 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     },
     /** The hash of an entry; null if it doesn't exist. */
     async readEntryHash(entry: number): Promise<string | null> {
-      const query = sql(
-        `SELECT coalesce("hash", '') AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`,
+      const query = auditSql(
+        `SELECT coalesce("hash", '') AS "json" FROM "AuditEntry" WHERE "entry" = ${entryParameterSql}`,
         [entry],
       );
       return (await queryTexts(query))[0] ?? null;
     },
     /** Reads both ends of the log in one statement, so that they are consistent. */
-    bounds: (tx?: Tx): Promise<Bounds> => queryJson(boundsSql.bounds, tx),
+    readBounds: (tx?: Tx): Promise<AuditBounds> => queryJson(boundsSql.bounds, tx),
     /** Whether there are rows but none has a hash, as before the first start after the upgrade. */
     isUnchained: (): Promise<boolean> =>
       queryJson(
-        sql(`SELECT CASE WHEN EXISTS (SELECT 1 FROM "AuditEntry")
+        auditSql(`SELECT CASE WHEN EXISTS (SELECT 1 FROM "AuditEntry")
         AND NOT EXISTS (SELECT 1 FROM "AuditEntry" WHERE "hash" IS NOT NULL)
         AND NOT EXISTS (SELECT 1 FROM "AuditSegment") AND NOT EXISTS (SELECT 1 FROM "AuditHead")
         THEN 'true' ELSE 'false' END AS "json"`),
@@ -264,20 +270,20 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     fillSearch: (): Promise<number> => onDatabase.fillSearch(db.prisma),
 
     /** Runs `work` in a transaction with enough time for the whole log. */
-    inLongTransaction: <T>(work: (tx: Tx) => Promise<T>): Promise<T> =>
+    runLongTransaction: <T>(work: (tx: Tx) => Promise<T>): Promise<T> =>
       db.prisma.$transaction(work, { maxWait: 60_000, timeout: 3_600_000 }),
-    async putHashes(links: readonly Head[], tx: Tx): Promise<void> {
+    async putHashes(links: readonly ChainHead[], tx: Tx): Promise<void> {
       await tx.$executeRawUnsafe(
         `UPDATE "AuditEntry" SET "hash" = "link"."value" ->> 'hash', "seal" = "link"."value" ->> 'seal'
           FROM ${dialect.elements("?", "link")} WHERE "AuditEntry"."entry" = CAST("link"."value" ->> 'entry' AS BIGINT)`,
         JSON.stringify(links),
       );
     },
-    async putHead({ entry, hash }: Link, tx: Tx): Promise<void> {
+    async putHead({ entry, hash }: ChainLink, tx: Tx): Promise<void> {
       await tx.$executeRawUnsafe(putHeadSql, entry, hash, seals.head(entry, hash));
     },
 
-    segments: (): Promise<SegmentRow[]> => queryJson(boundsSql.segments),
+    listSegments: (): Promise<SegmentRow[]> => queryJson(boundsSql.segments),
     putSegment: (row: SegmentRow): Promise<void> =>
       db.transaction(async (tx) => {
         await assertKey?.();
@@ -285,7 +291,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       }),
     /** Signs the head and the records of segments with another key. Forged ones stay as they are. */
     async sealAgain(next: Seals, tx: Tx): Promise<void> {
-      const { head, segments } = await queryJson<Bounds>(boundsSql.bounds, tx);
+      const { head, segments } = await queryJson<AuditBounds>(boundsSql.bounds, tx);
       if (head !== null && head.seal === seals.head(head.entry, head.hash))
         await tx.$executeRawUnsafe(putHeadSql, head.entry, head.hash, next.head(head.entry, head.hash));
       for (const validSegment of segments.filter((segment) => segment.seal === seals.segment(segment)))
@@ -298,7 +304,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     removeEntries: (first: number, last: number): Promise<number> =>
       db.prisma.$executeRawUnsafe(`DELETE FROM "AuditEntry" WHERE "entry" BETWEEN ? AND ?`, first, last),
 
-    setting: (key: string) => readSetting(db.prisma, key),
+    readSetting: (key: string) => readSetting(db.prisma, key),
     putSetting: (key: string, value: string) => writeSetting(db.prisma, key, value),
     /** Appends `suffix` to the key of each setting that starts with `prefix`. */
     renameSettings: (prefix: string, suffix: string): Promise<number> =>
@@ -312,7 +318,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
 
 /** Rows of a range of entries, in order. */
 const buildEntryRangeSubquery = (limit: number): string =>
-  `(SELECT * FROM "AuditEntry" WHERE "entry" BETWEEN ${givenEntry} AND ${givenEntry} ORDER BY "entry" LIMIT ${limit}) AS "entries"`;
+  `(SELECT * FROM "AuditEntry" WHERE "entry" BETWEEN ${entryParameterSql} AND ${entryParameterSql} ORDER BY "entry" LIMIT ${limit}) AS "entries"`;
 
 function toStorableRow(row: NewAuditEntry): NewAuditEntry {
   const entries = Object.entries(row).map(([name, value]) => [

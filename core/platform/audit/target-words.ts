@@ -1,18 +1,18 @@
 import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
-import type { Approval, AuditCluster, SentencePart, Told } from "./contract.ts";
+import type { AuditApproval, AuditCluster, SentencePart, SentenceFacts } from "./contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and
 // show a label of an unknown form as it is.
 
 /** Without `labelOf`, a sentence names datacenters as they are stored. */
-export type Shown = Told & {
+export type SentenceEntry = SentenceFacts & {
   cluster?: AuditCluster | null;
-  labelOf?: DatacenterLabeler;
-  approval?: Approval | null;
+  formatDatacenter?: DatacenterLabeler;
+  approval?: AuditApproval | null;
 };
 
 type Parts = SentencePart[];
-type Target = { unknown: string; read: (label: string, entry: Shown) => Parts };
+type Target = { unknown: string; read: (label: string, entry: SentenceEntry) => Parts };
 
 export const toPlainPart = (text: string): SentencePart => ({ text, kind: "words" });
 export const toNamePart = (text: string): SentencePart => ({ text, kind: "name" });
@@ -28,14 +28,14 @@ const createPlainTarget = (unknown: string, toPart = toNamePart): Target => ({
 });
 
 /** `dc1 in prod` or `dc1`. Other texts stay, such as `all datacenters in prod`. */
-function formatStoredDatacenter(stored: string, { cluster, labelOf }: Shown): string {
+function formatStoredDatacenter(stored: string, { cluster, formatDatacenter }: SentenceEntry): string {
   const [, datacenter, clusterName = cluster?.name ?? ""] = /^(\S+)(?: in (.+))?$/s.exec(stored) ?? [];
-  if (datacenter === undefined || labelOf === undefined) return stored;
-  return labelOf({ clusterId: cluster?.id ?? null, clusterName, datacenter });
+  if (datacenter === undefined || formatDatacenter === undefined) return stored;
+  return formatDatacenter({ clusterId: cluster?.id ?? null, clusterName, datacenter });
 }
 
 /** `dc1, s-7f3k`, an ID, or the two sides of a comparison. */
-function toSnapshotParts(label: string, entry: Shown): Parts {
+function toSnapshotParts(label: string, entry: SentenceEntry): Parts {
   const [, datacenter = "archive", id] = /^(?:(.*), )?(s-\S+)$/s.exec(label) ?? [];
   if (id === undefined || datacenter.includes(" and ")) return toComparisonParts(label, entry);
   const sourceParts =
@@ -46,7 +46,7 @@ function toSnapshotParts(label: string, entry: Shown): Parts {
 }
 
 /** `s-7f3k and dc1 in prod (live)`. The live side can be in another cluster than the entry. */
-function toComparisonParts(label: string, entry: Shown): Parts {
+function toComparisonParts(label: string, entry: SentenceEntry): Parts {
   const toDatacenterLabel = (stored: string) => formatStoredDatacenter(stored, { ...entry, cluster: null });
   return [toNamePart(label.replace(/(?<=^| and )\S+ in .+?(?= \(live\))/g, toDatacenterLabel))];
 }
@@ -55,7 +55,7 @@ function toComparisonParts(label: string, entry: Shown): Parts {
 export const restoreSuffix = / from s-\S+(?: \(rollback of \S+\))?$/;
 
 /** `dc1 in prod from s-7f3k (rollback of r-2m9x)`. */
-function toRestoreParts(label: string, entry: Shown, preposition: string): Parts {
+function toRestoreParts(label: string, entry: SentenceEntry, preposition: string): Parts {
   const [, datacenter, id = ""] = /^(.*) from (\S+)(?: \(rollback of \S+\))?$/s.exec(label) ?? [];
   if (datacenter === undefined) return [toCodePart(label)];
   return [
@@ -72,7 +72,7 @@ function toSelectionPart(stored: string): SentencePart {
 }
 
 /** `part of s-7f3k (payments/*, app/name) into dc1 in prod`. Earlier versions wrote no selection. */
-function parseSelection(label: string, entry: Shown) {
+function parseSelection(label: string, entry: SentenceEntry) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
@@ -91,7 +91,7 @@ function parseSelection(label: string, entry: Shown) {
   };
 }
 
-function toSelectionParts(label: string, entry: Shown): Parts {
+function toSelectionParts(label: string, entry: SentenceEntry): Parts {
   const parsedSelection = parseSelection(label, entry);
   if (parsedSelection === null) return [toCodePart(label)];
   return [
@@ -101,7 +101,7 @@ function toSelectionParts(label: string, entry: Shown): Parts {
 }
 
 /** With the numbers of the outcome, which earlier versions wrote as "2 of 2 recovered". */
-function toRestoredParts(label: string, entry: Shown): Parts {
+function toRestoredParts(label: string, entry: SentenceEntry): Parts {
   const { outcome, detail } = entry;
   const parsedSelection = parseSelection(label, entry);
   if (parsedSelection === null || outcome !== "ok") return toSelectionParts(label, entry);
@@ -118,7 +118,7 @@ function toRestoredParts(label: string, entry: Shown): Parts {
   return [toPlainPart(isNothing ? "nothing" : count), ...sourceParts, ...where];
 }
 
-function toDestinationParts(label: string, { changes }: Told): Parts {
+function toDestinationParts(label: string, { changes }: SentenceFacts): Parts {
   const location = (changes?.after ?? changes?.before)?.location;
   const where =
     typeof location === "string" ? [toPlainPart(" ("), toCodePart(location), toPlainPart(")")] : [];
@@ -126,7 +126,7 @@ function toDestinationParts(label: string, { changes }: Told): Parts {
 }
 
 /** What can be in the braces of `action-text.ts`. `unknown` is for entries that name no target. */
-export const targetWords: Readonly<Record<string, Target>> = {
+export const auditTargetTexts: Readonly<Record<string, Target>> = {
   address: createPlainTarget("a cluster", toCodePart),
   alerts: {
     unknown: "alerts",

@@ -1,12 +1,17 @@
-import type { AuditCluster, AuditOutcome, AuditToken, Told } from "./contract.ts";
+import type { AuditCluster, AuditOutcome, AuditToken, SentenceFacts } from "./contract.ts";
 import { normalizeSearchText, parseSearchTerms } from "./filter-sql.ts";
-import { otherWords, outcomesByWord } from "./search-words.ts";
+import { actionSynonyms, outcomesByWord } from "./search-words.ts";
 import { buildAuditSentence, getActionWording } from "./sentence.ts";
 
 /** An entry matches a term if it has its text, or one of its keys, outcomes or IDs. */
-export type Term = { text: string; keys: string[]; outcomes?: readonly AuditOutcome[]; ids?: string[] };
+export type AuditSearchTerm = {
+  text: string;
+  keys: string[];
+  outcomes?: readonly AuditOutcome[];
+  ids?: string[];
+};
 /** What the words of a search can stand for. */
-export type Names = {
+export type SearchableNames = {
   actions: readonly string[];
   clusters: readonly AuditCluster[];
   tokens: readonly AuditToken[];
@@ -26,17 +31,17 @@ const nameWordsMax = 6;
  * one. The "who" of a question and the "to" of `failed to sign in` are no terms: an empty result would suggest that no
  * user did it.
  */
-export function toTerms(q: string, names: Names): Term[] {
+export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSearchTerm[] {
   const parts = q
     .replace(/^\s*who\s+(?=\S)/i, "")
     .split(/\s+/)
     .flatMap((part) => splitLabel(part, names.clusters))
     .filter((part) => splitNormalizedText(part).length > 0);
   const findSearchKeys = createSearchKeyFinder(names);
-  const terms: Term[] = [];
+  const terms: AuditSearchTerm[] = [];
   for (let from = 0; from < parts.length; ) {
     let to = Math.min(parts.length, from + nameWordsMax) + 1;
-    let term: Term;
+    let term: AuditSearchTerm;
     do {
       to -= 1;
       const text = parts.slice(from, to).join(" ");
@@ -54,10 +59,10 @@ export function toTerms(q: string, names: Names): Term[] {
   return meaningfulTerms.length > 0 ? meaningfulTerms : terms;
 }
 
-const isPhrase = ({ keys, outcomes = [] }: Term): boolean => keys.length + outcomes.length === 0;
+const isPhrase = ({ keys, outcomes = [] }: AuditSearchTerm): boolean => keys.length + outcomes.length === 0;
 
 /** Sentences say `prod/dc1`, but entries store the two names apart. */
-function splitLabel(part: string, clusters: Names["clusters"]): string[] {
+function splitLabel(part: string, clusters: SearchableNames["clusters"]): string[] {
   const [, cluster = "", datacenter = ""] = /^([^/]+)\/([^/]+)$/.exec(part) ?? [];
   const isLabel = clusters.some(({ name }) =>
     ` ${normalizeSearchText(name)}`.endsWith(` ${normalizeSearchText(cluster)}`),
@@ -71,7 +76,7 @@ const splitNormalizedText = (text: string): string[] => parseSearchTerms(normali
 const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
 const isSmall = (word: string): boolean => smallWords.has(word);
 
-function createSearchKeyFinder({ actions, clusters, tokens }: Names) {
+function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
   // A user's name also stands for the API tokens that they created.
   const namedObjects = [
     ...clusters.map(({ id, name }) => ({ id, name, key: toClusterSearchKey(id) })),
@@ -106,7 +111,7 @@ export const blankEntry = {
   changes: null,
 } as const;
 /** Entries whose sentences have different verbs for the same action. */
-const samples: Omit<Told, "action">[] = [
+const samples: Omit<SentenceFacts, "action">[] = [
   blankEntry,
   { ...blankEntry, target: " (rollback of r)", changes: { before: {}, after: {} } },
 ];
@@ -123,7 +128,9 @@ function getActionVocabulary(action: string): string[] {
     );
     return [getActionWording(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
   });
-  const words = [...new Set(splitNormalizedText([action, ...texts, otherWords.get(action) ?? ""].join(" ")))];
+  const words = [
+    ...new Set(splitNormalizedText([action, ...texts, actionSynonyms.get(action) ?? ""].join(" "))),
+  ];
   vocabularies.set(action, words);
   return words;
 }

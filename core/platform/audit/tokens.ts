@@ -1,5 +1,5 @@
 import type { AuditToken } from "./contract.ts";
-import { sql } from "./filter-sql.ts";
+import { auditSql } from "./filter-sql.ts";
 import type { AuditStore } from "./store.ts";
 
 /** Every API token that entries can be by. Its row stays when it is revoked, and when its creator is removed. */
@@ -10,5 +10,5 @@ export function listAuditTokens({
   const { jsonText, jsonList, jsonObject } = dialect;
   const creator = `CASE WHEN "makerId" IS NOT NULL THEN "makerName" END`;
   const token = jsonObject({ id: `"id"`, name: `"name"`, creator });
-  return queryJson(sql(`SELECT ${jsonText(jsonList(token))} AS "json" FROM "ApiToken"`));
+  return queryJson(auditSql(`SELECT ${jsonText(jsonList(token))} AS "json" FROM "ApiToken"`));
 }

@@ -409,7 +409,7 @@ it("a stop abandons a running check, which leaves no report, and entries can sti
   await fixture.audit.stopChecks();
   expect(await check).toMatchObject({ code: "stopping" });
   await write(1, 4);
-  expect(await fixture.audit.chainNow({ mayCheck: false })).toEqual({
+  expect(await fixture.audit.readChainStatus({ mayCheck: false })).toEqual({
     report: null,
     unchecked: 4,
     isChecking: false,

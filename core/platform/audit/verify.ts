@@ -3,18 +3,18 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Anchor, KnownAnchors } from "./anchors.ts";
 import { getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
-import { diagnoseBrokenEntry, followLines, isIntact, type RowsOf } from "./chain-check.ts";
+import { diagnoseBrokenEntry, verifyChainLines, isIntact, type RowBatchReader } from "./chain-check.ts";
 import { type BrokenEntry, type ChainReport, firstPreviousHash } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import { isUndecodable, readErrorText } from "./read-error.ts";
+import { isUndecodable, describeAuditReadError } from "./read-error.ts";
 import {
-  type Archives,
+  type ArchiveFileCounts,
   checkSegment,
   createAnchorMismatchFinding,
   type NoteUnread,
-  type Walk,
+  type ChainWalk,
 } from "./segment-check.ts";
-import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
+import type { AuditStore, AuditBounds, SegmentRow } from "./store.ts";
 
 /** About 15 ms of work on a slow processor, so that other requests aren't delayed. */
 const batchRows = 250;
@@ -31,7 +31,7 @@ type Deps = {
   signal: AbortSignal;
 };
 /** Checks the whole chain: archive files, rows, head, anchors. Reports the first problem in the log. */
-export async function verifyChain(deps: Deps): Promise<ChainReport> {
+export async function verifyAuditChain(deps: Deps): Promise<ChainReport> {
   const { store, clock, signal } = deps;
   signal.throwIfAborted();
   const startedMs = clock.monotonicMs();
@@ -39,16 +39,16 @@ export async function verifyChain(deps: Deps): Promise<ChainReport> {
   const noteUnread: NoteUnread = (what, error) => {
     signal.throwIfAborted();
     deps.log.error({ err: error, what }, "audit log could not be read for its check");
-    readErrors.push(readErrorText(what, error));
+    readErrors.push(describeAuditReadError(what, error));
     return null;
   };
   // Read the anchors first: a later one could name an entry after `bounds`.
   const { anchors = [], fault = null } =
     (await deps.readAnchors().catch((error) => noteUnread("The anchors", error))) ?? {};
-  const bounds = await store.bounds();
+  const bounds = await store.readBounds();
   const archivedThrough = getLastArchivedEntry(bounds);
   const isEmpty = bounds.head === null && bounds.last === null && bounds.segments.length === 0;
-  const archives: Archives = { here: [], elsewhere: 0 };
+  const archives: ArchiveFileCounts = { here: [], elsewhere: 0 };
   const firstBreak = isEmpty
     ? checkEmptyLogAnchors(anchors)
     : await findFirstBrokenEntry(deps, { bounds, anchors, archives, noteUnread }).catch((error) =>
@@ -56,8 +56,8 @@ export async function verifyChain(deps: Deps): Promise<ChainReport> {
       );
   const broken = await addBackupRestoreExplanation(store, firstBreak ?? toLostAnchorsFinding(fault));
   // Another process has archived a segment in the meantime, so its rows are missing here.
-  if (broken !== null && getLastArchivedEntry(await store.bounds()) !== archivedThrough)
-    return verifyChain(deps);
+  if (broken !== null && getLastArchivedEntry(await store.readBounds()) !== archivedThrough)
+    return verifyAuditChain(deps);
   await deps.folderFiles.noteArchives(archives.here).catch((error) => noteUnread("The audit folder", error));
   const [readError = null] = readErrors;
   const unbroken = readError !== null ? "unchecked" : isEmpty ? "empty" : "intact";
@@ -84,14 +84,15 @@ async function addBackupRestoreExplanation(
   broken: BrokenEntry | null,
 ): Promise<BrokenEntry | null> {
   if (broken?.kind !== "anchor") return broken;
-  const restored = await store.restoredBefore(broken.entry);
+  const restored = await store.findDatabaseRestoreEntry(broken.entry);
   if (restored === null) return broken;
   const words = `Entry ${restored} says why: the database was restored from a backup, and entry ${restored - 1} is the last one from before.`;
   return { ...broken, words: `${broken.words} ${words}` };
 }
 
 const isArchived = (segment: SegmentRow) => segment.archivedAt !== null;
-const getLastArchivedEntry = ({ segments }: Bounds) => segments.filter(isArchived).at(-1)?.lastEntry ?? 0;
+const getLastArchivedEntry = ({ segments }: AuditBounds) =>
+  segments.filter(isArchived).at(-1)?.lastEntry ?? 0;
 
 /** Finds anchors of entries although the log is empty. */
 function checkEmptyLogAnchors(anchors: readonly Anchor[]): BrokenEntry | null {
@@ -110,14 +111,14 @@ async function findFirstBrokenEntry(
     bounds,
     anchors,
     ...findings
-  }: { bounds: Bounds; anchors: readonly Anchor[]; archives: Archives; noteUnread: NoteUnread },
+  }: { bounds: AuditBounds; anchors: readonly Anchor[]; archives: ArchiveFileCounts; noteUnread: NoteUnread },
 ): Promise<BrokenEntry | null> {
   const anchored = new Map<number, string>();
   for (const { entry, hash } of anchors) {
     if ((anchored.get(entry) ?? hash) !== hash) return createAnchorMismatchFinding(entry);
     anchored.set(entry, hash);
   }
-  const walk: Walk = { entry: 0, hash: firstPreviousHash };
+  const walk: ChainWalk = { entry: 0, hash: firstPreviousHash };
   for (const segment of bounds.segments.filter(isArchived)) {
     deps.signal.throwIfAborted();
     const fault = await checkSegment(deps, segment, { walk, bounds, anchored, ...findings });
@@ -130,8 +131,8 @@ async function findFirstBrokenEntry(
 
 async function checkRows(
   { store, seals, signal }: Deps,
-  bounds: Bounds,
-  walk: Walk,
+  bounds: AuditBounds,
+  walk: ChainWalk,
   anchored: Map<number, string>,
 ): Promise<BrokenEntry | null> {
   if (bounds.last === null) return null;
@@ -154,8 +155,8 @@ async function checkRows(
     while (stops[0] !== undefined && stops[0] <= walk.entry) stops.shift();
     const end = Math.min(through, stops[0] ?? through);
     // After an error, the loop below reads these rows again, and tells a bad row from a failed read.
-    const lines = await store.chainLines(walk.entry + 1, end, batchRows).catch(() => "");
-    const { entry, hash, whole } = followLines(lines, walk, seals);
+    const lines = await store.readChainLines(walk.entry + 1, end, batchRows).catch(() => "");
+    const { entry, hash, whole } = verifyChainLines(lines, walk, seals);
     const moved = entry > walk.entry;
     walk.entry = entry;
     walk.hash = hash;
@@ -183,7 +184,7 @@ async function checkRows(
 }
 
 /** Reads in batches, with pauses for other work. */
-export function createRowBatchReader(store: AuditStore, signal: AbortSignal): RowsOf {
+export function createRowBatchReader(store: AuditStore, signal: AbortSignal): RowBatchReader {
   return async function* rowsOf(first, through) {
     for (let next = first; next <= through; ) {
       signal.throwIfAborted();
@@ -200,23 +201,23 @@ export function createRowBatchReader(store: AuditStore, signal: AbortSignal): Ro
 /** SQLite rejects a batch if a column contains bytes instead of text. The rows are read one by one then. */
 async function readBatchOrSingleRow(store: AuditStore, first: number, through: number): Promise<StoredRow[]> {
   try {
-    return await store.chainRows(first, through, batchRows);
+    return await store.readChainRows(first, through, batchRows);
   } catch {
-    return store.chainRows(first, through, 1).catch((error: unknown) => {
+    return store.readChainRows(first, through, 1).catch((error: unknown) => {
       if (!isUndecodable(error)) throw error;
       return [[["unreadable", first], null, null] as const];
     });
   }
 }
 
-const hasGenuineHead = ({ head }: Bounds, seals: Seals) =>
+const hasGenuineHead = ({ head }: AuditBounds, seals: Seals) =>
   head !== null && head.seal === seals.head(head.entry, head.hash);
 
 /** Compares the head, and later anchors, with the end of the chain. */
 async function checkEnd(
   { store, seals }: Deps,
-  bounds: Bounds,
-  walk: Walk,
+  bounds: AuditBounds,
+  walk: ChainWalk,
   anchored: Map<number, string>,
 ): Promise<BrokenEntry | null> {
   const { head } = bounds;
@@ -229,7 +230,7 @@ async function checkEnd(
     return { entry: walk.entry + 1, kind: "tail-cut", words };
   }
   if (head.entry < last) {
-    const [next] = await store.chainRows(head.entry + 1, last, 1);
+    const [next] = await store.readChainRows(head.entry + 1, last, 1);
     const genuine = next !== undefined && isIntact(next, head.entry + 1, walk.hash, seals);
     return genuine
       ? {

@@ -3,15 +3,16 @@ import type { ConsulClient } from "#core/engine/consul/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { withChangesHeld } from "./held-client.ts";
+import { withLeaseGuard } from "./held-client.ts";
 import { readHealth } from "./read-health.ts";
-import { withoutChanges } from "./read-only-client.ts";
+import { createReadOnlyClient } from "./read-only-client.ts";
 
 const consul = prepareConsul();
-const rehearsing = (client: ConsulClient) => withoutChanges(client, () => createConflictError("Not sent."));
-const active = (client: ConsulClient) => withChangesHeld(client, async () => {});
+const rehearsing = (client: ConsulClient) =>
+  createReadOnlyClient(client, () => createConflictError("Not sent."));
+const active = (client: ConsulClient) => withLeaseGuard(client, async () => {});
 const replaced = (client: ConsulClient) =>
-  withChangesHeld(client, () => Promise.reject(createConflictError("Not sent.")));
+  withLeaseGuard(client, () => Promise.reject(createConflictError("Not sent.")));
 const get = { KV: { Verb: "get-tree", Key: "a" } };
 
 it.each([

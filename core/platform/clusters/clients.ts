@@ -4,23 +4,23 @@ import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
-import { withChangesHeld } from "./held-client.ts";
-import { withoutChanges } from "./read-only-client.ts";
+import { withLeaseGuard } from "./held-client.ts";
+import { createReadOnlyClient } from "./read-only-client.ts";
 import type { ClusterRow } from "./store.ts";
-import { parseTexts } from "./view.ts";
+import { parseClusterTextList } from "./view.ts";
 
 /** Keeps one Consul client per cluster. */
 export function createClients(deps: {
   environment: ReturnType<typeof createEnvironmentCluster>;
   readConnection: Credentials["readConnection"];
-  row: (id: string) => Promise<ClusterRow>;
+  requireRow: (id: string) => Promise<ClusterRow>;
   targets: TargetPolicy;
   managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   /** With several instances: resolves while this one is certainly the active one. */
   whenActive?: (() => Promise<void>) | undefined;
   isRehearsal?: boolean;
 }) {
-  const { environment, readConnection, row, targets } = deps;
+  const { environment, readConnection, requireRow, targets } = deps;
   const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
 
   /** A running restore keeps its client, so the client itself has to notice renewed files. */
@@ -38,21 +38,21 @@ export function createClients(deps: {
 
   return {
     /** The client of a cluster, created again when its settings changed. */
-    async client(id: string): Promise<ConsulClient> {
-      const clusterRow = await row(id);
+    async getClient(id: string): Promise<ConsulClient> {
+      const clusterRow = await requireRow(id);
       const cachedClient = clients.get(id);
       if (cachedClient !== undefined && cachedClient.updatedAtMs === clusterRow.updatedAt.getTime())
         return cachedClient.client;
       forget(id);
       const plainClient = createConsulClient(
-        environment.renewed(clusterRow)?.read ?? createConnectionReader(clusterRow),
+        environment.findRenewedConnection(clusterRow)?.read ?? createConnectionReader(clusterRow),
         targets,
       );
-      plainClient.setAside(parseTexts(clusterRow.asideJson ?? "[]"));
+      plainClient.setAside(parseClusterTextList(clusterRow.asideJson ?? "[]"));
       const leaseGuardedClient =
-        deps.whenActive === undefined ? plainClient : withChangesHeld(plainClient, deps.whenActive);
+        deps.whenActive === undefined ? plainClient : withLeaseGuard(plainClient, deps.whenActive);
       const client = deps.isRehearsal
-        ? withoutChanges(plainClient, () => createRehearsalError("consul"))
+        ? createReadOnlyClient(plainClient, () => createRehearsalError("consul"))
         : leaseGuardedClient;
       clients.set(id, { updatedAtMs: clusterRow.updatedAt.getTime(), client });
       return client;

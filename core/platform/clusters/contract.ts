@@ -140,7 +140,7 @@ export const testConnectionInput = clusterInput.extend({ id: z.string().max(200)
 export type TestConnectionInput = z.input<typeof testConnectionInput>;
 
 /** A large loss that no user has marked as intended. */
-export const removalFacts = z.object({
+export const largeLossFacts = z.object({
   id: z.string(),
   /** "1,204 of 1,204 keys": never their names. */
   lost: z.string(),
@@ -150,7 +150,7 @@ export const removalFacts = z.object({
   /** The latest snapshot with the records, or null if it no longer exists. */
   lastFull: z.object({ id: z.string(), takenAt: z.string() }).nullable(),
 });
-export type RemovalFacts = z.infer<typeof removalFacts>;
+export type LargeLossFacts = z.infer<typeof largeLossFacts>;
 
 /** The last known state of a datacenter. */
 export const datacenterHealth = z.object({
@@ -194,7 +194,7 @@ export const datacenterHealth = z.object({
   scheduleGapMinutes: z.number().optional(),
   /** false: Consul doesn't list it, and it stays here until a user removes it. */
   isListed: z.boolean(),
-  removal: removalFacts.nullable(),
+  removal: largeLossFacts.nullable(),
 });
 export type DatacenterHealth = z.infer<typeof datacenterHealth>;
 

@@ -3,7 +3,7 @@ import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
 import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { ClusterRow } from "./store.ts";
-import { parseTexts } from "./view.ts";
+import { parseClusterTextList } from "./view.ts";
 
 export type Credentials = ReturnType<typeof createCredentials>;
 type Secrets = Pick<ConsulConnection, "httpAuth"> & { token?: string | null; clientKeyPem?: string };
@@ -16,7 +16,7 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
     const decryptIfSet = (encrypted: string | null, context: (id: string) => string) =>
       encrypted === null ? null : box.decrypt(encrypted, context(clusterRow.id));
     return {
-      addresses: parseTexts(clusterRow.addressesJson),
+      addresses: parseClusterTextList(clusterRow.addressesJson),
       token: decryptIfSet(clusterRow.sealedToken, contexts.sealedToken),
       httpAuth: decryptIfSet(clusterRow.sealedHttpAuth, contexts.sealedHttpAuth),
       caPem: clusterRow.caPem,

@@ -9,30 +9,30 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import type { ClusterOf } from "./connection-test/agent-checks.ts";
-import { testConnection } from "./connection-test/run.ts";
+import type { ClusterNameFinder } from "./connection-test/agent-checks.ts";
+import { runConnectionTest } from "./connection-test/run.ts";
 import type { ConnectionReport, testConnectionInput } from "./contract.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
-import { assertSecretsStayHome, checkInput } from "./input-checks.ts";
+import { assertSecretsKeepTheirAddress, assertValidClusterInput } from "./input-checks.ts";
 import type { ClusterRow } from "./store.ts";
-import { parseTexts } from "./view.ts";
+import { parseClusterTextList } from "./view.ts";
 
 /** Runs the connection test, for a saved cluster or for a form. */
-export function createExaminer(deps: {
+export function createConnectionTester(deps: {
   environment: ReturnType<typeof createEnvironmentCluster>;
   readConnection: Credentials["readConnection"];
-  row: (id: string) => Promise<ClusterRow>;
+  requireRow: (id: string) => Promise<ClusterRow>;
   managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   clock: Clock;
   targets: TargetPolicy;
   proxies: Proxies;
 }) {
-  const { environment, readConnection, row, managed, clock, targets, proxies } = deps;
+  const { environment, readConnection, requireRow, managed, clock, targets, proxies } = deps;
 
   async function runTest(
     connection: ConsulConnection,
-    findClusterName: ClusterOf,
+    findClusterName: ClusterNameFinder,
   ): Promise<ConnectionReport> {
     const { addresses, tlsVerify, token, forceTls } = connection;
     const tlsText = tlsVerify ? "TLS verified" : "TLS not verified";
@@ -43,7 +43,7 @@ export function createExaminer(deps: {
       return client;
     }
     try {
-      return await testConnection({
+      return await runConnectionTest({
         connect,
         hasToken: token !== null,
         addresses,
@@ -58,10 +58,10 @@ export function createExaminer(deps: {
 
   return {
     /** Tests a saved connection. */
-    async examine(id: string): Promise<ConnectionReport> {
-      const clusterRow = await row(id);
+    async testSaved(id: string): Promise<ConnectionReport> {
+      const clusterRow = await requireRow(id);
       return runTest(
-        environment.renewed(clusterRow)?.read() ??
+        environment.findRenewedConnection(clusterRow)?.read() ??
           managed.applyRenewedCredentials(id, readConnection(clusterRow)),
         () => null,
       );
@@ -70,13 +70,20 @@ export function createExaminer(deps: {
     /** Tests the connection in the form. Missing secrets come from the saved one. */
     async test(
       input: z.output<typeof testConnectionInput>,
-      findClusterName: ClusterOf,
+      findClusterName: ClusterNameFinder,
     ): Promise<ConnectionReport> {
-      const before = input.id === undefined ? null : await row(input.id);
+      const before = input.id === undefined ? null : await requireRow(input.id);
       const isFromEnvironment = before?.source === "environment";
-      checkInput(input, targets, isFromEnvironment ? parseTexts(before.addressesJson) : []);
-      if (before !== null) assertSecretsStayHome(before, input);
-      const stored = before === null ? null : (environment.renewed(before)?.read() ?? readConnection(before));
+      assertValidClusterInput(
+        input,
+        targets,
+        isFromEnvironment ? parseClusterTextList(before.addressesJson) : [],
+      );
+      if (before !== null) assertSecretsKeepTheirAddress(before, input);
+      const stored =
+        before === null
+          ? null
+          : (environment.findRenewedConnection(before)?.read() ?? readConnection(before));
       const candidate: ConsulConnection = {
         addresses: input.addresses,
         token: input.token === undefined ? (stored?.token ?? null) : input.token === "" ? null : input.token,

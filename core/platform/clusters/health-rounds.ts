@@ -6,9 +6,9 @@ import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Listings, readListings } from "./listings.ts";
-import { type Needed, type Reliance, readNeeded } from "./needed.ts";
+import { type NeededDatacenters, type BackupReliance, readNeededDatacenters } from "./needed.ts";
 import { toFailedHealthReading } from "./read-health.ts";
-import type { SeenDatacenters } from "./seen.ts";
+import type { SavedDatacenters } from "./seen.ts";
 import { createAddressComparisons } from "./servers/comparisons.ts";
 import type { KnownServersDeps } from "./servers/known.ts";
 import { createOwnServers } from "./servers/own-servers.ts";
@@ -21,8 +21,8 @@ const checksAtOnce = 8;
 const failure = "health round failed";
 
 export type HealthRoundDeps = KnownServersDeps & {
-  seen: SeenDatacenters;
-  reliance: Reliance;
+  seen: SavedDatacenters;
+  reliance: BackupReliance;
   /** Whether an open page waits for changes. */
   isWatched: () => boolean;
   /** A visible change. The raft index and the last contact don't count, because they change all the time. */
@@ -53,9 +53,13 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
 
   async function loadSavedState(): Promise<void> {
     if (hasLoadedState) return;
-    const stored = await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)]);
+    const stored = await Promise.all([
+      clusters.list(),
+      seen.read(),
+      readNeededDatacenters(deps.reliance, seen),
+    ]);
     // Another caller may have been faster, and a check may have followed.
-    if (!hasLoadedState) knownDatacenters.recall(...stored);
+    if (!hasLoadedState) knownDatacenters.restoreSavedState(...stored);
     hasLoadedState = true;
   }
 
@@ -63,15 +67,15 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
     const datacenterStates = knownDatacenters
       .list()
       .map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, indexAskedMs: ____, ...rest }) => rest);
-    const now = JSON.stringify([datacenterStates, knownDatacenters.unreached()]);
+    const now = JSON.stringify([datacenterStates, knownDatacenters.listUnreached()]);
     if (now === lastAnnouncedJson) return;
     lastAnnouncedJson = now;
     deps.onNews();
   }
 
   /** After a stop, a failed request says nothing about its datacenter: Snapkeep has closed the connection. */
-  async function checkCluster(cluster: ClusterView, needed: Needed): Promise<void> {
-    const client = await clusters.client(cluster.id);
+  async function checkCluster(cluster: ClusterView, needed: NeededDatacenters): Promise<void> {
+    const client = await clusters.getClient(cluster.id);
     const expectedNames = knownDatacenters
       .getExpectedDatacenters(cluster, needed)
       .map(({ datacenter }) => datacenter);
@@ -89,7 +93,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
     }
     knownDatacenters.noteReached(cluster);
     const names = [...new Set([...listings.values()].flat())];
-    const readHealth = ownServers.healthReader(cluster, client, {
+    const readHealth = ownServers.createHealthReader(cluster, client, {
       listings,
       onCompared: () => refreshAfterChange(cluster.id),
     });
@@ -107,7 +111,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
   }
 
   /** Ends at a stop, and leaves its requests to end when the clients are closed. */
-  async function checkAll(clustersToCheck: readonly ClusterView[], needed: Needed): Promise<void> {
+  async function checkAll(clustersToCheck: readonly ClusterView[], needed: NeededDatacenters): Promise<void> {
     if (signal.aborted) return;
     const checks = clustersToCheck.map((cluster) =>
       checkCluster(cluster, needed)
@@ -133,7 +137,10 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
   async function runRound(only?: readonly string[]): Promise<void> {
     changedClusterIds.clear();
     await loadSavedState();
-    const [allClusters, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
+    const [allClusters, needed] = await Promise.all([
+      clusters.list(),
+      readNeededDatacenters(deps.reliance, seen),
+    ]);
     logFilesProblem(allClusters.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
     await checkAll(
       allClusters.filter(({ id }) => only?.includes(id) ?? true),
@@ -146,7 +153,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
     knownDatacenters.keepOnly(allClusters);
     if (only === undefined) lastRoundMs = clock.nowMs();
     announceChanges();
-    await seen.write(knownDatacenters.toSeen());
+    await seen.write(knownDatacenters.toSavedState());
   }
 
   async function checkChanged(): Promise<void> {
@@ -187,11 +194,11 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
 
   return {
     /** When the last round ended. 0: none has. */
-    lastRoundMs: () => lastRoundMs,
+    getLastRoundMs: () => lastRoundMs,
     ownServers,
     hasCompared: comparisons.hasCompared,
     getAddressSides: comparisons.getAddressSides,
-    recall: loadSavedState,
+    loadSavedState: loadSavedState,
     refresh,
     refreshInBackground,
     refreshAfterChange,

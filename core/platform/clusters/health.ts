@@ -4,10 +4,10 @@ import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { toServerIds } from "#core/kernel/consul-servers.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
+import type { ClusterView, DatacenterHealth, DatacenterList, LargeLossFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
-import { readNeeded } from "./needed.ts";
+import { readNeededDatacenters } from "./needed.ts";
 import { readHealth } from "./read-health.ts";
 import { type KnownServers, readKnownServers } from "./servers/known.ts";
 import type { Answerer } from "./servers/own-servers.ts";
@@ -21,9 +21,9 @@ export type HealthMonitor = ReturnType<typeof createHealthMonitor>;
 
 export type HealthDeps = HealthRoundDeps & {
   /** The datacenters with a large loss. */
-  largeLosses: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
+  listLargeLosses: () => Promise<readonly (Datacenter & { removal: LargeLossFacts })[]>;
   /** Adds the RPOs that follow from the schedules of these datacenters. */
-  withObjectives: (
+  addCurrentRpos: (
     datacenters: DatacenterHealth[],
     clusters: readonly ClusterView[],
   ) => Promise<DatacenterHealth[]>;
@@ -34,10 +34,10 @@ export function createHealthMonitor(deps: HealthDeps) {
   const { clusters, seen, clock } = deps;
   const knownDatacenters = createKnownDatacenters(clock);
   const rounds = createHealthRounds(deps, knownDatacenters);
-  const { refresh, lastRoundMs } = rounds;
+  const { refresh, getLastRoundMs } = rounds;
 
   async function withLargeLosses(readings: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
-    const largeLosses = await deps.largeLosses();
+    const largeLosses = await deps.listLargeLosses();
     return readings.map(
       ({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, trail, ...health }) => ({
         ...health,
@@ -49,10 +49,10 @@ export function createHealthMonitor(deps: HealthDeps) {
 
   return {
     /** Returns the known state, and refreshes it if it is old. The first call waits for responses. */
-    async datacenters(): Promise<DatacenterList> {
-      const ageMs = Math.abs(clock.nowMs() - lastRoundMs());
+    async listDatacenters(): Promise<DatacenterList> {
+      const ageMs = Math.abs(clock.nowMs() - getLastRoundMs());
       // A server that doesn't respond must not delay the page that reports it.
-      if (lastRoundMs() === 0)
+      if (getLastRoundMs() === 0)
         await Promise.race([refresh(), sleep(firstResponseMs, undefined, { ref: false })]);
       else if (knownDatacenters.list().length === 0) await refresh();
       else if (ageMs > freshMs) rounds.refreshInBackground();
@@ -66,11 +66,11 @@ export function createHealthMonitor(deps: HealthDeps) {
           return clusterName === undefined ? [] : [{ ...reading, clusterName }];
         })
         .sort(compareDatacenters);
-      const checkedAt = lastRoundMs() === 0 ? null : new Date(lastRoundMs()).toISOString();
+      const checkedAt = getLastRoundMs() === 0 ? null : new Date(getLastRoundMs()).toISOString();
       return {
-        datacenters: await deps.withObjectives(datacenters, current),
+        datacenters: await deps.addCurrentRpos(datacenters, current),
         unreached: knownDatacenters
-          .unreached()
+          .listUnreached()
           .filter((unreachedCluster) => names.has(unreachedCluster.clusterId)),
         checkedAt,
       };
@@ -78,10 +78,10 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** @param token reads the servers if Consul rejects the saved one, as new servers do. */
     async check(clusterId: string, datacenter: string, token?: string): Promise<DatacenterHealth> {
-      await rounds.recall();
+      await rounds.loadSavedState();
       const cluster = await clusters.get(clusterId);
-      const client = await clusters.client(clusterId);
-      const reading = (await rounds.ownServers.healthReader(cluster, client)(datacenter)) ?? {
+      const client = await clusters.getClient(clusterId);
+      const reading = (await rounds.ownServers.createHealthReader(cluster, client)(datacenter)) ?? {
         state: "unknown",
       };
       const asksAgain = reading.tokenProblem !== undefined && token !== undefined;
@@ -93,7 +93,7 @@ export function createHealthMonitor(deps: HealthDeps) {
         knownDatacenters.get(toScopeKey({ clusterId, datacenter })) as KnownDatacenter,
       ]);
       // The RPO can change while Consul is slow to respond, and the outdated one would be recorded as a change back.
-      const [checked] = await deps.withObjectives(noted, [await clusters.get(clusterId)]);
+      const [checked] = await deps.addCurrentRpos(noted, [await clusters.get(clusterId)]);
       return checked as DatacenterHealth;
     },
 
@@ -105,20 +105,20 @@ export function createHealthMonitor(deps: HealthDeps) {
         throw createConflictError(
           `Consul still lists ${dc.datacenter}. Remove it from Consul first, or remove the cluster.`,
         );
-      if ((await readNeeded(deps.reliance, seen)).hasOwnSchedule(dc))
+      if ((await readNeededDatacenters(deps.reliance, seen)).hasOwnSchedule(dc))
         throw createConflictError(`${dc.datacenter} has its own schedule. Remove the schedule first.`);
       await seen.setRemoved(toScopeKey(dc), true, tx);
     },
 
     /** The servers of all connected datacenters, without asking. */
-    async knownServers(): Promise<KnownServers[]> {
-      await rounds.recall();
+    async listKnownServers(): Promise<KnownServers[]> {
+      await rounds.loadSavedState();
       return readKnownServers(deps, knownDatacenters.list());
     },
 
     /** @throws AppError `consul_error` if an answer is known to be from other servers than the datacenter's. */
     async assertOwnServers(dc: Datacenter, answerer: Answerer): Promise<void> {
-      await rounds.recall();
+      await rounds.loadSavedState();
       await rounds.ownServers.assertOwn(dc, answerer);
     },
 
@@ -130,24 +130,25 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** Accepts that a datacenter has the servers of another connected one. @throws AppError `conflict`. */
     async dismissMove(dc: Datacenter): Promise<void> {
-      await rounds.recall();
+      await rounds.loadSavedState();
       const trail = knownDatacenters.get(toScopeKey(dc))?.trail;
       if (!trail?.movedAddress)
         throw createConflictError(`${dc.datacenter} has no change of servers to dismiss.`);
       trail.movedAddress = null;
-      await seen.write(knownDatacenters.toSeen());
+      await seen.write(knownDatacenters.toSavedState());
       deps.onNews();
     },
 
     /** The names of a cluster's known datacenters. Sends no request. */
-    seen: (clusterId: string) => knownDatacenters.inCluster(clusterId).map((entry) => entry.datacenter),
+    listDatacenterNames: (clusterId: string) =>
+      knownDatacenters.listInCluster(clusterId).map((entry) => entry.datacenter),
 
     /** All known datacenters with their last state. Sends no request. */
-    lastKnown: () =>
+    listLastStates: () =>
       knownDatacenters.list().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     /** The same with all facts. During an outage, `serverIds` are those from before it. */
-    lastReadings: () =>
+    listLastReadings: () =>
       knownDatacenters.list().map((dc) => ({ ...dc, serverIds: toServerIds(dc.raftServers) })),
 
     isUnreachable: (dc: Datacenter): boolean => knownDatacenters.get(toScopeKey(dc))?.state === "unreachable",

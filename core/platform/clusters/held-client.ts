@@ -5,7 +5,7 @@ import type { ConsulClient } from "#core/engine/consul/index.ts";
  * A client that sends no change, and no further part of an archive, while another instance may be active. That instance
  * judges an interrupted restore by what the datacenter has, so the restore must not finish later.
  */
-export function withChangesHeld(client: ConsulClient, whenActive: () => Promise<void>): ConsulClient {
+export function withLeaseGuard(client: ConsulClient, whenActive: () => Promise<void>): ConsulClient {
   async function* streamWhileActive(body: Readable): AsyncGenerator<Buffer> {
     for await (const chunk of body as AsyncIterable<Buffer>) {
       await whenActive();

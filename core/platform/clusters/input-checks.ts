@@ -5,7 +5,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
 import type { ClusterRow } from "./store.ts";
-import { parseTexts, readCertificate } from "./view.ts";
+import { parseClusterTextList, readCertificate } from "./view.ts";
 
 type Input = z.output<typeof clusterInput>;
 
@@ -13,11 +13,11 @@ type Input = z.output<typeof clusterInput>;
  * A stored token is only sent to its original addresses. Otherwise, a user who can edit a cluster could send the token
  * to an address of their own and read it there.
  */
-export function assertSecretsStayHome(
+export function assertSecretsKeepTheirAddress(
   before: ClusterRow,
   input: Pick<Input, "addresses" | "token" | "httpAuth">,
 ): void {
-  const savedAddresses = new Set(parseTexts(before.addressesJson));
+  const savedAddresses = new Set(parseClusterTextList(before.addressesJson));
   if (input.addresses.every((address) => savedAddresses.has(address))) return;
   const createReenterError = (field: "token" | "httpAuth", what: string) =>
     new AppError({
@@ -67,7 +67,7 @@ const createSetByVariableError = (what: string, variable: string) =>
  * Checks what a schema can't: the syntax of addresses and certificates.
  * @param environmentAddresses addresses that no user entered, because the environment can use a Unix socket.
  */
-export function checkInput(
+export function assertValidClusterInput(
   input: Input,
   targets: TargetPolicy,
   environmentAddresses: readonly string[] = [],

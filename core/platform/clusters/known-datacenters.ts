@@ -4,9 +4,9 @@ import { areDisjointServerIds, type RaftServers, toServerIds } from "#core/kerne
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { findRestoreObstacle } from "./names.ts";
-import type { Needed } from "./needed.ts";
+import type { NeededDatacenters } from "./needed.ts";
 import type { HealthReading } from "./read-health.ts";
-import type { SeenDatacenter } from "./seen.ts";
+import type { SavedDatacenter } from "./seen.ts";
 import { advanceServerTrail, type ServerTrail } from "./servers/trail.ts";
 
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
@@ -36,7 +36,7 @@ export function createKnownDatacenters(clock: Clock) {
   /** Clusters of which no datacenter is known, since none ever answered. */
   const unreached = new Map<string, UnreachedCluster>();
   const list = (): KnownDatacenter[] => [...datacentersByKey.values()];
-  const inCluster = (id: string): KnownDatacenter[] => list().filter(({ clusterId }) => clusterId === id);
+  const listInCluster = (id: string): KnownDatacenter[] => list().filter(({ clusterId }) => clusterId === id);
 
   function note(cluster: ClusterView, datacenter: string, { answeredBy, ...reading }: HealthReading): void {
     const key = toScopeKey({ clusterId: cluster.id, datacenter });
@@ -94,8 +94,12 @@ export function createKnownDatacenters(clock: Clock) {
   }
 
   /** Starts with the stored state of the last process. The state of each datacenter is unknown until it responds. */
-  function recall(clusters: readonly ClusterView[], before: readonly SeenDatacenter[], needed: Needed): void {
-    const byKey = new Map<string, Datacenter & Partial<SeenDatacenter>>();
+  function restoreSavedState(
+    clusters: readonly ClusterView[],
+    before: readonly SavedDatacenter[],
+    needed: NeededDatacenters,
+  ): void {
+    const byKey = new Map<string, Datacenter & Partial<SavedDatacenter>>();
     for (const dc of [...needed.datacenters, ...before]) byKey.set(toScopeKey(dc), dc);
     for (const [key, { clusterId, datacenter, state, since, ...facts }] of byKey) {
       const cluster = clusters.find(({ id }) => id === clusterId);
@@ -109,11 +113,11 @@ export function createKnownDatacenters(clock: Clock) {
     }
   }
 
-  const getExpectedDatacenters = (cluster: ClusterView, needed: Needed): Datacenter[] =>
+  const getExpectedDatacenters = (cluster: ClusterView, needed: NeededDatacenters): Datacenter[] =>
     [...datacentersByKey.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
 
   /** Datacenters that no address lists stay as long as backups depend on them. */
-  function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: Needed): void {
+  function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: NeededDatacenters): void {
     for (const dc of getExpectedDatacenters(cluster, needed)) {
       if (names.includes(dc.datacenter)) continue;
       if (needed.has(dc))
@@ -123,7 +127,7 @@ export function createKnownDatacenters(clock: Clock) {
   }
 
   function noteFailure(cluster: ClusterView, { state, problem }: HealthReading & { problem: string }): void {
-    const before = inCluster(cluster.id);
+    const before = listInCluster(cluster.id);
     for (const entry of before) note(cluster, entry.datacenter, { state, problem });
     if (before.length > 0) return;
     const since = unreached.get(cluster.id)?.since ?? new Date(clock.nowMs()).toISOString();
@@ -132,11 +136,11 @@ export function createKnownDatacenters(clock: Clock) {
 
   return {
     list,
-    inCluster,
+    listInCluster,
     getExpectedDatacenters,
     get: (key: string) => datacentersByKey.get(key),
-    unreached: () => [...unreached.values()],
-    recall,
+    listUnreached: () => [...unreached.values()],
+    restoreSavedState,
     note,
     noteUnlisted,
     noteFailure,
@@ -144,7 +148,7 @@ export function createKnownDatacenters(clock: Clock) {
 
     /** Whether the cluster has datacenters, and these names include none of them. */
     areForeignNames(clusterId: string, names: readonly unknown[]): boolean {
-      const datacenters = inCluster(clusterId);
+      const datacenters = listInCluster(clusterId);
       return datacenters.length > 0 && !datacenters.some(({ datacenter }) => names.includes(datacenter));
     },
 
@@ -157,7 +161,7 @@ export function createKnownDatacenters(clock: Clock) {
     },
 
     /** The state to store for the next process. */
-    toSeen: (): SeenDatacenter[] =>
+    toSavedState: (): SavedDatacenter[] =>
       list()
         .map(({ stateBefore, lastContactMs: _, indexAskedMs: __, ...dc }) => ({
           ...dc,

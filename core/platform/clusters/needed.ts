@@ -1,22 +1,29 @@
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import type { SeenDatacenters } from "./seen.ts";
+import type { SavedDatacenters } from "./seen.ts";
 
 /** The backups that depend on a datacenter. */
-export type Reliance = {
+export type BackupReliance = {
   /** Datacenters with good snapshots. */
-  taken: () => Promise<Datacenter[]>;
+  listBackedUp: () => Promise<Datacenter[]>;
   /** Datacenters with schedules; null: all datacenters of a cluster. */
-  scheduled: () => Promise<{ clusterId: string; datacenter: string | null }[]>;
+  listScheduled: () => Promise<{ clusterId: string; datacenter: string | null }[]>;
 };
 
-export type Needed = Awaited<ReturnType<typeof readNeeded>>;
+export type NeededDatacenters = Awaited<ReturnType<typeof readNeededDatacenters>>;
 
 /**
  * Datacenters that stay listed even if Consul doesn't list them. After a restart, Consul's servers forget a datacenter
  * that is down, but users must learn about the outage.
  */
-export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatacenters) {
-  const [datacenters, schedules, removed] = await Promise.all([taken(), scheduled(), seen.removed()]);
+export async function readNeededDatacenters(
+  { listBackedUp, listScheduled }: BackupReliance,
+  seen: SavedDatacenters,
+) {
+  const [datacenters, schedules, removed] = await Promise.all([
+    listBackedUp(),
+    listScheduled(),
+    seen.readRemovedKeys(),
+  ]);
   const scheduledDatacenters = schedules.flatMap(({ clusterId, datacenter }) =>
     datacenter === null ? [] : [{ clusterId, datacenter }],
   );

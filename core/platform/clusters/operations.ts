@@ -5,7 +5,7 @@ import { haveSameServer } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
-import { auditFields, toAudited } from "./audited.ts";
+import { clusterAuditFields, toAuditedCluster } from "./audited.ts";
 import {
   agentAnswer,
   agentQuestion,
@@ -31,7 +31,7 @@ export function createClusterOperations(deps: {
   clusters: ClusterService;
   health: Pick<
     HealthMonitor,
-    "dismissMove" | "knownServers" | "refreshAfterChange" | "remove" | "getAddressSides"
+    "dismissMove" | "listKnownServers" | "refreshAfterChange" | "remove" | "getAddressSides"
   >;
   clock: Clock;
 }) {
@@ -64,7 +64,7 @@ export function createClusterOperations(deps: {
             cluster.asideAddresses ? { ...cluster, sides: health.getAddressSides(cluster) } : cluster,
           );
         const currentIds = new Set(allClusters.map(({ id }) => id));
-        const removed = (await clusters.formerNames())
+        const removed = (await clusters.listFormerNames())
           .filter(({ id }) => !currentIds.has(id))
           .filter(isVisible);
         return { clusters: visible, hasOthers: visible.length < allClusters.length, removed };
@@ -88,7 +88,7 @@ export function createClusterOperations(deps: {
         scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
       run: async (_, input) =>
-        askServers(await clusters.client(input.clusterId), input.datacenter, clock.nowMs()),
+        askServers(await clusters.getClient(input.clusterId), input.datacenter, clock.nowMs()),
     }),
     "clusters.agent": defineOperation({
       uses: "answer",
@@ -103,7 +103,7 @@ export function createClusterOperations(deps: {
         ...(await loadClusterTarget(input.clusterId)),
         scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
-      run: async (_, input) => askAgent(await clusters.client(input.clusterId), input),
+      run: async (_, input) => askAgent(await clusters.getClient(input.clusterId), input),
     }),
     "clusters.create": defineOperation({
       api: ["POST /clusters", "Add a cluster"],
@@ -113,7 +113,7 @@ export function createClusterOperations(deps: {
       audit: "change",
       signIn: "recent",
       auditAction: "cluster.add",
-      auditFields,
+      auditFields: clusterAuditFields,
       target: (_, input) => ({
         kind: "cluster",
         id: null,
@@ -124,7 +124,7 @@ export function createClusterOperations(deps: {
         const created = await clusters.create(input, context.tx);
         const scopes = [{ clusterId: created.id, datacenter: null }];
         context.subject.target = { ...context.subject.target, id: created.id, scopes };
-        context.changed(null, toAudited(created));
+        context.changed(null, toAuditedCluster(created));
         context.afterCommit(() => health.refreshAfterChange(created.id));
         return created;
       },
@@ -139,12 +139,12 @@ export function createClusterOperations(deps: {
       signIn: "recent",
       auditAction: "cluster.edit",
       seenWith,
-      auditFields,
+      auditFields: clusterAuditFields,
       target: (_, input) => loadClusterTarget(input.id),
       run: async (context, input) => {
-        const before = toAudited(await clusters.get(input.id), await clusters.readSecrets(input.id));
+        const before = toAuditedCluster(await clusters.get(input.id), await clusters.readSecrets(input.id));
         const updated = await clusters.update(input.id, input, context.tx);
-        context.changed(before, toAudited(updated, await clusters.readSecrets(input.id)));
+        context.changed(before, toAuditedCluster(updated, await clusters.readSecrets(input.id)));
         context.afterCommit(() => health.refreshAfterChange(input.id));
         return updated;
       },
@@ -159,12 +159,12 @@ export function createClusterOperations(deps: {
       signIn: "recent",
       auditAction: "cluster.remove",
       seenWith,
-      auditFields,
+      auditFields: clusterAuditFields,
       target: (_, input) => loadClusterTarget(input.id),
       run: async (context, input) => {
         const before = await clusters.get(input.id);
         await clusters.remove(input.id, context.tx);
-        context.changed(toAudited(before), null);
+        context.changed(toAuditedCluster(before), null);
         context.afterCommit(() => health.refreshAfterChange(input.id));
         return { id: input.id };
       },
@@ -229,7 +229,7 @@ export function createClusterOperations(deps: {
       },
       run: async (_, input) => {
         // A saved cluster isn't reported as a duplicate again with each change.
-        const connected = input.id === undefined ? await health.knownServers() : [];
+        const connected = input.id === undefined ? await health.listKnownServers() : [];
         return clusters.test(
           input,
           (servers) => connected.find((dc) => haveSameServer(dc.servers, servers))?.clusterName ?? null,

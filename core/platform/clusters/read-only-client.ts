@@ -1,7 +1,7 @@
 import { type ConsulClient, isReadOnlyRequest } from "#core/engine/consul/index.ts";
 
 /** A client that changes nothing in its cluster. */
-export function withoutChanges(client: ConsulClient, createRefusal: () => Error): ConsulClient {
+export function createReadOnlyClient(client: ConsulClient, createRefusal: () => Error): ConsulClient {
   return {
     ...client,
     async change(path, request) {

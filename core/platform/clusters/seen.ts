@@ -32,10 +32,10 @@ const seenDatacenter = datacenterHealth
 const seenList = z.array(seenDatacenter);
 const storedSeen = defineStoredJson("the last known state of datacenters", seenList);
 const storedRemoved = defineStoredJson("the list of removed datacenters", z.array(z.string()));
-export type SeenDatacenter = z.infer<typeof seenDatacenter>;
+export type SavedDatacenter = z.infer<typeof seenDatacenter>;
 
 /** The last known state of datacenters. It is stored, because it is most useful during an outage. */
-export function createSeenDatacenters(db: Database) {
+export function createSavedDatacenters(db: Database) {
   let lastWrittenJson = "";
   async function readRemovedKeys(tx: Tx = db.prisma): Promise<Set<string>> {
     const stored = await readSetting(tx, removedKey);
@@ -43,7 +43,7 @@ export function createSeenDatacenters(db: Database) {
   }
   return {
     /** Datacenters that users have removed, by `toScopeKey`. */
-    removed: () => readRemovedKeys(),
+    readRemovedKeys: () => readRemovedKeys(),
     async setRemoved(key: string, isRemoved: boolean, tx: Tx = db.prisma): Promise<void> {
       const removedKeys = await readRemovedKeys(tx);
       if (removedKeys.has(key) === isRemoved) return;
@@ -51,12 +51,12 @@ export function createSeenDatacenters(db: Database) {
       else removedKeys.delete(key);
       await writeSetting(tx, removedKey, JSON.stringify([...removedKeys]));
     },
-    async read(): Promise<SeenDatacenter[]> {
+    async read(): Promise<SavedDatacenter[]> {
       const stored = await readSetting(db.prisma, settingKey);
       return storedSeen.readOr(stored, []);
     },
     /** Only writes if more than the index has changed. */
-    async write(datacenters: readonly SeenDatacenter[]): Promise<void> {
+    async write(datacenters: readonly SavedDatacenter[]): Promise<void> {
       const stateJson = JSON.stringify(datacenters.map(({ raftIndex: _, ...dc }) => dc));
       if (stateJson === lastWrittenJson) return;
       await writeSetting(db.prisma, settingKey, JSON.stringify(seenList.parse(datacenters)));
@@ -64,4 +64,4 @@ export function createSeenDatacenters(db: Database) {
     },
   };
 }
-export type SeenDatacenters = ReturnType<typeof createSeenDatacenters>;
+export type SavedDatacenters = ReturnType<typeof createSavedDatacenters>;

@@ -12,12 +12,17 @@ import { createClients } from "./clients.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
-import { createExaminer } from "./examiner.ts";
-import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
-import { monitoringOf, settingsOf } from "./names.ts";
+import { createConnectionTester } from "./examiner.ts";
+import {
+  assertConnectionKept,
+  assertRemovable,
+  assertSecretsKeepTheirAddress,
+  assertValidClusterInput,
+} from "./input-checks.ts";
+import { pickMonitoringSettings, pickClusterSettings } from "./names.ts";
 import { keepDistrustedAddresses } from "./servers/aside.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
-import { parseTexts, toView } from "./view.ts";
+import { parseClusterTextList, toClusterView } from "./view.ts";
 
 type Input = z.output<typeof clusterInput>;
 export type ClusterService = ReturnType<typeof createClusterService>;
@@ -48,7 +53,7 @@ export function createClusterService(deps: {
     isRehearsal,
     environment,
     readConnection,
-    row: requireRow,
+    requireRow: requireRow,
   });
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertChangeAllowed } = createChangeGuards();
@@ -66,17 +71,21 @@ export function createClusterService(deps: {
       token: clusterRow.sealedToken,
     };
     const { caPem, clientCertPem, token } = managed.applyRenewedCredentials(clusterRow.id, stored);
-    const current = { ...toView({ ...clusterRow, caPem, clientCertPem }), hasToken: token !== null };
+    const current = { ...toClusterView({ ...clusterRow, caPem, clientCertPem }), hasToken: token !== null };
     const filesProblem = managed.getRenewalProblem(clusterRow.id);
     return filesProblem === null ? current : { ...current, filesProblem };
   }
 
   function toCurrentView(clusterRow: ClusterRow): ClusterView {
-    const renewed = environment.renewed(clusterRow);
+    const renewed = environment.findRenewedConnection(clusterRow);
     const fixed = managed.getManagedReason(clusterRow.id);
     if (renewed === null) return { ...toViewWithRenewedFiles(clusterRow), fixed };
     const { caPem, clientCertPem } = renewed.read();
-    return { ...toView({ ...clusterRow, caPem, clientCertPem }), filesProblem: renewed.getProblem(), fixed };
+    return {
+      ...toClusterView({ ...clusterRow, caPem, clientCertPem }),
+      filesProblem: renewed.getProblem(),
+      fixed,
+    };
   }
 
   async function assertNameFree(name: string, except: string | null): Promise<void> {
@@ -96,7 +105,7 @@ export function createClusterService(deps: {
     await assertNameFree(input.name, before.id);
     const changes = {
       name: input.name,
-      ...monitoringOf(input, before),
+      ...pickMonitoringSettings(input, before),
       watchedJson: toWatchedFoldersJson(input, before),
     };
     await store.update(before.id, changes, tx);
@@ -112,23 +121,23 @@ export function createClusterService(deps: {
       return toCurrentView(await requireRow(id));
     },
 
-    names: store.names,
+    readNames: store.readNames,
 
-    formerNames: store.formerNames,
+    listFormerNames: store.listFormerNames,
 
     exists: async (id: string): Promise<boolean> => (await store.find(id)) !== null,
 
     /** Finds a cluster by its ID, current name or former name, or returns null. */
-    async addressed(text: string): Promise<string | null> {
+    async findIdByNameOrId(text: string): Promise<string | null> {
       const clusterRow = (await store.find(text)) ?? (await store.findByName(text));
-      return clusterRow?.id ?? (await store.renamedFrom(text));
+      return clusterRow?.id ?? (await store.findIdByFormerName(text));
     },
 
-    client: clients.client,
+    getClient: clients.getClient,
 
     /** Stops using these addresses, until the next call. */
     async setAside(cluster: ClusterView, addresses: readonly string[]): Promise<void> {
-      const client = await clients.client(cluster.id);
+      const client = await clients.getClient(cluster.id);
       if ((await store.setAside(cluster, addresses)).count > 0) client.setAside(addresses);
     },
 
@@ -138,9 +147,9 @@ export function createClusterService(deps: {
     readSecrets: async (id: string) => decryptSecrets(await requireRow(id)),
 
     async create(input: Input, tx: Tx): Promise<ClusterView> {
-      checkInput(input, targets);
+      assertValidClusterInput(input, targets);
       await assertNameFree(input.name, null);
-      const id = (await store.formerId(input.name)) ?? newClusterId();
+      const id = (await store.findRemovedClusterId(input.name)) ?? newClusterId();
       const now = new Date(clock.nowMs());
       const created: ClusterRow = {
         id,
@@ -151,7 +160,7 @@ export function createClusterService(deps: {
         updatedAt: now,
       };
       await store.create(created, tx);
-      return toView(created);
+      return toClusterView(created);
     },
 
     async update(id: string, submittedInput: Input, tx: Tx): Promise<ClusterView> {
@@ -162,9 +171,9 @@ export function createClusterService(deps: {
       const input = { ...submittedInput, objectiveFollows: submittedInput.objectiveFollows ?? stillFollows };
       managed.assertNotManaged(id);
       if (before.source === "environment") return updateWithoutConnection(before, input, tx);
-      checkInput(input, targets);
+      assertValidClusterInput(input, targets);
       await assertChangeAllowed(id);
-      assertSecretsStayHome(before, input);
+      assertSecretsKeepTheirAddress(before, input);
       await assertNameFree(input.name, id);
       const secrets = encrypt(id, input);
       const changes = {
@@ -175,7 +184,7 @@ export function createClusterService(deps: {
         updatedAt: new Date(clock.nowMs()),
       };
       await store.update(id, changes, tx);
-      return toView({ ...before, ...changes });
+      return toClusterView({ ...before, ...changes });
     },
 
     /** A running restore does this itself, so the caller has to make sure that no other one is running. */
@@ -192,7 +201,15 @@ export function createClusterService(deps: {
       clients.forget(id);
     },
 
-    ...createExaminer({ managed, targets, proxies, clock, environment, readConnection, row: requireRow }),
+    ...createConnectionTester({
+      managed,
+      targets,
+      proxies,
+      clock,
+      environment,
+      readConnection,
+      requireRow: requireRow,
+    }),
 
     syncEnvironment: environment.sync,
 
@@ -205,12 +222,12 @@ const toWatchedFoldersJson = ({ watchedFolders }: Input, before: ClusterRow | nu
 
 /** The columns without secrets. A setting that the input leaves out keeps its value. */
 function toColumns(input: Input, before: ClusterRow | null) {
-  const aside = keepDistrustedAddresses(parseTexts(before?.asideJson ?? "[]"), input.addresses);
+  const aside = keepDistrustedAddresses(parseClusterTextList(before?.asideJson ?? "[]"), input.addresses);
   return {
     name: input.name,
     addressesJson: JSON.stringify(input.addresses),
     asideJson: aside.length === 0 ? null : JSON.stringify(aside),
-    ...settingsOf(input, before),
+    ...pickClusterSettings(input, before),
     watchedJson: toWatchedFoldersJson(input, before),
   };
 }

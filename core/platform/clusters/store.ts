@@ -15,7 +15,7 @@ export function createClusterStore(db: Database) {
   return {
     list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     /** The name of each cluster by its ID, in the order of `list`. */
-    async names(): Promise<Map<string, string>> {
+    async readNames(): Promise<Map<string, string>> {
       const rows = await db.prisma.cluster.findMany({
         orderBy: { name: "asc" },
         select: { id: true, name: true },
@@ -29,14 +29,14 @@ export function createClusterStore(db: Database) {
       await tx.cluster.create({ data: row });
     },
     /** The id of a removed cluster that had this name. */
-    async formerId(name: string): Promise<string | null> {
+    async findRemovedClusterId(name: string): Promise<string | null> {
       const former = await db.prisma.formerCluster.findUnique({ where: { name } });
       return former === null || (await this.find(former.id)) !== null ? null : former.id;
     },
     /** Includes the former names of renamed clusters. A removed cluster only has its last name. */
-    formerNames: () => db.prisma.formerCluster.findMany(),
+    listFormerNames: () => db.prisma.formerCluster.findMany(),
     /** The ID of a cluster that was renamed from this name. */
-    async renamedFrom(name: string): Promise<string | null> {
+    async findIdByFormerName(name: string): Promise<string | null> {
       const former = await db.prisma.formerCluster.findUnique({ where: { name } });
       return former === null || (await this.find(former.id)) === null ? null : former.id;
     },
@@ -54,7 +54,7 @@ export function createClusterStore(db: Database) {
         data: { asideJson: addresses.length === 0 ? null : JSON.stringify(addresses) },
       }),
     remove,
-    removeByItself: (id: string) => db.transaction((tx) => remove(id, tx)),
+    removeInOwnTransaction: (id: string) => db.transaction((tx) => remove(id, tx)),
     upsert: (row: ClusterRow) =>
       db.prisma.cluster.upsert({ where: { id: row.id }, create: row, update: row }),
   };

@@ -7,7 +7,7 @@ export type StartedBy = { userId: string | null; name: string; requestId: string
  * A job whose row is written. Call `start` after the commit. If it returns a promise, the job counts toward the user's
  * limits until then.
  */
-export type Prepared<Id extends string = string> = { id: Id; start: (subject: AuditedAction) => unknown };
+export type PreparedJob<Id extends string = string> = { id: Id; start: (subject: AuditedAction) => unknown };
 
 type Context = Pick<OperationContext<unknown>, "caller" | "request" | "correlationId">;
 
@@ -22,7 +22,7 @@ export const toStartedBy = ({ caller, request, correlationId }: Context): Starte
 /** Starts the job after its call has committed. Its outcome entry follows when it ends, with the job's ID. */
 export function beginAfterCommit<Id extends string>(
   context: Pick<OperationContext<unknown>, "subject" | "afterCommit">,
-  { id, start }: Prepared<Id>,
+  { id, start }: PreparedJob<Id>,
 ): { id: Id } {
   context.afterCommit(() => start({ ...context.subject, target: { ...context.subject.target, id } }));
   return { id };

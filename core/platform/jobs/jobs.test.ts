@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { AuditedAction } from "#core/kernel/operation.ts";
-import { createCancelledByError, createJobs, type Job, type JobsDeps } from "./jobs.ts";
+import { createCancelledByError, createJobs, type RunningJob, type JobsDeps } from "./jobs.ts";
 
 const subject: AuditedAction = {
   action: "snapshot.drill",
@@ -40,7 +40,7 @@ function openFixture(options: Partial<JobsDeps<Progress>> = {}) {
 }
 
 const end = (text: string) => ({ subject, outcome: "ok" as const, text });
-const untilAborted = (job: Job<Progress>) =>
+const untilAborted = (job: RunningJob<Progress>) =>
   new Promise<never>((_, reject) => {
     job.signal.addEventListener("abort", () => reject(job.signal.reason));
     if (job.signal.aborted) reject(job.signal.reason);
@@ -66,7 +66,7 @@ describe("a job", () => {
   it("still writes its result after it is cancelled", async () => {
     const { jobs, written, fixture } = openFixture();
     fixture.refusals = 1;
-    const run = async (job: Job<Progress>) => {
+    const run = async (job: RunningJob<Progress>) => {
       await untilAborted(job).catch(() => undefined);
       expect(job.stopping.aborted).toBe(false);
       await job.end(end("cancelled"));
@@ -119,7 +119,7 @@ describe("a stop", () => {
 
   it("ends every job with its reason, waits for it, and lets no new job start", async () => {
     const { jobs, written } = openFixture({ stoppedText: "Nothing was stored." });
-    const run = (job: Job<Progress>) =>
+    const run = (job: RunningJob<Progress>) =>
       untilAborted(job).catch((error: { userMessage: string }) => job.end(end(error.userMessage)));
     jobs.start("d-1", { progress: { phase: "" }, run });
     await jobs.stop();
@@ -132,7 +132,7 @@ describe("a stop", () => {
 
   it("gives a grace period to jobs that may finish, and aborts them after it", async () => {
     const { jobs, written } = openFixture({ mayFinish: ({ phase }) => phase === "sending" });
-    const finishes = async (job: Job<Progress>) => {
+    const finishes = async (job: RunningJob<Progress>) => {
       await new Promise((resolve) => setTimeout(resolve, 20));
       expect(job.signal.aborted).toBe(false);
       job.progress.phase = "done";
@@ -142,7 +142,7 @@ describe("a stop", () => {
     await jobs.stop(10_000);
     expect(written).toEqual(["ok: finished"]);
     const { jobs: others, written: ends } = openFixture({ mayFinish: () => true });
-    const hangs = (job: Job<Progress>) => untilAborted(job).catch(() => job.end(end("cut off")));
+    const hangs = (job: RunningJob<Progress>) => untilAborted(job).catch(() => job.end(end("cut off")));
     others.start("d-1", { progress: { phase: "sending" }, run: hangs });
     await others.stop(60);
     expect(ends).toEqual(["ok: cut off"]);

@@ -14,7 +14,7 @@ export type JobEnd = {
 };
 
 /** A long operation in this process. */
-export type Job<Progress> = {
+export type RunningJob<Progress> = {
   readonly id: string;
   /** The progress that isn't in the row yet. */
   readonly progress: Progress;
@@ -36,9 +36,9 @@ export type Job<Progress> = {
 
 type JobWork<Progress> = {
   progress: Progress;
-  run: (job: Job<Progress>) => Promise<void>;
+  run: (job: RunningJob<Progress>) => Promise<void>;
   /** Finishes a run that failed because of a bug. Retried until it succeeds. */
-  resume?: (job: Job<Progress>) => Promise<void>;
+  resume?: (job: RunningJob<Progress>) => Promise<void>;
 };
 
 export type JobsDeps<Progress> = {
@@ -65,11 +65,11 @@ export function createSaveEnd({ db, audit }: Pick<JobsDeps<unknown>, "db" | "aud
 /** Runs the jobs of one kind from their start until their outcome is written. */
 export function createJobs<Progress>(deps: JobsDeps<Progress>) {
   const { noun, log, stoppedText = "Snapkeep stopped.", mayFinish = () => false } = deps;
-  const jobs = new Map<string, Job<Progress> & { stop: () => void }>();
+  const jobs = new Map<string, RunningJob<Progress> & { stop: () => void }>();
   const saveEnd = createSaveEnd(deps);
   let isStopping = false;
 
-  function start(id: string, { progress, run, resume }: JobWork<Progress>): Job<Progress> {
+  function start(id: string, { progress, run, resume }: JobWork<Progress>): RunningJob<Progress> {
     const controller = new AbortController();
     const stopping = new AbortController();
     const logFields = { [`${noun}Id`]: id };
@@ -129,7 +129,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
   return {
     start,
     saveEnd,
-    get: (id: string): Job<Progress> | null => jobs.get(id) ?? null,
+    get: (id: string): RunningJob<Progress> | null => jobs.get(id) ?? null,
 
     isStopping: () => isStopping,
     /** @throws AppError `stopping`. */

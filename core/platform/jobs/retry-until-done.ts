@@ -3,7 +3,7 @@ const waitsMs = [250, 1_000, 5_000, 15_000, 60_000];
 /** When Snapkeep stops, it only retries briefly, because a full disk may have space again. */
 const triesWhileStopping = 2;
 
-export type RetryOptions = {
+export type RetryUntilDoneOptions = {
   /**
    * Aborted when Snapkeep stops. The job's own signal doesn't fit, because the end of a cancelled job must be written,
    * too.
@@ -18,7 +18,7 @@ export type RetryOptions = {
  * forever.
  * @throws the last error, only when Snapkeep stops. The next start continues.
  */
-export async function retryUntilDone<T>(work: () => Promise<T>, options: RetryOptions): Promise<T> {
+export async function retryUntilDone<T>(work: () => Promise<T>, options: RetryUntilDoneOptions): Promise<T> {
   const { stopping, onFailure } = options;
   let triesLeft = triesWhileStopping;
   for (let round = 0; ; round += 1) {

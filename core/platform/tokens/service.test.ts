@@ -30,11 +30,11 @@ function tokensOf(
   answers: (readonly Grant[] | null)[],
   more: Partial<TokenRow> = {},
 ) {
-  const store = { findByHash: async () => ({ ...row, makerId, ...more }), used: async () => row };
+  const store = { findByHash: async () => ({ ...row, makerId, ...more }), recordUse: async () => row };
   return createTokenService({
     store: store as unknown as TokenStore,
     clock: { nowMs: () => 1, monotonicMs: () => 1 },
-    grantsOfUser: async () => answers.shift() ?? null,
+    readUserGrants: async () => answers.shift() ?? null,
   });
 }
 const callerOf = (makerId: string | null, ...answers: (readonly Grant[] | null)[]) =>

@@ -9,7 +9,12 @@ import type { Caller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { evaluateAccess, findStrongestRole, grantsSchema, isWithin } from "#core/platform/access/contract.ts";
+import {
+  evaluateAccess,
+  findStrongestRole,
+  grantsSchema,
+  areGrantsWithin,
+} from "#core/platform/access/contract.ts";
 import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 
@@ -28,13 +33,13 @@ export function createTokenService(deps: {
   store: TokenStore;
   clock: Clock;
   /** A user's current roles, or null if the user was removed or disabled. */
-  grantsOfUser: (userId: string) => Promise<readonly Grant[] | null>;
+  readUserGrants: (userId: string) => Promise<readonly Grant[] | null>;
 }) {
-  const { store, clock, grantsOfUser } = deps;
+  const { store, clock, readUserGrants } = deps;
 
   /** The creator's roles: undefined for a token from the command line, null if the creator no longer exists. */
   const readCreatorGrants = async (row: TokenRow) =>
-    row.makerId === null ? undefined : await grantsOfUser(row.makerId);
+    row.makerId === null ? undefined : await readUserGrants(row.makerId);
 
   function determineTokenState(
     row: TokenRow,
@@ -67,7 +72,7 @@ export function createTokenService(deps: {
       if (creatorGrants === null || determineTokenState(row, creatorGrants) !== "active") return null;
       const nowMs = clock.nowMs();
       const isFresh = row.lastUsedAt !== null && Math.abs(nowMs - row.lastUsedAt.getTime()) < usedEveryMs;
-      if (!isFresh || row.lastUsedBy !== address) await store.used(row.id, new Date(nowMs), address);
+      if (!isFresh || row.lastUsedBy !== address) await store.recordUse(row.id, new Date(nowMs), address);
       const grants = parseGrants(row.grantsJson);
       return {
         kind: "token",
@@ -82,7 +87,7 @@ export function createTokenService(deps: {
 
     /** Records a request for Consul's API that Snapkeep doesn't serve. */
     async noteUnserved(id: string, request: string): Promise<void> {
-      await store.unserved(id, new Date(clock.nowMs()), request);
+      await store.recordUnservedRequest(id, new Date(clock.nowMs()), request);
     },
 
     /** For the log: which invalid token was used and why it is invalid. null for unknown texts. */
@@ -112,7 +117,7 @@ export function createTokenService(deps: {
     ): Promise<{ token: TokenView; text: string }> {
       if (caller.kind === "token")
         throw new AppError({ code: "forbidden", userMessage: "API tokens can't create other tokens." });
-      if (caller.kind === "person" && !isWithin(input.grants, caller.grants)) {
+      if (caller.kind === "person" && !areGrantsWithin(input.grants, caller.grants)) {
         throw new AppError({
           code: "forbidden",
           field: "grants",

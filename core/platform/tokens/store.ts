@@ -17,9 +17,9 @@ export function createTokenStore(db: Database) {
       }),
     revoke: (id: string, revokedAt: Date, tx: Tx) =>
       tx.apiToken.update({ where: { id }, data: { revokedAt } }),
-    used: (id: string, lastUsedAt: Date, lastUsedBy: string) =>
+    recordUse: (id: string, lastUsedAt: Date, lastUsedBy: string) =>
       prisma.apiToken.update({ where: { id }, data: { lastUsedAt, lastUsedBy } }),
-    unserved: (id: string, unservedAt: Date, unservedRequest: string) =>
+    recordUnservedRequest: (id: string, unservedAt: Date, unservedRequest: string) =>
       prisma.apiToken.update({ where: { id }, data: { unservedAt, unservedRequest } }),
   };
 }

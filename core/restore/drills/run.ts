@@ -6,7 +6,7 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Job, JobEnd } from "#core/platform/jobs/index.ts";
+import type { RunningJob, JobEnd } from "#core/platform/jobs/index.ts";
 import {
   findConsulBinary,
   runTempConsul,
@@ -33,7 +33,7 @@ export type DrillDeps = {
 };
 
 export type DrillJobProgress = { phase: DrillPhase };
-export type DrillJob = Job<DrillJobProgress>;
+export type DrillJob = RunningJob<DrillJobProgress>;
 
 /**
  * The outcome of a drill. `isProof` is false if it says nothing about the snapshot, because Snapkeep or its host

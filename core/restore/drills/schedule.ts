@@ -62,7 +62,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     if (due.getTime() <= Math.max(lastSlotAt?.getTime() ?? 0, savedAt)) return;
     // The time stays due until the other drill or the restore has ended, or until a newer one replaces it.
     if ((await drills.isBusy()) || (await deps.isRestoring())) return;
-    const snapshotId = await snapshots.newestVerified(schedule.clusterId, schedule.datacenter);
+    const snapshotId = await snapshots.findLatestGoodId(schedule.clusterId, schedule.datacenter);
     if (snapshotId === null) {
       log.warn({ scheduleId: schedule.id }, `no verified snapshot of ${schedule.datacenter} to drill`);
       await store.setLastSlot(schedule.id, due, clock);

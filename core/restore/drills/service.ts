@@ -12,7 +12,12 @@ import type { OperationCause } from "#core/kernel/operation.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
-import { createCancelledByError, createJobs, type Prepared, toStartedBy } from "#core/platform/jobs/index.ts";
+import {
+  createCancelledByError,
+  createJobs,
+  type PreparedJob,
+  toStartedBy,
+} from "#core/platform/jobs/index.ts";
 import {
   assertDrillDiskSpace,
   findConsulBinary,
@@ -118,7 +123,7 @@ export function createDrillService(deps: DrillDeps) {
     },
 
     /** Writes the row. Call `start` after the commit. */
-    async prepare(snapshotId: string, context: OperationRunContext): Promise<Prepared> {
+    async prepare(snapshotId: string, context: OperationRunContext): Promise<PreparedJob> {
       const { tx, request } = context;
       const starter = toStartedBy(context);
       const slot = request.cause?.kind === "slot" ? request.cause : null;

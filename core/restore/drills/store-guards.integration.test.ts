@@ -64,7 +64,7 @@ it.each([
 ] as const)("a drill with the result %s proves its datacenter: %s", async (state, isProven) => {
   const { addSnapshots, snapshots } = await fixtureWith({ state });
   await addSnapshots({ s: { drillState: state, drilledAt: now } });
-  expect((await snapshots.lastProven()).has(toScopeKey(dc1))).toBe(isProven);
+  expect((await snapshots.findLatestProofs()).has(toScopeKey(dc1))).toBe(isProven);
 });
 
 it.each<[string, boolean, boolean, Partial<DrillScheduleRecord>]>([

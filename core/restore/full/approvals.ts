@@ -2,7 +2,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import type { Prepared } from "#core/platform/jobs/index.ts";
+import type { PreparedJob } from "#core/platform/jobs/index.ts";
 import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import type { RestoreState } from "./names.ts";
@@ -75,7 +75,7 @@ export function createRestoreApprovals(deps: Deps) {
 
   return {
     /** Starts exactly the requested restore. */
-    async approve(request: RestoreRecord, approver: Caller, tx: Tx): Promise<Prepared> {
+    async approve(request: RestoreRecord, approver: Caller, tx: Tx): Promise<PreparedJob> {
       await assertApprovable(request, approver);
       await newRows.assertNoOtherWriter(request.clusterId ?? "", request.datacenter, tx);
       const now = new Date(clock.nowMs());

@@ -10,7 +10,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { createJobs, type Job, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
+import { createJobs, type RunningJob, type PreparedJob, type StartedBy } from "#core/platform/jobs/index.ts";
 import {
   redactHiddenOrigin,
   redactHiddenSourceWarnings,
@@ -68,7 +68,7 @@ export function createPreflightService(deps: PreflightsDeps) {
 
   async function run(
     row: PreflightRecord,
-    { progress, signal, end }: Job<Progress>,
+    { progress, signal, end }: RunningJob<Progress>,
     { token, subject, copyRole }: { token: string | undefined; copyRole: CopyRole; subject: AuditSubject },
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
@@ -120,7 +120,7 @@ export function createPreflightService(deps: PreflightsDeps) {
 
   return {
     /** Writes the row. Call `start` after the commit. */
-    async prepare(input: z.output<typeof startPreflightInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+    async prepare(input: z.output<typeof startPreflightInput>, by: StartedBy, tx: Tx): Promise<PreparedJob> {
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
       const id = newPreflightId();

@@ -3,7 +3,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
-import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
+import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { approvalValidMs, type rollbackInput, type startRestoreInput } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
@@ -49,7 +49,7 @@ export function createPreparations(deps: Deps) {
     by: Requester,
     isRequest: boolean,
     tx: Tx,
-  ): Promise<Prepared> {
+  ): Promise<PreparedJob> {
     jobs.assertNotStopping();
     await assertConfirmed(input.confirmDatacenter, input);
     const isApprovalNeeded = await needsApproval(input.clusterId);
@@ -93,7 +93,11 @@ export function createPreparations(deps: Deps) {
      * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
      * covers its rollback during the monitoring.
      */
-    async prepareRollback(input: z.output<typeof rollbackInput>, by: Requester, tx: Tx): Promise<Prepared> {
+    async prepareRollback(
+      input: z.output<typeof rollbackInput>,
+      by: Requester,
+      tx: Tx,
+    ): Promise<PreparedJob> {
       jobs.assertNotStopping();
       const restore = await loadRecord(input.id);
       const { safetySnapshotId, clusterId, datacenter } = restore;
@@ -144,7 +148,7 @@ export function createPreparations(deps: Deps) {
       token: string | undefined,
       tx: Tx,
       saveTokenFor?: AuditSubject,
-    ): Promise<Prepared> {
+    ): Promise<PreparedJob> {
       jobs.assertNotStopping();
       const restore = await loadRecord(id);
       const obstacle = findComparisonObstacle(restore, {

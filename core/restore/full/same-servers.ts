@@ -78,7 +78,7 @@ export async function areOtherServersAnswering(
   token: string | undefined,
   address?: string,
 ): Promise<boolean> {
-  const client = await deps.clusters.client(row.clusterId ?? "");
+  const client = await deps.clusters.getClient(row.clusterId ?? "");
   return areOtherServers(
     deps,
     row,
@@ -103,7 +103,7 @@ export async function createRepairClient(
   token: string | undefined,
 ): Promise<ConsulClient> {
   await assertSameServersAnswer(deps, row, token);
-  const client = await deps.clusters.client(row.clusterId ?? "");
+  const client = await deps.clusters.getClient(row.clusterId ?? "");
   return withAddressCheck(client, deps.clock, (address) =>
     assertSameServersAnswer(deps, row, token, address),
   );

@@ -12,7 +12,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { createCancelledByError, type Prepared } from "#core/platform/jobs/index.ts";
+import { createCancelledByError, type PreparedJob } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createSavedAuthMethods } from "./auth-methods/kept.ts";
 import type {
@@ -173,7 +173,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       findSafetySnapshot,
     }),
 
-    async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
+    async approve(id: string, approver: Caller, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();
       return approvals.approve(await loadRecord(id), approver, tx);
     },

@@ -22,7 +22,7 @@ it.each<[string, string[], SnapshotChange, string[]]>([
     b: { ...snapshotOf(["latest"], 1, 20), ...change },
   });
   const [known] = await readKnownServers(
-    { clusters, snapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters) },
+    { clusters, readSnapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters) },
     [{ ...dc1, raftServers: seenIds.map((id) => ({ id, address: "127.0.0.1:8300" })) }],
   );
   expect(toServerIds(known?.servers)).toEqual(expectedIds);

@@ -26,7 +26,7 @@ prepareApprovalFixture((opened) => {
 
 const approvals = () =>
   fixture.createApprovals({
-    users: async () => [],
+    listUsers: async () => [],
     getRequiredPermission: () => "restore.run",
     perform: (_name, caller, _input, { cause }) => run("recoveries.apply", caller, cause),
   });

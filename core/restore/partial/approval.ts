@@ -21,7 +21,7 @@ export function createApprovalCheck(deps: {
 
   /** The number of keys in the datacenter's latest snapshot. */
   async function readLatestKeyCount(clusterId: string, datacenter: string): Promise<number | null> {
-    const latestId = await snapshots.newestVerified(clusterId, datacenter);
+    const latestId = await snapshots.findLatestGoodId(clusterId, datacenter);
     if (latestId === null) return null;
     return (await snapshots.get(latestId)).records.find(({ name }) => name === "KVS")?.count ?? 0;
   }
@@ -48,7 +48,7 @@ export function createApprovalCheck(deps: {
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
     const applied = await store.listAppliedByUser({ clusterId, datacenter, userId, since });
-    const findApproval = await audit.approvals.ofPartialRestores(applied.map(({ id }) => id));
+    const findApproval = await audit.approvals.loadForPartialRestores(applied.map(({ id }) => id));
     const unapprovedRestores = applied.filter(({ id }) => findApproval(id) === null);
     for (const other of unapprovedRestores) assertPlanReadable(other);
     const earlierKeyCount = unapprovedRestores.reduce(

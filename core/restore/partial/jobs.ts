@@ -6,7 +6,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { type ClusterService, readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts";
+import { createJobs, type RunningJob, type JobEnd } from "#core/platform/jobs/index.ts";
 import { findOrigin, type OriginDeps } from "#core/restore/origin/index.ts";
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
@@ -46,7 +46,7 @@ type Deps = OriginDeps & {
   clock: Clock;
   timeouts: SnapshotTimeouts;
 };
-type PartialRestoreJob = Job<PartialRestoreProgress>;
+type PartialRestoreJob = RunningJob<PartialRestoreProgress>;
 /** A running operation with its typed token, which stays in memory. */
 type PlanAction = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
@@ -56,7 +56,7 @@ export function createPartialRestoreJobs(deps: Deps) {
   const jobs = createJobs<PartialRestoreProgress>({ audit, db, log, noun: "recovery" });
 
   const openConnection: OpenPlanConnection = async (row, { client, token, signal, stopping, progress }) => {
-    const retryingClient = createRetryingClient(client ?? (await clusters.client(row.clusterId ?? "")), {
+    const retryingClient = createRetryingClient(client ?? (await clusters.getClient(row.clusterId ?? "")), {
       stopped: stopping,
       onWait: (text) => {
         if (progress !== undefined) progress.waitingText = text;
@@ -96,7 +96,7 @@ export function createPartialRestoreJobs(deps: Deps) {
       const reading = await openConnection(row, { token, signal, stopping, progress });
       const servers = await readAnsweringServers(reading);
       await deps.health.assertOwnServers({ ...row, clusterId: row.clusterId ?? "" }, { servers });
-      const archive = await snapshots.stored(row.snapshotId);
+      const archive = await snapshots.findStoredArchive(row.snapshotId);
       const snapshot = await snapshots.get(row.snapshotId);
       const origin = await findOrigin(deps, snapshot, row);
       const sources = {
@@ -159,7 +159,12 @@ export function createPartialRestoreJobs(deps: Deps) {
       const client = await createPlanClient(deps, row, { token, isUndo });
       const reading = await openConnection(row, { client, token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
-        const olderPlanDeps = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
+        const olderPlanDeps = {
+          files,
+          id: row.id,
+          reading,
+          archive: () => snapshots.findStoredArchive(row.snapshotId),
+        };
         const selections = parseSelections(row).filter(isDirectSelection);
         facts = await updateOlderPlan(olderPlanDeps, selections, facts);
         await store.update(row.id, { countsJson: toFactsJson(facts) });

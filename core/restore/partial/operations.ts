@@ -38,7 +38,7 @@ export function createPartialRestoreOperations(deps: {
   partialRestores: PartialRestoreService;
   clusters: ClusterService;
   snapshots: SnapshotService;
-  approvals: Pick<ApprovalService, "hold" | "listPlanRequests">;
+  approvals: Pick<ApprovalService, "holdForApproval" | "listPlanRequests">;
   audit: PlanRequestDeps["audit"];
   findLoss: FindLoss;
 }) {
@@ -213,7 +213,7 @@ export function createPartialRestoreOperations(deps: {
             ? snapshotId
             : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTime(takenAt)} UTC`;
         const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
-        const approvalRequestId = await approvals.hold(context, {
+        const approvalRequestId = await approvals.holdForApproval(context, {
           operation: "recoveries.apply",
           input,
           clusterId,

@@ -52,7 +52,7 @@ beforeEach(async () => {
 
 function createServices() {
   const approvals = fixture.createApprovals({
-    users: async () => [],
+    listUsers: async () => [],
     getRequiredPermission: () => "restore.run",
     perform: (_name, caller, input, context): Promise<unknown> =>
       run("recoveries.apply", caller, input, context),
@@ -129,7 +129,7 @@ describe("the reason and the accepted warnings of a request", () => {
     const input = { id, reason, accepted: ["sessions"], token: "secret-acl-token" };
     const change = { ...dc1, operation: "recoveries.apply", input, text: "restore", state: id };
     const { approvals } = createServices();
-    await fixture.act(ada, (context) => approvals.hold(context, change));
+    await fixture.act(ada, (context) => approvals.holdForApproval(context, change));
     for (const text of [
       await readEverything(ada),
       await readEverything(bob),

@@ -1,5 +1,5 @@
 import { type Caller, findCallerUserId } from "#core/kernel/operation.ts";
-import type { ApprovalService, PlanRequest } from "#core/platform/approvals/index.ts";
+import type { ApprovalService, PlanApprovalRequest } from "#core/platform/approvals/index.ts";
 import type { AuditService, LoggedRequest } from "#core/platform/audit/index.ts";
 import type { ApprovalRequest, PartialRestore } from "./contract.ts";
 
@@ -38,7 +38,7 @@ export async function readApprovalRequests(
   };
 }
 
-function toOpenRequest(plan: PartialRestore, request: PlanRequest, caller: Caller): Request {
+function toOpenRequest(plan: PartialRestore, request: PlanApprovalRequest, caller: Caller): Request {
   const { id, byName, byUserId, at, reason, accepted } = request;
   return {
     state: plan.canApply ? "waiting" : "expired",

@@ -10,7 +10,7 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import type { RequestedPlan } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
+import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import type { OriginDeps } from "#core/restore/origin/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
@@ -95,7 +95,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   async function readUsers(rows: readonly PartialRestoreRecord[]) {
     const { approvals } = deps.audit;
     const appliedRows = rows.filter(({ appliedAt }) => appliedAt !== null);
-    const findApproval = await approvals.ofPartialRestores(appliedRows.map(({ id }) => id));
+    const findApproval = await approvals.loadForPartialRestores(appliedRows.map(({ id }) => id));
     const findUndos = await approvals.readUndos(
       rows.filter(({ undoneAt }) => undoneAt !== null).map(({ id }) => id),
     );
@@ -182,7 +182,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     readCreatedAcls: (id: string) => readCreatedAcls(files, id),
 
     /** Writes the row. Call `start` after the commit. */
-    async preparePlan(input: PlanRequest, by: StartedBy, tx: Tx): Promise<Prepared> {
+    async preparePlan(input: PlanRequest, by: StartedBy, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
@@ -234,7 +234,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       input: z.output<typeof applyInput>,
       by: StartedBy & { isApproved: boolean },
       tx: Tx,
-    ): Promise<Prepared> {
+    ): Promise<PreparedJob> {
       const { id, reason, token } = input;
       if (!by.isApproved) await approval.assertNotNeeded(await loadRecord(id, tx), by.userId);
       const { correlationId, userId: byUserId, name: byName } = by;
@@ -256,7 +256,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     },
 
     /** @throws AppError `conflict` if there is nothing to undo or another partial restore is writing there. */
-    async prepareUndo(input: z.output<typeof undoInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+    async prepareUndo(input: z.output<typeof undoInput>, by: StartedBy, tx: Tx): Promise<PreparedJob> {
       const { id, token } = input;
       const undoneAt = new Date(clock.nowMs());
       const to = { state: "undoing" as const, correlationId: by.correlationId, undoneAt };

@@ -74,7 +74,7 @@ async function run(
     {
       clock: { nowMs: () => wallMs + passedMs, monotonicMs: () => passedMs },
       signal: cancelling.signal,
-      say: async (text) => void seen.said.push(text),
+      printStep: async (text) => void seen.said.push(text),
       sleep: async (ms) => {
         seen.pausesMs.push(ms);
         passedMs += ms;

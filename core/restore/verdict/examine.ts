@@ -49,7 +49,7 @@ export type RestoreVerificationInput = RestoreComparisonSides & {
 export type RestoreVerificationDeps = {
   clock: Clock;
   signal: AbortSignal;
-  say: (text: string) => Promise<void>;
+  printStep: (text: string) => Promise<void>;
   /** Gets a result that still needs a second comparison, to save what that one may no longer see. */
   onFirstResult?: (examination: RestoreComparison) => Promise<void>;
   sleep?: Timer["sleep"];
@@ -68,7 +68,7 @@ export async function verifyRestoredData(
   question: RestoreVerificationInput,
   deps: RestoreVerificationDeps,
 ): Promise<RestoreVerification | FailedRestoreComparison> {
-  const { clock, signal, say, sleep } = deps;
+  const { clock, signal, printStep, sleep } = deps;
   // A large datacenter takes longer to fetch and compare.
   const forMs = estimateMaxApplyMs(examineForMs, question.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
@@ -83,7 +83,7 @@ export async function verifyRestoredData(
       signal,
       sleep,
       onRetry: (problem) =>
-        say(
+        printStep(
           `${ensureFullStop(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`,
         ),
     });
@@ -93,7 +93,7 @@ export async function verifyRestoredData(
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
   const settleMs = estimateMaxApplyMs(question.settleMs, question.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
-  await say(
+  await printStep(
     `The datacenter currently has ${verdictDataTexts[first.verdict]}. Checking again in ${seconds} s…`,
   );
   await sleepOrThrowOnAbort(settleMs, signal, sleep);

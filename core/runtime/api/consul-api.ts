@@ -21,7 +21,7 @@ type AgentRequest = Pick<AgentQuestion, "path" | "query">;
 /** The functions that `server/` needs to respond to clients of Consul's own API. */
 export function createConsulApi(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "seen">;
+  health: Pick<HealthMonitor, "listDatacenterNames">;
   snapshots: SnapshotService;
   tokens: Pick<TokenService, "noteUnserved">;
   audit: AuditService;
@@ -57,11 +57,11 @@ export function createConsulApi(deps: {
     const reach = computeReach(caller, "snapshot.save");
     // The operation rejects it and records that.
     if (!isPartlyInReach(reach, { clusterId, datacenter: null })) return requestedDatacenter ?? "unknown";
-    const seen = health.seen(clusterId);
+    const seen = health.listDatacenterNames(clusterId);
     if (requestedDatacenter !== null) {
       const isKnown =
         seen.includes(requestedDatacenter) ||
-        (await readDatacenters(await clusters.client(clusterId))).includes(requestedDatacenter);
+        (await readDatacenters(await clusters.getClient(clusterId))).includes(requestedDatacenter);
       // Otherwise, a typing mistake would add a datacenter without a good snapshot to the list.
       if (!isKnown)
         throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
@@ -71,14 +71,14 @@ export function createConsulApi(deps: {
     const [only, ...others] =
       clusterScopes.length === 1 && clusterScopes[0]?.datacenter ? [clusterScopes[0].datacenter] : seen;
     if (only !== undefined && others.length === 0) return only;
-    return (await readAgentSelf(await clusters.client(clusterId))).datacenter;
+    return (await readAgentSelf(await clusters.getClient(clusterId))).datacenter;
   }
 
   async function resolveClusterId(caller: TicketOwner, requestedCluster: string | null): Promise<string> {
     const clusterId =
       requestedCluster === null
         ? await loadSoleClusterId(caller)
-        : await clusters.addressed(requestedCluster);
+        : await clusters.findIdByNameOrId(requestedCluster);
     if (clusterId === null) throw createNotFoundError("cluster");
     return clusterId;
   }

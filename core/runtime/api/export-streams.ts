@@ -8,7 +8,7 @@ import { everywhere } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
-import { exportName, exportTypes } from "#core/platform/audit/index.ts";
+import { formatAuditExportName, auditExportTypes } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { assertStillAllowed, createTicketSubject, type Redeeming, type RedeemingDeps } from "./redeeming.ts";
 
@@ -40,8 +40,8 @@ export function createExportStreams(
         return storedExport.read(ticket.contextJson);
       });
       return {
-        contentType: exportTypes[format],
-        fileName: exportName(format, filter),
+        contentType: auditExportTypes[format],
+        fileName: formatAuditExportName(format, filter),
         pieces: audit.export(filter, format),
         finished: (sentBytes, complete) =>
           audit.write(

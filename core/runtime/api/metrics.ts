@@ -58,7 +58,7 @@ export function createMetrics(services: Services) {
   }
 
   const countRunningJobs = async () => ({
-    snapshots: await snapshots.runningAnywhere(),
+    snapshots: await snapshots.countAllRunning(),
     restores: await restoreStore.countAllBusy(),
     drills: (await drillStore.listRunning()).length,
   });
@@ -75,9 +75,9 @@ export function createMetrics(services: Services) {
       [
         facts.readCached(),
         schedules.list(reach),
-        schedules.datacenters(),
+        schedules.listDatacenters(),
         services.alerts.list(caller),
-        snapshots.summary(reach, { history: false }),
+        snapshots.readSummary(reach, { history: false }),
         countRunningJobs(),
         services.datacenters.readStatusKinds(caller),
       ],
@@ -103,7 +103,7 @@ export function createMetrics(services: Services) {
       alarms: { warning: countOpenAlerts("warning"), critical: countOpenAlerts("critical") },
       conditions: open,
       storeFreeBytes: summary.store.freeBytes,
-      storeDiskBytes: summary.store.state === "missing" ? null : await snapshots.diskBytes(),
+      storeDiskBytes: summary.store.state === "missing" ? null : await snapshots.readDiskBytes(),
       storedBytes: summary.storedBytes,
       stored: summary.storedCount,
       http,

@@ -23,8 +23,8 @@ async function open(storeFault: string | null = null) {
   const readiness = createReadiness({
     supervisor: { listWorkerStates: () => [] },
     db,
-    snapshots: { storeFault: async () => storeFault },
-    lastCheckMs: () => {
+    snapshots: { readDiskFault: async () => storeFault },
+    getLastCheckMs: () => {
       if (isLooking) lastCheckMs = nowMs;
       return lastCheckMs;
     },

@@ -12,9 +12,9 @@ const stuckMs = 120_000;
 
 type Deps = {
   db: Database;
-  snapshots: Pick<SnapshotService, "storeFault">;
+  snapshots: Pick<SnapshotService, "readDiskFault">;
   /** When the schedules were last looked at. */
-  lastCheckMs: () => number;
+  getLastCheckMs: () => number;
   supervisor: Pick<Supervisor, "listWorkerStates">;
   isStopping: () => boolean;
   clock: Clock;
@@ -22,7 +22,7 @@ type Deps = {
 };
 
 /** Problems that stop Snapkeep from working, described without internal details. */
-export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStopping, clock, log }: Deps) {
+export function createReadiness({ db, snapshots, getLastCheckMs, supervisor, isStopping, clock, log }: Deps) {
   let probe: { sinceMs: number; fault: Promise<string | null>; isOver: boolean } | null = null;
 
   /** Tests writing to the database, unless a test is running or was just done. */
@@ -55,7 +55,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
     async alive(): Promise<string[]> {
       void checkDatabaseWritable();
       const isStuck = probe !== null && !probe.isOver && clock.monotonicMs() - probe.sinceMs > stuckMs;
-      const isLate = !isStopping() && clock.monotonicMs() - lastCheckMs() > stuckMs;
+      const isLate = !isStopping() && clock.monotonicMs() - getLastCheckMs() > stuckMs;
       // A check that fails would fail after a restart, too.
       const isHung = supervisor
         .listWorkerStates()
@@ -71,7 +71,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
     /** Problems that would make the next snapshot fail. */
     async ready(): Promise<string[]> {
       if (isStopping()) return ["Snapkeep is stopping."];
-      const faults = await Promise.all([raceWithTimeout(checkDatabaseWritable()), snapshots.storeFault()]);
+      const faults = await Promise.all([raceWithTimeout(checkDatabaseWritable()), snapshots.readDiskFault()]);
       return faults.filter((fault) => fault !== null);
     },
   };

@@ -13,7 +13,7 @@ import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import {
-  type Redeemed,
+  type RedeemedTicket,
   type TicketKind,
   TicketRefused,
   type TicketService,
@@ -70,7 +70,7 @@ export function createRedeeming(deps: RedeemingDeps) {
     caller: TicketOwner,
     request: RequestContext,
     use: TicketUse = "once",
-  ): Promise<Redeemed> {
+  ): Promise<RedeemedTicket> {
     try {
       return await tickets.redeem(kind, text, requireTicketOwnerId(caller), use);
     } catch (error) {

@@ -17,7 +17,7 @@ export function createOpenIntents(deps: { audit: AuditService; tickets: TicketSe
   async function closeUnusedTickets(): Promise<void> {
     const unused = new Set((await tickets.sweep()).map((ticket) => ticket.correlationId));
     // Searches even if no ticket is unused. Each search starts where the last one ended, so regular ones stay short.
-    for (const intent of await audit.openIntents()) {
+    for (const intent of await audit.listOpenIntents()) {
       if (unused.has(intent.correlationId)) await audit.write(intent, "failed", neverUsed);
     }
   }
@@ -37,8 +37,8 @@ export function createOpenIntents(deps: { audit: AuditService; tickets: TicketSe
      * @returns the number of closed entries
      */
     async closeInterrupted(resumed: ReadonlySet<string>): Promise<number> {
-      const { open: validTickets, late: expiredTickets } = await tickets.unused();
-      const interrupted = (await audit.openIntents()).filter(
+      const { open: validTickets, late: expiredTickets } = await tickets.listUnused();
+      const interrupted = (await audit.listOpenIntents()).filter(
         ({ correlationId }) => !validTickets.has(correlationId) && !resumed.has(correlationId),
       );
       for (const intent of interrupted)

@@ -34,8 +34,8 @@ export type Scheduler = ReturnType<typeof createScheduler>;
 export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
   const { audit, clock, log } = services;
   const { backups, clusters, contents, deletion, deliveries, drills, drivers } = services;
-  const { heartbeats, isRestoring, link, listingTimes, lossHolds, losses, oldDatabase } = services;
-  const { ownership, restoringDatacenters, retention, schedules, snapshots, summarizer } = services;
+  const { heartbeats, isRestoring, link, listingTimes, loadLossHoldFinder, losses, oldDatabase } = services;
+  const { ownership, listRestoringDatacenters, retention, schedules, snapshots, summarizer } = services;
   const {
     alertStore,
     approvalStore,
@@ -65,18 +65,18 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     log,
     store: scheduleStore,
     take: (input, request) => execute("snapshots.take", createSystemCaller("schedule"), input, request),
-    restoringDatacenters,
+    listRestoringDatacenters,
     everyMs: options.scheduleEveryMs,
   });
   const retentionSweep = createSweep({
-    lossHolds,
+    loadLossHoldFinder,
     oldDatabase,
     retention,
     snapshots,
     clock,
     log,
     store: retentionStore,
-    waitingForFirstCopy: copyStore.waitingForFirst,
+    listAwaitingFirstCopy: copyStore.listAwaitingFirstCopy,
     remove: (id, request) => execute("snapshots.delete", createSystemCaller("retention"), { id }, request),
     async endHolds() {
       if (await isOnlyMoved({ oldDatabase, copyStore, ownership, listingTimes, backups, clock }))
@@ -84,7 +84,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     },
     unpin: (id, request) =>
       execute("snapshots.pin", createSystemCaller("retention"), { id, pinned: false }, request),
-    restoringDatacenters,
+    listRestoringDatacenters,
     searchLosses: losses.search.catchUp,
   });
   const secondLooks = createSecondLooks({
@@ -95,7 +95,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     store: lossStore,
     take: (dc) => execute("snapshots.take", createSystemCaller(lossCheckName), dc, createSystemRequest()),
     searchLosses: losses.search.catchUp,
-    restoringDatacenters,
+    restoringDatacenters: listRestoringDatacenters,
     everyMs: options.liveChecksEveryMs,
     findWentBackTime: services.outages.findWentBackTime,
     listRestoresFromOffers: services.outages.listRestoresFromOffers,
@@ -110,7 +110,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     deletion,
     clusters,
     listingTimes,
-    lossHolds,
+    loadLossHoldFinder,
     contents,
     retention,
     audit,
@@ -153,14 +153,14 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
         findPlan: services.partialRestores.findRequestedPlan,
         clock,
       }),
-      backups: backups.states,
-      databaseUses: backups.uses,
+      backups: backups.listBackupStates,
+      databaseUses: backups.listDatabaseUses,
       proxyFault: services.proxy.fault,
     },
   });
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
   snapshots.setBehindListener(async (dc) => {
-    if (!(await restoringDatacenters()).has(toScopeKey(dc)))
+    if (!(await listRestoringDatacenters()).has(toScopeKey(dc)))
       await execute("snapshots.take", createSystemCaller("staleness check"), dc, createSystemRequest());
   });
   services.events.listen((topics) => {

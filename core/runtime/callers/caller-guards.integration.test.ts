@@ -24,7 +24,7 @@ async function openFixture() {
   const tokens = createTokenService({
     store: createTokenStore(db),
     clock,
-    grantsOfUser: access.grantsOfUser,
+    readUserGrants: access.readUserGrants,
   });
   const create = (caller: Caller) =>
     tokens.create({ name: "ci", grants: [everywhere("operator")], lifeDays: 1 }, caller, db.prisma);

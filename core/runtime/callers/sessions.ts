@@ -81,14 +81,14 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
   return {
     authenticate: access.authenticate,
     noteActivity: access.noteActivity,
-    setupNeeded: access.setupNeeded,
+    setupNeeded: access.isSetupNeeded,
     /** The ways to sign in, for the sign-in page. */
     offer: access.offer,
 
     async signIn(raw: SignInInput, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
       const input = parseInput(signInInput, raw);
       const { username } = input;
-      const userId = await access.knownAccount(username);
+      const userId = await access.findAccountId(username);
       // An unknown username may be a password typed into the wrong field.
       const words = userId === null ? "An unknown name: " : `${username}: `;
       const about = { action: "session.sign_in", label: "password", userId, words };
@@ -101,7 +101,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       request: RequestContext,
     ): Promise<SignInAnswer> {
       const input = parseInput(secondFactorInput, raw);
-      const waiting = await access.pendingSecondFactor(headers);
+      const waiting = await access.findPendingSecondFactor(headers);
       const about = {
         action: "session.second_factor",
         label: input.recoveryCode === undefined ? "code" : "recovery code",

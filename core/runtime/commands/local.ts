@@ -4,7 +4,7 @@ import type { z } from "zod";
 import { createDeletion } from "#core/backup/deletion/index.ts";
 import {
   createImporter,
-  type Imported,
+  type ImportResult,
   type ImportOptions,
   listSnapshotDatacenters,
   loadSnapshotTarget,
@@ -30,7 +30,7 @@ import { readProcessUserName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
 import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { createUserOperations } from "#core/platform/access/index.ts";
-import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
+import { createAuditOperations, verifyAuditArchiveFile } from "#core/platform/audit/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { readUntrustedProxyProblem } from "../api/proxy-watch.ts";
 import { createReleasedLossOperations } from "../api/released/losses.ts";
@@ -53,7 +53,7 @@ export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
 type ImportFile = (
   file: Omit<ImportOptions, "byName" | "requestId" | "correlationId" | "isScratch">,
   content?: AsyncIterable<Buffer>,
-) => Promise<Imported>;
+) => Promise<ImportResult>;
 
 type Options = { env: Env; log: Logger; migrationsFolder: string; clock?: Clock; mayMigrate?: boolean };
 
@@ -190,7 +190,7 @@ export async function openLocal({
           archives: deletion.archives,
           holdEarlier: () => services.oldDatabase.note("newer archives"),
         });
-        if (isAlone) await importer.sweep();
+        if (isAlone) await importer.removePartials();
         return await work(async (file, content) => {
           // The previous scratch file can be a hard link to a stored archive, so it must not be overwritten.
           await rm(scratch, { force: true });
@@ -227,7 +227,7 @@ export async function openLocal({
         "ok",
       ),
     verifyAuditArchive: (file: string) =>
-      verifyArchive(file, platform.chainKeys.chainKey, platform.chainKeys.earlierKeys),
+      verifyAuditArchiveFile(file, platform.chainKeys.chainKey, platform.chainKeys.earlierKeys),
     execute: <Name extends keyof typeof operations>(
       name: Name,
       input: z.input<(typeof operations)[Name]["input"]>,

@@ -23,7 +23,11 @@ export async function isOnlyMoved({
   let hasBackups = false;
   for (const id of oldDatabaseState.witnesses) {
     const destination = await copyStore.findDestination(id);
-    if (!destination?.enabled || !ownership.isFresh(destination) || !listingTimes.hasSucceeded(destination))
+    if (
+      !destination?.enabled ||
+      !ownership.wasRecentlyChecked(destination) ||
+      !listingTimes.hasSucceeded(destination)
+    )
       return false;
     const { backup, databaseUse } = await backups.readBackupStatus(destination);
     if (databaseUse === "none") continue;

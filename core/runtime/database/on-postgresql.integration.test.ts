@@ -267,7 +267,7 @@ describe("an installation on PostgreSQL", () => {
       [],
     );
     await clusters.syncEnvironment(env);
-    const client = await clusters.client(clusterId);
+    const client = await clusters.getClient(clusterId);
     async function expectHeld(
       send: () => Promise<{ status: number }>,
       before: string | null,

@@ -78,11 +78,11 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
   const services = {
     ...fixture,
     copyStore: fixture.copies,
-    ownership: { isFresh: (destination: { id: string }) => getObservations(destination).isFresh },
+    ownership: { wasRecentlyChecked: (destination: { id: string }) => getObservations(destination).isFresh },
     listingTimes: { hasSucceeded: (destination: { id: string }) => getObservations(destination).isListed },
     backups: {
       async readBackupStatus(destination: { id: string }) {
-        if (isDoubted) await fixture.oldDatabase.doubtMove(destination.id);
+        if (isDoubted) await fixture.oldDatabase.ruleOutMove(destination.id);
         const { databaseUse, backupAt } = getObservations(destination);
         return { databaseUse, backup: { lastAt: backupAt.toISOString() } };
       },

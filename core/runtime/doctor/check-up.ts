@@ -145,7 +145,7 @@ async function checkDiskSpace(folder: string): Promise<Finding> {
 async function* checkClusters(local: LocalRuntime): AsyncGenerator<Finding> {
   try {
     for (const { id, name } of await local.clusters.list()) {
-      const { checks } = await local.clusters.examine(id);
+      const { checks } = await local.clusters.testSaved(id);
       for (const { title, detail, result } of checks)
         yield { name, result, text: detail === "" ? title : `${title}: ${detail}` };
     }

@@ -167,7 +167,7 @@ describe("a rehearsal with production's settings", () => {
       log: createLogger("silent"),
       migrationsFolder,
     });
-    const client = await local.clusters.client(clusterId);
+    const client = await local.clusters.getClient(clusterId);
     const txn = (...verbs: string[]) => JSON.stringify(verbs.map((Verb) => ({ KV: { Verb, Key: "k" } })));
     const put = (route: string, body: string) => client.change(route, { method: "PUT", body });
     expect(await put("/v1/txn?dc=dc1", txn("get-tree"))).toMatchObject({ status: 200 });

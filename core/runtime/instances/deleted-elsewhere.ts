@@ -1,5 +1,5 @@
 import path from "node:path";
-import { createDeletion, type Deletion } from "#core/backup/deletion/index.ts";
+import { createDeletion, type DeletionService } from "#core/backup/deletion/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { systemClock } from "#core/kernel/clock.ts";
@@ -14,13 +14,13 @@ const hasOwnFolder = (env: Env): boolean => env.SNAPKEEP_NEW_ARCHIVES === true;
 /** Removes this host's archives of snapshots that were deleted while another host was active. */
 export async function removeDeletedElsewhere(deps: {
   env: Env;
-  deletion: Deletion;
+  deletion: DeletionService;
   log: Logger;
 }): Promise<void> {
   const { env, deletion, log } = deps;
   if (!hasOwnFolder(env)) return;
   try {
-    const ids = await deletion.removeDeleted();
+    const ids = await deletion.removeArchivesDeletedElsewhere();
     if (ids.length > 0)
       log.info({ ids }, "removed the archives of snapshots that were deleted on another host");
   } catch (error) {

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { readKeys } from "#core/backup/destinations/index.ts";
+import { parseDestinationKeys } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient, toBackupSettingKey } from "#core/backup/destinations/names.ts";
 import { databaseName } from "#core/backup/self/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
@@ -75,7 +75,7 @@ async function readDestinationSecretFacts({ prisma }: Database, box: Keyring) {
       location: config === null ? null : formatDestinationLocation(config),
       hasBackups: isDatabaseRecipient(row) || backedUp.some(({ key }) => key === toBackupSettingKey(row.id)),
       hasAccessKey: hasDestinationSecret(Object.fromEntries(fields)),
-      isEncrypted: keys !== null && readKeys(keys).used.length > 0,
+      isEncrypted: keys !== null && parseDestinationKeys(keys).used.length > 0,
     };
   });
 }

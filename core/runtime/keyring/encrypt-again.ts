@@ -1,4 +1,4 @@
-import { readKeys, withNewIdentity } from "#core/backup/destinations/index.ts";
+import { parseDestinationKeys, withNewIdentity } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { tryDecryptSecret, type SecretBox } from "#core/kernel/secret-box.ts";
@@ -24,7 +24,7 @@ export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
         continue;
       }
       const isKeys = buildContext === encryptedColumns.Destination.sealedKeys;
-      const next = isKeys ? JSON.stringify(await withNewIdentity(readKeys(plain))) : plain;
+      const next = isKeys ? JSON.stringify(await withNewIdentity(parseDestinationKeys(plain))) : plain;
       const update = `UPDATE "${table}" SET "${column}" = ? WHERE "id" = ?`;
       await tx.$executeRawUnsafe(update, to.encrypt(next, buildContext(id)), id);
       counts.secrets += 1;

@@ -10,7 +10,7 @@ import {
 import path from "node:path";
 import { Decrypter } from "age-encryption";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { readKeys } from "#core/backup/destinations/index.ts";
+import { parseDestinationKeys } from "#core/backup/destinations/index.ts";
 import { lockInstance } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -83,9 +83,9 @@ async function identitiesOfDisk(): Promise<string[]> {
   const { id, sealedKeys } = await db.prisma.destination
     .findFirstOrThrow({ where: { name: "disk" } })
     .finally(db.close);
-  return readKeys(box.decrypt(sealedKeys ?? "", encryptedColumns.Destination.sealedKeys(id))).used.map(
-    (usedKey) => usedKey.identity,
-  );
+  return parseDestinationKeys(
+    box.decrypt(sealedKeys ?? "", encryptedColumns.Destination.sealedKeys(id)),
+  ).used.map((usedKey) => usedKey.identity);
 }
 
 function decrypts(copy: Buffer, identities: string[]): Promise<boolean> {
@@ -224,7 +224,7 @@ it.each([
       expect(await chain(now), errors).toBe("intact");
       const { db, access } = await fixture.open(now);
       const { id } = await db.prisma.user.findFirstOrThrow();
-      expect(await access.own.secondFactor.recoveryCodesLeft(id).finally(db.close), errors).toBe(10);
+      expect(await access.own.secondFactor.countRecoveryCodes(id).finally(db.close), errors).toBe(10);
     }
     expect(outcomes.join(" ")).toMatch(env === first ? /^(old )+new/ : /^(old ){5,}new new/);
     await (await fixture.start(env === first ? second : {})).stop();

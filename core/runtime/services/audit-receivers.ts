@@ -2,18 +2,18 @@ import { type Env, followSecret } from "#core/kernel/env.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
-import type { Receiver } from "#core/platform/audit/index.ts";
+import type { AuditReceiver } from "#core/platform/audit/index.ts";
 
 /** The receivers of audit entries that the settings name. */
-export function createAuditReceivers(env: Env, targets: TargetPolicy): Receiver[] {
-  const receivers: Receiver[] = [];
+export function createAuditReceivers(env: Env, targets: TargetPolicy): AuditReceiver[] {
+  const receivers: AuditReceiver[] = [];
   if (env.SNAPKEEP_AUDIT_STDOUT === true) receivers.push({ name: "standard output", send: print });
   if (env.SNAPKEEP_AUDIT_URL !== undefined)
     receivers.push(createWebhookReceiver(env, env.SNAPKEEP_AUDIT_URL, targets));
   return receivers;
 }
 
-function createWebhookReceiver(env: Env, firstUrl: string, targets: TargetPolicy): Receiver {
+function createWebhookReceiver(env: Env, firstUrl: string, targets: TargetPolicy): AuditReceiver {
   const readUrl = followSecret(env, "SNAPKEEP_AUDIT_URL");
   const readAuthorization = followSecret(env, "SNAPKEEP_AUDIT_AUTHORIZATION");
   // The rest of the URL can be a secret, and replacing that must not send the whole log again.

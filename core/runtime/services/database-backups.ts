@@ -1,5 +1,5 @@
 import { createOwnership, fingerprintDataFolder } from "#core/backup/destinations/index.ts";
-import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
+import { createDestinationBackups, noDestinationBackups } from "#core/backup/self/index.ts";
 import type { Base, TestIntervals } from "../base.ts";
 import type { DestinationServices } from "./destinations.ts";
 import type { RetentionServices } from "./retention.ts";
@@ -21,12 +21,12 @@ export function wireDatabaseBackups(
     clock,
     log,
     store: copyStore,
-    onSurprise: listingTimes.doubt,
+    onSurprise: listingTimes.markOutdated,
     home: fingerprintDataFolder(dataFolder),
   });
   const backups =
     images === null
-      ? noBackups
+      ? noDestinationBackups
       : createDestinationBackups({
           version,
           drivers,

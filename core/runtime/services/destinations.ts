@@ -3,7 +3,7 @@ import {
   createDrivers,
   createListingTimes,
 } from "#core/backup/destinations/index.ts";
-import { createBackupStates, noBackups } from "#core/backup/self/index.ts";
+import { createBackupStates, noDestinationBackups } from "#core/backup/self/index.ts";
 import { createProtectionSettingsReader } from "#core/monitoring/protection/index.ts";
 import type { RetentionServices } from "./retention.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -31,7 +31,7 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
     store: copyStore,
     drivers,
     listingTimes,
-    backups: backsUpDatabase ? backupStates : noBackups,
+    backups: backsUpDatabase ? backupStates : noDestinationBackups,
     backsUpDatabase,
   });
   return {

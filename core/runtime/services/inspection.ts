@@ -18,7 +18,7 @@ export type InspectionServices = ReturnType<typeof wireInspection>;
 export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
   const { audit, clock, dataFolder, db, events, log } = deps;
   const { bytesPerDay, clusters, contents, deletion, findEarlierSnapshots, health } = deps;
-  const { restoringDatacenters, sendSummary, snapshots, usualCounts } = deps;
+  const { listRestoringDatacenters, sendSummary, snapshots, usualCounts } = deps;
   const { changeStore, lossStore, outageStore, restoreStore } = deps;
   const { readRecordCounts } = usualCounts;
   const findToRestore = createSnapshotToRestoreFinder({
@@ -43,7 +43,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
   const losses = createLossService({
     clusters,
     contents,
-    restoringDatacenters,
+    restoringDatacenters: listRestoringDatacenters,
     findEarlierSnapshots,
     usualCounts,
     snapshots,
@@ -54,7 +54,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
     onSearched: (id): void => summarizer.retry(id),
     judgeHistory: outages.judgeHistory,
-    datacenters: health.lastKnown,
+    datacenters: health.listLastStates,
     findReplacingRestore: restoreStore.findLastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,
     readDeletedNames: deps.ownWrites.readDeletedNames,
@@ -73,7 +73,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     clusters,
     health,
     bytesPerDay,
-    restoringDatacenters,
+    restoringDatacenters: listRestoringDatacenters,
     clock,
     db,
     log,

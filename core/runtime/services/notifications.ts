@@ -21,7 +21,7 @@ export function wireNotifications(deps: SnapshotServices) {
     isRehearsal,
     clock,
     deliveries,
-    yieldedDestination: () => retentionStore.destinationInUse(db.prisma),
+    yieldedDestination: () => retentionStore.findDestinationUsedElsewhere(db.prisma),
   });
   const sendSummary = createSnapshotSummaryNotifier({ store, clusters, clock, link: baseUrl, deliveries });
   const announceRestore = createRestoreNotifier({ store, clusters, clock, link: baseUrl, deliveries });

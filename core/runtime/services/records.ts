@@ -19,7 +19,7 @@ import { createAuditService, createSystemSubject } from "#core/platform/audit/in
 import {
   createClusterService,
   createClusterStore,
-  createSeenDatacenters,
+  createSavedDatacenters,
 } from "#core/platform/clusters/index.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
 import { assertCurrent, chainKeysOf, deriveFingerprintKey, type Keyring } from "../keyring/keyring.ts";
@@ -89,12 +89,12 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
   const tokens = createTokenService({
     store: createTokenStore(db),
     clock,
-    grantsOfUser: access.grantsOfUser,
+    readUserGrants: access.readUserGrants,
   });
   const evidence = {
     store: createEvidenceStore(db),
     clusters,
-    datacenters: createSeenDatacenters(db).read,
+    datacenters: createSavedDatacenters(db).read,
     access,
     tokens,
     listNotNeededSafeguards: createProtectionStore(db).listNotNeededSafeguards,

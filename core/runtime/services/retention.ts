@@ -7,13 +7,13 @@ export type RetentionServices = ReturnType<typeof wireRetention>;
 
 /** Schedules and retention. */
 export function wireRetention(deps: SnapshotServices) {
-  const { usualCounts, clusters, health, managed, clock, snapshots, lossHolds, log } = deps;
+  const { usualCounts, clusters, health, managed, clock, snapshots, loadLossHoldFinder, log } = deps;
   const { copyStore, retentionStore, scheduleStore } = deps;
   const schedules = createScheduleService({ clusters, health, managed, clock, store: scheduleStore });
   const retention = createRetentionService({
     clusters,
     snapshots,
-    lossHolds,
+    loadLossHoldFinder,
     managed,
     clock,
     store: retentionStore,
@@ -24,13 +24,13 @@ export function wireRetention(deps: SnapshotServices) {
   });
   const oldDatabase = createOldDatabase({ clock, log, store: retentionStore });
   const outlook = createOutlook({
-    lossHolds,
+    loadLossHoldFinder,
     snapshots,
     clock,
     retention,
     oldDatabase,
-    waitingForFirstCopy: copyStore.waitingForFirst,
-    runsUntil: schedules.runsUntil,
+    listAwaitingFirstCopy: copyStore.listAwaitingFirstCopy,
+    loadRunTimesUntil: schedules.loadRunTimesUntil,
   });
   return { schedules, retention, oldDatabase, outlook };
 }

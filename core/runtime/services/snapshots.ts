@@ -1,4 +1,4 @@
-import { createObjectives } from "#core/backup/schedules/index.ts";
+import { createCurrentRpoResolver } from "#core/backup/schedules/index.ts";
 import { createSnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   createCountStore,
@@ -10,7 +10,7 @@ import {
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { addOutageHolds } from "#core/monitoring/datacenters/index.ts";
-import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
+import { createHealthMonitor, createSavedDatacenters } from "#core/platform/clusters/index.ts";
 import { findOtherWriter, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
@@ -23,7 +23,7 @@ export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 /** The datacenters, their snapshots, and the holds that losses put on snapshots. Every other group builds on these. */
 export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const { audit, clock, db, env, events, log, runner } = deps;
-  const { clusters, deletion, fingerprintKey, mayBeNew, recordsFault } = deps;
+  const { clusters, deletion, fingerprintKey, mayBeNew, recordsFault: getDatabaseFault } = deps;
   const stores = createStores(db);
   const { lossStore, outageStore, partialRestoreStore, restoreStore, scheduleStore } = stores;
   const plans = createPartialRestoreFiles(getPlansFolder(deps.dataFolder), deps.box);
@@ -34,14 +34,14 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     clusters,
     clock,
     log,
-    seen: createSeenDatacenters(db),
+    seen: createSavedDatacenters(db),
     reliance: {
-      taken: () => snapshots.takenDatacenters(),
-      scheduled: async () => (await scheduleStore.list()).filter(({ enabled }) => enabled),
+      listBackedUp: () => snapshots.listBackedUpDatacenters(),
+      listScheduled: async () => (await scheduleStore.list()).filter(({ enabled }) => enabled),
     },
-    snapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters),
-    largeLosses: () => lossReports.listLargeLossFacts(),
-    withObjectives: createObjectives({ clock, db, log, store: scheduleStore }),
+    readSnapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters),
+    listLargeLosses: () => lossReports.listLargeLossFacts(),
+    addCurrentRpos: createCurrentRpoResolver({ clock, db, log, store: scheduleStore }),
     isWatched: events.isFollowed,
     onNews: () => events.tell(["datacenters", "preflights"]),
   });
@@ -50,7 +50,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     clusters,
     fingerprintKey,
     mayBeNew,
-    recordsFault,
+    getDatabaseFault,
     audit,
     clock,
     db,
@@ -69,7 +69,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const contents = createContentsService({ fingerprintKey, clock, log, snapshots });
   const findEarlierSnapshots = createEarlierSnapshotFinder({ clock, log, store: lossStore, contents });
   const lossDeps = { clusters, clock, store: lossStore, findEarlierSnapshots };
-  const lossReports = createLossReports({ ...lossDeps, datacenters: health.lastKnown });
+  const lossReports = createLossReports({ ...lossDeps, datacenters: health.listLastStates });
   const usualCounts = createUsualCounts({
     contents,
     snapshots,
@@ -79,7 +79,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   });
   const { read: readLossHolds, findDeletionObstacle } = createLossHolds(lossDeps);
   snapshots.addChangeGuard(findDeletionObstacle);
-  const restoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
+  const listRestoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
   return {
     ...deps,
     ...stores,
@@ -92,7 +92,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     usualCounts,
     findEarlierSnapshots,
     whyLossNeeds: findDeletionObstacle,
-    lossHolds: addOutageHolds(readLossHolds, { clock, store: outageStore }),
-    restoringDatacenters,
+    loadLossHoldFinder: addOutageHolds(readLossHolds, { clock, store: outageStore }),
+    listRestoringDatacenters,
   };
 }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { createCopyStore, createFoundStore } from "#core/backup/destinations/index.ts";
+import { createCopyStore, createFoundFileStore } from "#core/backup/destinations/index.ts";
 import { createRetentionStore } from "#core/backup/retention/index.ts";
 import { createScheduleStore } from "#core/backup/schedules/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
@@ -19,7 +19,7 @@ export function createStores(db: Database) {
     changeStore: createChangeStore(db),
     copyStore: createCopyStore(db),
     drillStore: createDrillStore(db),
-    foundStore: createFoundStore(db),
+    foundStore: createFoundFileStore(db),
     alertStore: createAlertStore(db),
     partialRestoreStore: createPartialRestoreStore(db),
     lossStore: createLossStore(db),

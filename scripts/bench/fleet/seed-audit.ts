@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { type Database, writeSetting } from "#core/engine/db/index.ts";
-import type { Columns } from "#core/platform/audit/canonical.ts";
+import type { AuditColumns } from "#core/platform/audit/canonical.ts";
 import { toStoredTime } from "#core/platform/audit/rows.ts";
 import { fillLog } from "#testing/data/audit-log.ts";
 import type { SeededDatacenter, Slot } from "./seed-rows.ts";
@@ -26,7 +26,7 @@ export async function addAuditEntries(db: Database, chainKey: string, history: H
   const deletedAt = new Map(history.deleted.map((slot) => [slot.deletedAtMs, slot]));
   let { entry } = head;
 
-  function* entriesOf(action: string, actorName: string, slot: Slot, atMs: number): Generator<Columns> {
+  function* entriesOf(action: string, actorName: string, slot: Slot, atMs: number): Generator<AuditColumns> {
     const at = toStoredTime(new Date(atMs));
     const its = real
       .filter((row) => row.action === action)
@@ -42,7 +42,7 @@ export async function addAuditEntries(db: Database, chainKey: string, history: H
       }
     }
   }
-  function* entries(): Generator<Columns> {
+  function* entries(): Generator<AuditColumns> {
     for (const slot of history.slots) {
       yield* entriesOf("snapshot.take", "schedule", slot, slot.atMs);
       const going = deletedAt.get(slot.atMs);

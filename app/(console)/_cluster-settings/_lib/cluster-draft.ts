@@ -1,7 +1,7 @@
 import type { EveryField } from "#app/_client/every-field.ts";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
 import type { ClusterInput, ClusterView, TestConnectionInput } from "#core/platform/clusters/contract.ts";
-import { clusterDefaults, type PlainSettings, settingsOf } from "#core/platform/clusters/names.ts";
+import { clusterDefaults, type PlainSettings, pickClusterSettings } from "#core/platform/clusters/names.ts";
 
 /** What to do with a stored secret. The server never returns it, so it can't be shown or edited. */
 export type SecretDraft = { act: "keep" } | { act: "replace"; value: string } | { act: "remove" };
@@ -33,7 +33,7 @@ export function newDraft(): ClusterDraft {
 
 export function toClusterDraft(cluster: ClusterView): ClusterDraft {
   return {
-    ...settingsOf(cluster),
+    ...pickClusterSettings(cluster),
     name: cluster.name,
     addresses: cluster.addresses.join("\n"),
     token: cluster.hasToken ? { act: "keep" } : { act: "replace", value: "" },
@@ -62,7 +62,7 @@ export function toInput(draft: ClusterDraft): ClusterInput & EveryField<Omit<Clu
   const httpAuth = toSecretInput(draft.httpAuth);
   const clientKeyPem = toSecretInput(draft.clientKeyPem);
   return {
-    ...settingsOf(draft),
+    ...pickClusterSettings(draft),
     name: draft.name,
     addresses: draft.addresses
       .split(/[\n,]/)

@@ -1,5 +1,5 @@
 import type { Grant } from "#core/kernel/permission.ts";
-import { isWithin, roles } from "#core/platform/access/contract.ts";
+import { areGrantsWithin, roles } from "#core/platform/access/contract.ts";
 import type { Grantable } from "./role-names.ts";
 
 /**
@@ -9,8 +9,8 @@ import type { Grantable } from "./role-names.ts";
 export function listGrantableRoles(grants: readonly Grant[]): Grantable {
   const scopes = grants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
   const listGrantableScopes = (role: Grant["role"]) => {
-    if (isWithin([{ role, clusterId: null, datacenter: null }], grants)) return null;
-    return scopes.filter((scope) => isWithin([{ role, ...scope }], grants));
+    if (areGrantsWithin([{ role, clusterId: null, datacenter: null }], grants)) return null;
+    return scopes.filter((scope) => areGrantsWithin([{ role, ...scope }], grants));
   };
   return Object.fromEntries(roles.map((role) => [role, listGrantableScopes(role)])) as Grantable;
 }

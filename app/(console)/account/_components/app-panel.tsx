@@ -7,7 +7,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { pluralize } from "#core/kernel/words.ts";
-import type { AccountView } from "#core/platform/access/contract.ts";
+import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
 const SetUpAppDialog = lazy(() =>
@@ -24,7 +24,7 @@ type Open = "set-up" | "codes" | "remove";
 const fewCodes = 3;
 
 /** The second factor of a password: an app that shows a code every half minute. */
-export function AppPanel({ account }: { account: AccountView }) {
+export function AppPanel({ account }: { account: OwnAccountView }) {
   const dialog = useDialog<Open>();
   const { code, password, provider } = account.ways;
   return (

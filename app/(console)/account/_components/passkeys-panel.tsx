@@ -9,7 +9,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import type { AccountView, PasskeyView } from "#core/platform/access/contract.ts";
+import type { OwnAccountView, PasskeyView } from "#core/platform/access/contract.ts";
 import { passkeysQuery } from "../queries.ts";
 import css from "./account.module.css";
 
@@ -26,7 +26,7 @@ const RemovePasskeyDialog = lazy(() =>
 type Open = { act: "add"; passkey: null } | { act: "rename" | "remove"; passkey: PasskeyView };
 
 /** Passkeys replace the password: the device asks for a fingerprint or PIN, and they can't be phished. */
-export function PasskeysPanel({ account }: { account: AccountView }) {
+export function PasskeysPanel({ account }: { account: OwnAccountView }) {
   const list = useQuery(passkeysQuery);
   const dialog = useDialog<Open>();
   const passkeys = list.data?.passkeys ?? [];
@@ -86,7 +86,7 @@ function PasskeyDialog({ asked, ...props }: DialogProps) {
 }
 
 /** Why the user can't add a passkey, or null. */
-function explainPasskeyUnavailable({ passkeySupport, ways }: AccountView): string | null {
+function explainPasskeyUnavailable({ passkeySupport, ways }: OwnAccountView): string | null {
   if (!ways.password)
     return `You sign in with ${ways.provider ?? "your identity provider"}. Manage your passkeys there.`;
   return passkeySupport.available ? null : (passkeySupport.reason ?? "Passkeys are not available here.");

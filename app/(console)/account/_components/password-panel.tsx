@@ -4,14 +4,14 @@ import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import type { AccountView } from "#core/platform/access/contract.ts";
+import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
 const PasswordDialog = lazy(() =>
   import("./password-dialog.tsx").then((module) => ({ default: module.PasswordDialog })),
 );
 
-export function PasswordPanel({ account }: { account: AccountView }) {
+export function PasswordPanel({ account }: { account: OwnAccountView }) {
   const dialog = useDialog<null>();
   const { provider } = account.ways;
   return (

@@ -4,10 +4,10 @@ import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { GrantList } from "#app/(console)/access/index.ts";
-import type { AccountView } from "#core/platform/access/contract.ts";
+import type { OwnAccountView } from "#core/platform/access/contract.ts";
 
 /** The user's name and roles, and where the roles come from. */
-export function WhoPanel({ account }: { account: AccountView }) {
+export function WhoPanel({ account }: { account: OwnAccountView }) {
   return (
     <Panel>
       <PanelHeader
@@ -42,7 +42,7 @@ export function WhoPanel({ account }: { account: AccountView }) {
 }
 
 /** Describes `grantsFrom`: "groups sre, dba" comes from the provider, "console" from an administrator. */
-function describeRoleSource({ grantsFrom, ways }: AccountView): string {
+function describeRoleSource({ grantsFrom, ways }: OwnAccountView): string {
   if (grantsFrom.startsWith("groups ")) {
     return `your ${grantsFrom} in ${ways.provider ?? "the identity provider"}, updated at every sign-in`;
   }

@@ -7,13 +7,13 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import type { Coverage } from "#core/backup/destinations/contract.ts";
+import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
 import { useRetry } from "./loss-answer.tsx";
 
-type Props = { coverage: Coverage; mayManage: boolean };
+type Props = { coverage: CopyCoverage; mayManage: boolean };
 
 /** Only the copies with problems. A link leads to all others. */
 export function CopyProblemsPanel({ coverage, mayManage }: Props) {
@@ -73,7 +73,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
 }
 
 /** The state of copies in a destination on hold is unknown. */
-function describeNoProblems({ datacenters, destinations }: Coverage): string {
+function describeNoProblems({ datacenters, destinations }: CopyCoverage): string {
   const onHoldIds = new Set(
     datacenters.flatMap(({ copies }) =>
       copies.filter(({ state }) => state === "held").map(({ destinationId }) => destinationId),

@@ -6,16 +6,16 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import type { Coverage } from "#core/backup/destinations/contract.ts";
+import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 
-type Datacenter = Coverage["datacenters"][number];
-type Destination = Coverage["destinations"][number];
+type Datacenter = CopyCoverage["datacenters"][number];
+type Destination = CopyCoverage["destinations"][number];
 
 /** The latest good snapshot of each datacenter in each destination. */
-export function LossPanel({ coverage: { datacenters, destinations } }: { coverage: Coverage }) {
+export function LossPanel({ coverage: { datacenters, destinations } }: { coverage: CopyCoverage }) {
   if (datacenters.length === 0) return null;
   return (
     <Panel>

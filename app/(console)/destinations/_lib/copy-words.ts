@@ -1,7 +1,7 @@
-import type { LostWith } from "#core/backup/destinations/names.ts";
+import type { SharedLoss } from "#core/backup/destinations/names.ts";
 
 /** Follows the name of a destination that isn't off-host. */
 export const lostWithWords = {
   disk: "on the same disk as the archives",
   host: "on the Snapkeep host",
-} as const satisfies Record<LostWith, string>;
+} as const satisfies Record<SharedLoss, string>;

@@ -13,7 +13,7 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, Time, Until } from "#app/_ui/text/time.tsx";
 import { describeCronRepeat, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
-import type { Outlook, Retention } from "#core/backup/retention/contract.ts";
+import type { RetentionOutlookView, Retention } from "#core/backup/retention/contract.ts";
 import type {
   RecentRuns,
   Schedule,
@@ -22,7 +22,7 @@ import type {
 } from "#core/backup/schedules/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";
 import { describeScheduleScope, runCells, runState } from "../_lib/run-words.ts";
@@ -35,7 +35,7 @@ type RowProps = {
   schedule: Schedule | null;
   recent: RecentRuns["places"][number] | undefined;
   /** The stored snapshots of all datacenters. Undefined while loading. */
-  stored: Outlook["places"] | undefined;
+  stored: RetentionOutlookView["places"] | undefined;
   retentions: readonly Retention[] | undefined;
 };
 /**
@@ -236,7 +236,7 @@ function Next({ dc: { nextAt }, schedule }: RowProps) {
 
 function Kept({ dc, stored, retentions }: RowProps) {
   if (retentions === undefined) return null;
-  const rules = holdsFor(retentions, dc);
+  const rules = findApplicableSetting(retentions, dc);
   const summary = rules?.enabled ? summarizeRetention(rules) : null;
   const storedSummary = stored?.find((entry) => isSameDatacenter(entry, dc));
   return (

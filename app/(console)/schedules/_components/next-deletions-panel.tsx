@@ -12,12 +12,12 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
-import type { Outlook } from "#core/backup/retention/contract.ts";
+import type { RetentionOutlookView } from "#core/backup/retention/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { retentionOutlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 
-type Going = Outlook["rows"][number];
+type Going = RetentionOutlookView["rows"][number];
 
 /** The next snapshots that retention deletes, with the reason and a button to keep them. */
 export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {

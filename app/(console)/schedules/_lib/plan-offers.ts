@@ -1,6 +1,6 @@
 import type { SettingsPart } from "#app/_client/settings-url.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import type { Effect } from "#core/backup/retention/contract.ts";
+import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import { formatRpo } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -11,7 +11,7 @@ export type PlanFacts = {
   /** The parts that the cluster, or one of its datacenters, has settings for. */
   isSaved: Record<SettingsPart, boolean>;
   /** What the usual rules would do to the existing snapshots. */
-  effect: Effect;
+  effect: RetentionEffect;
   /** Why drills can't be scheduled, or an empty text. */
   drillProblem: string;
   /** null: the RPO follows the schedule. */
@@ -47,7 +47,7 @@ export function buildPlanOffers(facts: PlanFacts): Record<SettingsPart, PlanOffe
   };
 }
 
-function buildRetentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
+function buildRetentionOffer({ deleted, kept, freedBytes }: RetentionEffect): PlanOffer {
   const { last, hourly, daily, weekly, monthly } = usualRules;
   const rules = `Snapkeep keeps the latest ${last} snapshots, plus ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly snapshots.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };

@@ -4,7 +4,7 @@ import type { Timetable } from "#app/_client/timetable-query.ts";
 import type { KeepRules, Retention, SaveRetentionInput } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule, SaveDrillScheduleInput } from "#core/restore/drills/contract.ts";
 import { hourlySnapshots, weeklyDrills } from "./usual-timetables.ts";
 
@@ -22,7 +22,8 @@ type SavedSettings = { schedule: Schedule | null; retention: Retention | null; d
 export const findEffectiveEntry = <Entry extends Target>(
   entries: readonly Entry[],
   target: Target,
-): Entry | null => holdsFor(entries, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
+): Entry | null =>
+  findApplicableSetting(entries, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
 
 /** The values of the form. A part that was never saved has the usual values, and is off. */
 export function toDraft({ schedule, retention, drill }: SavedSettings): SettingsDraft {

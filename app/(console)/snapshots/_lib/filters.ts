@@ -1,6 +1,6 @@
 import { createEnumParam, fieldParam, flagParam, textParam } from "#app/_client/url-params.ts";
 import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
-import type { ListInput } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotListInput } from "#core/backup/snapshots/contract.ts";
 import {
   type Measure,
   measureNames,
@@ -42,7 +42,7 @@ export type HistoryFilters = {
 export const rowsPerPage = 50;
 
 /** Only filters that are set, because the API reads any text, even `pinned=false`, as true. */
-export function toListInput(filters: HistoryFilters, nowMs: number): ListInput {
+export function toListInput(filters: HistoryFilters, nowMs: number): SnapshotListInput {
   const range = parseRange(filters.taken, nowMs);
   const q = filters.q.trim();
   return {

@@ -10,9 +10,9 @@ import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts
 import { refusal } from "#testing/refusal.ts";
 import { createListingTimes } from "../listing/listing-times.ts";
 import { claimMs } from "../ownership/claims.ts";
-import { type Marker, markerName, writeMarker } from "../ownership/marker.ts";
+import { type DestinationMarker, markerName, writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
-import { createFoundStore } from "../queries/found-store.ts";
+import { createFoundFileStore } from "../queries/found-store.ts";
 import { createCopier } from "./copier.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -44,7 +44,7 @@ async function openFixture({ isRehearsal = false } = {}) {
     store,
     home: "here",
     isRehearsal,
-    onSurprise: listingTimes.doubt,
+    onSurprise: listingTimes.markOutdated,
   });
   const copier = createCopier({
     ...fixture,
@@ -54,7 +54,7 @@ async function openFixture({ isRehearsal = false } = {}) {
     hasSeveralHosts: false,
     contents: { openForSinglePass: async () => null },
     remove: fixture.snapshots.remove,
-    foundStore: createFoundStore(db),
+    foundStore: createFoundFileStore(db),
     deletion: {
       ...deletion,
       removeLeftovers: async () => Promise.resolve(hooks.afterListing()).then(() => 0),
@@ -62,11 +62,15 @@ async function openFixture({ isRehearsal = false } = {}) {
     drivers: {
       open: ({ id }) => fixture.open(id, around),
       isEncrypted: () => false,
-      locksByRules: () => false,
+      usesRuleBasedLocks: () => false,
     },
   });
-  async function mark(change: Partial<Marker>, id = "a"): Promise<void> {
-    const own = { installation: await store.installation(randomUUID), destination: id, number: "1/own" };
+  async function mark(change: Partial<DestinationMarker>, id = "a"): Promise<void> {
+    const own = {
+      installation: await store.readOrCreateInstallationId(randomUUID),
+      destination: id,
+      number: "1/own",
+    };
     await writeMarker(await fixture.open(id), { ...own, home: "here", atMs: clock.nowMs(), ...change });
   }
   await mark({});
@@ -80,7 +84,7 @@ const wait =
   (r) =>
     r.pass(ms);
 const mark =
-  (change: Partial<Marker>): Step<Fixture> =>
+  (change: Partial<DestinationMarker>): Step<Fixture> =>
   (r) =>
     r.mark(change);
 const afterListing =
@@ -152,7 +156,7 @@ describe("a round of a destination", () => {
   it("doesn't take the old location as proof that edited settings are right", async () => {
     const fixture = await openFixture();
     await inTurn(afterListing(edit), round)(fixture);
-    expect(fixture.ownership.isRight(await fixture.destination("a"))).toBe(false);
+    expect(fixture.ownership.isRightLocation(await fixture.destination("a"))).toBe(false);
   });
 
   it("records when a copy's snapshot was deleted, in wall-clock and running time, and only for such copies", async () => {
@@ -164,7 +168,7 @@ describe("a round of a destination", () => {
     expect(await fixture.copy("old@a")).toMatchObject({ leftAt: null, leftSeenAt: null });
   });
 
-  it.each<[string, Partial<Marker>, boolean]>([
+  it.each<[string, Partial<DestinationMarker>, boolean]>([
     ["deletes a copy if the only other one is in a location of its own", {}, true],
     ["keeps a copy if the only other one may be the same file", { destination: "a" }, false],
   ])("%s", async (_, marker, isDeleted) => {

@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { RetentionService, SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
@@ -15,15 +15,15 @@ import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
 import { createLocks } from "../expiry/locks.ts";
 import { createListing, type ListingDeps } from "../listing/listing.ts";
-import { createFromCopies } from "../local-archives/from-copies.ts";
+import { createCopyReader } from "../local-archives/from-copies.ts";
 import { createLocalArchiveRemoval } from "../local-archives/remove-local-archives.ts";
 import { destinationPatienceMs } from "../names.ts";
 import { readMarker } from "../ownership/marker.ts";
-import type { Ownership } from "../ownership/ownership.ts";
+import type { DestinationOwnership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
-import { createChecks } from "../verification/checks.ts";
-import { createReadOther } from "../verification/read-other.ts";
-import { createRepair } from "../verification/repair.ts";
+import { createCopyChecks } from "../verification/checks.ts";
+import { createOtherCopyVerifier } from "../verification/read-other.ts";
+import { createArchiveRepair } from "../verification/repair.ts";
 import { queueCopies } from "./queue-copies.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
@@ -33,13 +33,13 @@ const repairJobKey = "repair";
 export type CopierDeps = ListingDeps &
   SharedHoldDeps & {
     store: CopyStore;
-    drivers: Pick<Drivers, "isEncrypted" | "locksByRules" | "open">;
-    ownership: Ownership;
-    deletion: Deletion;
+    drivers: Pick<Drivers, "isEncrypted" | "usesRuleBasedLocks" | "open">;
+    ownership: DestinationOwnership;
+    deletion: DeletionService;
     audit: Pick<AuditService, "findSnapshotDeletion">;
     snapshots: SnapshotService;
     contents: Pick<ContentsService, "openForSinglePass">;
-    retention: Pick<RetentionService, "judge" | "findEffectiveRules">;
+    retention: Pick<RetentionService, "loadKeepReasons" | "findEffectiveRules">;
     hasSeveralHosts: boolean;
     clock: SeenClock;
   };
@@ -48,16 +48,16 @@ export type CopierDeps = ListingDeps &
 export function createCopier(deps: CopierDeps) {
   const { audit, clock, log } = deps;
   const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
-  const { lossHolds, oldDatabase, ownership, snapshots, store } = deps;
+  const { loadLossHoldFinder, oldDatabase, ownership, snapshots, store } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
-  const checks = createChecks({ store, deletion, snapshots, audit, clock, log, locks });
-  const fromCopies = createFromCopies({
+  const checks = createCopyChecks({ store, deletion, snapshots, audit, clock, log, locks });
+  const fromCopies = createCopyReader({
     store,
     drivers,
     log,
     signal: stopping.signal,
-    check: checkUnreadableCopy,
+    checkCopy: checkUnreadableCopy,
   });
   const writer = createCopyWriter({
     store,
@@ -72,9 +72,9 @@ export function createCopier(deps: CopierDeps) {
     fromCopies,
   });
   const listing = createListing(deps);
-  const verifyOtherCopy = createReadOther({ store, ownership, checks, withDriver });
+  const verifyOtherCopy = createOtherCopyVerifier({ store, ownership, checks, withDriver });
   const retention = createCopyRetention({
-    lossHolds,
+    loadLossHoldFinder,
     oldDatabase,
     store,
     drivers,
@@ -83,19 +83,19 @@ export function createCopier(deps: CopierDeps) {
     clock,
     log,
     locks,
-    readOther: verifyOtherCopy,
+    verifyOtherCopy: verifyOtherCopy,
   });
   const localArchives = createLocalArchiveRemoval({
     store,
     snapshots,
     contents,
     hasSeveralHosts,
-    lossHolds,
+    loadLossHoldFinder,
     clock,
     log,
-    check: checks.vouch,
+    verifyCopy: checks.verifyBeforeDeletion,
   });
-  const repair = createRepair({ snapshots, clock, log, fromCopies });
+  const repair = createArchiveRepair({ snapshots, clock, log, fromCopies });
   const destinationJobs = createOneJobPerKey();
   const roundTurns = createTurns();
   const getNow = (): Date => new Date(clock.nowMs());
@@ -120,23 +120,23 @@ export function createCopier(deps: CopierDeps) {
         throw await noteUnreachable(destination, toAppError(error));
       });
     try {
-      const wasUnreachable = destination.failingSince !== null && !ownership.isRight(destination);
+      const wasUnreachable = destination.failingSince !== null && !ownership.isRightLocation(destination);
       const canWrite = await checkUsable(destination, driver);
       // After a long outage, the next attempt of a copy can be half a day away.
-      if (wasUnreachable && canWrite) await store.retry(destination.id, getNow());
+      if (wasUnreachable && canWrite) await store.retryWaitingCopies(destination.id, getNow());
       const writeCopiesIfUsable = async () => canWrite && writeWaitingCopies(destination, driver);
-      if (!ownership.isRight(destination)) return;
+      if (!ownership.isRightLocation(destination)) return;
       await listing.run(destination, driver, () => queueCopies(deps, destination).then(writeCopiesIfUsable));
       await writeCopiesIfUsable();
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
       const isStillUsable = canWrite && !stopping.signal.aborted && (await checkUsable(destination, driver));
-      if (stopping.signal.aborted || !ownership.isRight(destination)) return;
+      if (stopping.signal.aborted || !ownership.isRightLocation(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
-      const copyToVerify = await store.longestUnread(destination.id, before, getNow());
+      const copyToVerify = await store.findNextCopyToVerify(destination.id, before, getNow());
       if (copyToVerify !== null) await checks.check(destination, driver, copyToVerify);
       await localArchives.restoreLocalArchives(destination.id, driver.signal);
       if (!isStillUsable) return;
-      if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
+      if (destination.failingSince !== null) await store.clearFailingIfNoCopyFailed(destination.id);
       if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
       await localArchives.removeLocalArchives(destination, driver);
       await retention.deleteExpired(destination, driver);
@@ -149,18 +149,18 @@ export function createCopier(deps: CopierDeps) {
   async function writeWaitingCopies(destination: DestinationRecord, driver: Driver): Promise<void> {
     await retention.planCopies(destination);
     while (!stopping.signal.aborted) {
-      const nextCopy = await store.nextWaiting(destination.id, getNow());
-      if (nextCopy === null || !(await writer.copyOne(destination, driver, nextCopy))) return;
+      const nextCopy = await store.findNextWaitingCopy(destination.id, getNow());
+      if (nextCopy === null || !(await writer.processWaitingCopy(destination, driver, nextCopy))) return;
     }
   }
 
   /** If the location can't be used, the next copy shows the reason. */
   async function checkUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
-    const nextCopy = await store.nextWaiting(destination.id, getNow());
+    const nextCopy = await store.findNextWaitingCopy(destination.id, getNow());
     // A disk can be unmounted at any time, and checking it is fast.
     const atOnce = destination.kind === "folder" || nextCopy !== null;
     try {
-      const text = await ownership.whyHeld(destination, driver, { atOnce });
+      const text = await ownership.checkHoldReason(destination, driver, { atOnce });
       if (text !== null && nextCopy !== null) await store.update(nextCopy.id, { text });
       return text === null;
     } catch (error) {
@@ -176,8 +176,8 @@ export function createCopier(deps: CopierDeps) {
     const { id, heldFor, failingSince } = destination;
     if (stopping.signal.aborted || heldFor !== null) return failure;
     if (failingSince === null) await store.noteFailing(id, getNow());
-    else if (!ownership.isRight(destination) && clock.nowMs() - failingSince.getTime() > dayMs)
-      await store.hold(destination, "unreachable", failure.userMessage, failingSince);
+    else if (!ownership.isRightLocation(destination) && clock.nowMs() - failingSince.getTime() > dayMs)
+      await store.putOnHold(destination, "unreachable", failure.userMessage, failingSince);
     return failure;
   }
 
@@ -188,35 +188,37 @@ export function createCopier(deps: CopierDeps) {
 
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
   async function checkUnreadableCopy(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
-    if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
+    if ((await ownership.checkHoldReason(destination, driver, { atOnce: true })) === null)
       await checks.check(destination, driver, copy);
   }
 
   /** Checks the marker of a destination that is still busy, because a copy can take hours. */
   async function checkBusyDestination(destination: DestinationRecord): Promise<void> {
     // Another instance that claims the location only waits for minutes.
-    if (!ownership.isFresh(destination))
-      await withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false }));
+    if (!ownership.wasRecentlyChecked(destination))
+      await withDriver(destination, (driver) =>
+        ownership.checkHoldReason(destination, driver, { atOnce: false }),
+      );
     // Only a second request shows whether the folder hangs or is just flushing a large copy.
     else if (destination.kind === "folder") await withDriver(destination, readMarker);
   }
 
   async function startDestinationJobs(): Promise<void> {
-    const orphanedCopies = await store.left();
+    const orphanedCopies = await store.listCopiesOfDeletedSnapshots();
     for (const { id } of orphanedCopies)
       await store.update(id, { leftAt: getNow(), leftSeenAt: new Date(clock.seenMs()) });
-    if (orphanedCopies.length > 0) retention.lookSoon();
-    await store.replaceBad();
-    const damagedSnapshots = await store.repairable();
+    if (orphanedCopies.length > 0) retention.scheduleCheck();
+    await store.requeueBadCopies();
+    const damagedSnapshots = await store.listRepairableSnapshots();
     if (!destinationJobs.isBusy(repairJobKey)) {
       const repaired = destinationJobs.startUnlessBusy(repairJobKey, () => repair(damagedSnapshots));
       await waitAtMost(repaired, destinationPatienceMs);
     }
     await listing.dropLost();
-    for (const destination of await store.destinations()) {
+    for (const destination of await store.listDestinations()) {
       // A crash or a failed write can leave a copy in progress that nothing works on.
       if (!destinationJobs.isBusy(destination.id)) await store.resumeInterrupted(destination.id);
-      if (!destination.enabled) await store.holdIfUnread(destination, getNow());
+      if (!destination.enabled) await store.holdIfChecksOverdue(destination, getNow());
       if (!destination.enabled || stopping.signal.aborted) continue;
       const warn = createFailureLogger(destination);
       if (destinationJobs.isBusy(destination.id)) checkBusyDestination(destination).catch(warn);

@@ -10,7 +10,7 @@ export const toFoundFileId = (destinationId: string, name: string): string =>
   `${destinationId}/${createHash("sha256").update(name).digest("hex").slice(0, 20)}`;
 
 /** The row of a copy that has yet to be written or read. */
-export function copyRow(destinationId: string, snapshot: SnapshotDetail, objectName: string) {
+export function toWaitingCopyRow(destinationId: string, snapshot: SnapshotDetail, objectName: string) {
   return {
     id: toCopyId(destinationId, snapshot.id),
     destinationId,

@@ -3,33 +3,37 @@ import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { copyRow } from "./copy-row.ts";
+import { toWaitingCopyRow } from "./copy-row.ts";
 import { buildCopyObjectName } from "./object-name.ts";
 
 export type QueueDeps = {
-  store: Pick<CopyStore, "create" | "missing">;
+  store: Pick<CopyStore, "create" | "listSnapshotsToCopy">;
   drivers: Pick<Drivers, "isEncrypted">;
   snapshots: Pick<SnapshotService, "get">;
 };
 
 /** Adds a waiting copy for each of the latest snapshots that a destination should have. */
 export async function queueCopies(deps: QueueDeps, destination: DestinationRecord): Promise<void> {
-  await createWaitingCopies(deps, destination, await deps.store.missing(destination));
+  await createWaitingCopies(deps, destination, await deps.store.listSnapshotsToCopy(destination));
 }
 
 type LatestDeps = QueueDeps & {
-  store: Pick<CopyStore, "olderAmong">;
-  snapshots: Pick<SnapshotService, "datacenters" | "newestVerified">;
+  store: Pick<CopyStore, "listOlderSnapshotsAmong">;
+  snapshots: Pick<SnapshotService, "listDatacenters" | "findLatestGoodId">;
 };
 
 /** Adds a waiting copy for the latest good snapshot of each datacenter, if it is older than the destination. */
 export async function queueLatestCopies(deps: LatestDeps, destination: DestinationRecord): Promise<void> {
   const latestIds: string[] = [];
-  for (const { clusterId, datacenter } of await deps.snapshots.datacenters()) {
-    const id = await deps.snapshots.newestVerified(clusterId, datacenter);
+  for (const { clusterId, datacenter } of await deps.snapshots.listDatacenters()) {
+    const id = await deps.snapshots.findLatestGoodId(clusterId, datacenter);
     if (id !== null && isRoleValidInScope(destination, { clusterId, datacenter })) latestIds.push(id);
   }
-  await createWaitingCopies(deps, destination, await deps.store.olderAmong(destination, latestIds));
+  await createWaitingCopies(
+    deps,
+    destination,
+    await deps.store.listOlderSnapshotsAmong(destination, latestIds),
+  );
 }
 
 async function createWaitingCopies(
@@ -41,7 +45,7 @@ async function createWaitingCopies(
   const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
   for (const { id } of snapshotsToCopy) {
     const snapshot = await snapshots.get(id);
-    rows.push(copyRow(destination.id, snapshot, `${buildCopyObjectName(snapshot)}${suffix}`));
+    rows.push(toWaitingCopyRow(destination.id, snapshot, `${buildCopyObjectName(snapshot)}${suffix}`));
   }
   if (rows.length > 0) await store.create(rows);
 }

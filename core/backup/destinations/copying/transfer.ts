@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
+import type { CopyCondition, DeletionService } from "#core/backup/deletion/index.ts";
 import type { Driver, PutOptions, StoredObject } from "#core/engine/storage/contract.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
@@ -8,8 +8,8 @@ import type { CopyRecord } from "../store.ts";
 type CopyToWrite = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | "bytes">;
 
 /** Writes a copy and reads it back. @throws AppError if the data differs. */
-export async function copyTo(
-  { readCopy }: Pick<Deletion, "readCopy">,
+export async function writeAndVerifyCopy(
+  { readCopy }: Pick<DeletionService, "readCopy">,
   driver: Driver,
   copy: CopyToWrite,
   source: Readable,
@@ -30,7 +30,7 @@ export async function copyTo(
 
 /** @throws AppError if the stored object is missing or differs. */
 export async function assertReadsBack(
-  { readCopy }: Pick<Deletion, "readCopy">,
+  { readCopy }: Pick<DeletionService, "readCopy">,
   driver: Driver,
   copy: CopyToWrite,
   stored: StoredObject,
@@ -46,7 +46,7 @@ export async function assertReadsBack(
 
 /** Removes the objects that a new copy replaces. */
 export async function removeReplacedObjects(
-  { removeReplaced }: Pick<Deletion, "removeReplaced">,
+  { removeReplaced }: Pick<DeletionService, "removeReplaced">,
   driver: Driver,
   { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,
   stored: StoredObject,

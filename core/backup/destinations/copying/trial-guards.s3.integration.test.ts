@@ -5,7 +5,7 @@ import type { Fault } from "#testing/faults/fault-types.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { refusal } from "#testing/refusal.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { tryDriver } from "./try-driver.ts";
+import { testDriver } from "./try-driver.ts";
 
 const bucket = "tested";
 let s3: S3Server;
@@ -58,7 +58,7 @@ it.each<[string, RegExp, () => unknown, typeof impatient?]>([
   async (_, outcome, addFault, limit = undefined) => {
     const driver = await openBucket();
     await addFault();
-    expect(await refusal(tryDriver(guarded.deletion, driver, { isEncrypted: false, ...limit }))).toMatch(
+    expect(await refusal(testDriver(guarded.deletion, driver, { isEncrypted: false, ...limit }))).toMatch(
       outcome,
     );
     expect(await s3.versions(bucket)).toEqual([]);
@@ -71,7 +71,7 @@ it("hides its file if the key can't see the file's lock", async () => {
   const driver = await openBucket({ bucket: "unseen-locks", lockDays: 2 });
   await proxy.use(answer(200, ""), { method: "HEAD" });
   await proxy.use(answer(200, "<Retention/>"), { method: "GET", path: "/unseen-locks/snapkeep/", times: 1 });
-  expect(await refusal(tryDriver(guarded.deletion, driver, { isEncrypted: false }))).toContain(
+  expect(await refusal(testDriver(guarded.deletion, driver, { isEncrypted: false }))).toContain(
     "shows no lock",
   );
   expect(await Readable.from(driver.list()).toArray()).toEqual([]);

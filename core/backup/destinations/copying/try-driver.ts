@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Deletion, trialPrefix } from "#core/backup/deletion/index.ts";
+import { type DeletionService, testObjectPrefix } from "#core/backup/deletion/index.ts";
 import type { Driver } from "#core/engine/storage/contract.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { assertReadsBack } from "./transfer.ts";
 
 /** Short, because the user waits for the result of a test. */
-export const trialMs = 60_000;
+export const destinationTestMs = 60_000;
 const pauseMs = 500;
 
 /**
@@ -16,13 +16,13 @@ const pauseMs = 500;
  * @param listingMs how long a listing can lag. By default, that leaves time to delete the file.
  * @throws AppError with what the destination doesn't allow.
  */
-export async function tryDriver(
-  deletion: Pick<Deletion, "readCopy" | "removeTrial">,
+export async function testDriver(
+  deletion: Pick<DeletionService, "readCopy" | "removeTestObject">,
   driver: Driver,
-  { isEncrypted, listingMs = trialMs / 2 }: { isEncrypted: boolean; listingMs?: number },
+  { isEncrypted, listingMs = destinationTestMs / 2 }: { isEncrypted: boolean; listingMs?: number },
 ): Promise<void> {
   const content = Buffer.from(`Snapkeep destination test, ${new Date().toISOString()}\n`);
-  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isEncrypted ? encryptedSuffix : ""}`;
+  const objectName = `${testObjectPrefix}${process.pid}-${Date.now()}${isEncrypted ? encryptedSuffix : ""}`;
   const copy = {
     id: objectName,
     snapshotId: "",
@@ -40,10 +40,10 @@ export async function tryDriver(
     await assertListed(driver, objectName, listingMs);
   } catch (error) {
     // The first failure explains more.
-    await deletion.removeTrial(driver, objectName, stored).catch(() => undefined);
+    await deletion.removeTestObject(driver, objectName, stored).catch(() => undefined);
     throw error;
   }
-  await deletion.removeTrial(driver, objectName, stored);
+  await deletion.removeTestObject(driver, objectName, stored);
 }
 
 /** A restore finds its files in a listing, which can fail, hang or stay empty where everything else works. */

@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
+import type { CopyCondition, DeletionService } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type StoredObject } from "#core/engine/storage/index.ts";
@@ -9,12 +9,12 @@ import { AppError, formatFullMessage, isAppError, toAppError } from "#core/kerne
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Drivers } from "../drivers.ts";
 import type { Locks } from "../expiry/locks.ts";
-import type { FromOtherCopies } from "../local-archives/from-copies.ts";
-import type { Ownership } from "../ownership/ownership.ts";
+import type { OtherCopiesReader } from "../local-archives/from-copies.ts";
+import type { DestinationOwnership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
-import type { Checks } from "../verification/checks.ts";
+import type { CopyChecks } from "../verification/checks.ts";
 import { findHiddenVersion } from "../verification/hidden-version.ts";
-import { copyTo, removeReplacedObjects } from "./transfer.ts";
+import { writeAndVerifyCopy, removeReplacedObjects } from "./transfer.ts";
 
 /** The last delay repeats, so an unreachable destination is tried twice a day for as long as it takes. */
 const retryDelaysMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
@@ -24,8 +24,8 @@ const failedReadsMax = 3;
 export type CopyWriterDeps = {
   store: CopyStore;
   drivers: Pick<Drivers, "isEncrypted">;
-  ownership: Pick<Ownership, "whyHeld">;
-  deletion: Pick<Deletion, "readCopy" | "removeReplaced">;
+  ownership: Pick<DestinationOwnership, "checkHoldReason">;
+  deletion: Pick<DeletionService, "readCopy" | "removeReplaced">;
   snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
   clock: Clock;
   log: Logger;
@@ -45,7 +45,7 @@ const createVersionSource =
 
 /** Turns waiting copies into good ones. A file that is already there is read instead of written again. */
 export function createCopyWriter(
-  deps: CopyWriterDeps & { checks: Checks; locks: Locks; fromCopies: FromOtherCopies },
+  deps: CopyWriterDeps & { checks: CopyChecks; locks: Locks; fromCopies: OtherCopiesReader },
 ) {
   const { store, drivers, ownership, deletion, snapshots, checks, locks, clock, log } = deps;
   const getNow = (): Date => new Date(clock.nowMs());
@@ -137,7 +137,7 @@ export function createCopyWriter(
     }
     // A read error doesn't prove that the file is bad, so it is no reason to overwrite it.
     const isKnownBad = typeof condition === "string";
-    if (isKnownBad && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
+    if (isKnownBad && canWrite && (isLocal || (await checks.mayHaveOtherCopy(copy))))
       return writeCopy(destination, driver, copy, fromArchive);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
     else await checks.noteBad({ ...copy, state: "copying" }, condition);
@@ -152,10 +152,10 @@ export function createCopyWriter(
   ) {
     const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
     const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
-    const options = await locks.first(destination, copy);
+    const options = await locks.planInitialLock(destination, copy);
     let stored: StoredObject = { version: null, lockedUntil: null };
     const put = async (source: Readable): Promise<void> => {
-      stored = await copyTo(deletion, driver, copy, source, options);
+      stored = await writeAndVerifyCopy(deletion, driver, copy, source, options);
     };
     await from(put);
     await removeReplacedObjects(deletion, driver, copy, stored);
@@ -166,7 +166,11 @@ export function createCopyWriter(
   return {
     noteFailure,
     /** @returns whether the destination worked. */
-    async copyOne(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
+    async processWaitingCopy(
+      destination: DestinationRecord,
+      driver: Driver,
+      copy: CopyRecord,
+    ): Promise<boolean> {
       const { id, snapshotId } = copy;
       destinationBySnapshot.set(snapshotId, destination.name);
       try {
@@ -175,7 +179,9 @@ export function createCopyWriter(
         if (verified === null) return true;
         // If the disk was unmounted since the last check, this copy went into the empty mount point.
         const isFolder = destination.kind === "folder";
-        const holdReason = isFolder ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
+        const holdReason = isFolder
+          ? await ownership.checkHoldReason(destination, driver, { atOnce: true })
+          : null;
         if (holdReason !== null) {
           const wasJustWritten = verified.objectName !== undefined;
           await store.update(id, {
@@ -193,7 +199,7 @@ export function createCopyWriter(
           checkedAt: getNow(),
           text: null,
         });
-        await store.noteStored(destination.id);
+        await store.clearFailing(destination.id);
         log.info({ snapshotId, destination: destination.name }, "copy stored and verified");
         return true;
       } catch (error) {

@@ -7,9 +7,9 @@ import { ago, content, daysAgo, inTurn, type Step } from "#testing/fixtures/dele
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createLocks } from "../expiry/locks.ts";
-import { createFromCopies } from "../local-archives/from-copies.ts";
+import { createCopyReader } from "../local-archives/from-copies.ts";
 import { createOwnership } from "../ownership/ownership.ts";
-import { createChecks } from "../verification/checks.ts";
+import { createCopyChecks } from "../verification/checks.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -23,16 +23,16 @@ async function openFixture() {
   await fixture.addCopies({ "s@a": { state: "waiting", copiedAt: null } });
   const drivers = {
     isEncrypted: () => false,
-    locksByRules: () => false,
+    usesRuleBasedLocks: () => false,
     open: ({ id }: { id: string }) => fixture.open(id),
   };
   const deps = { ...fixture, store: fixture.copies, drivers };
   const locks = createLocks(deps);
-  const checks = createChecks({ ...deps, locks });
+  const checks = createCopyChecks({ ...deps, locks });
   const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
-  const fromCopies = createFromCopies({
+  const fromCopies = createCopyReader({
     ...deps,
-    check: async (...given) => void (await checks.check(...given)),
+    checkCopy: async (...given) => void (await checks.check(...given)),
     signal: new AbortController().signal,
   });
   const writer = createCopyWriter({ ...deps, locks, checks, ownership, fromCopies });
@@ -48,8 +48,9 @@ async function openFixture() {
       },
     }),
   );
-  await ownership.whyHeld(await fixture.destination("a"), driver, { atOnce: true });
-  const write = async () => writer.copyOne(await fixture.destination("a"), driver, await fixture.copy("s@a"));
+  await ownership.checkHoldReason(await fixture.destination("a"), driver, { atOnce: true });
+  const write = async () =>
+    writer.processWaitingCopy(await fixture.destination("a"), driver, await fixture.copy("s@a"));
   return { ...fixture, hooks, write };
 }
 

@@ -1,14 +1,19 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import type { AnsweredCoverage, Coverage } from "../contract.ts";
+import type { AssessedCoverage, CopyCoverage } from "../contract.ts";
 import type { Drivers } from "../drivers.ts";
-import type { CoverageState, LostWith } from "../names.ts";
-import type { DatacenterRow, Gap, GapRow, StoredTime } from "../queries/coverage-store.ts";
+import type { CoverageState, SharedLoss } from "../names.ts";
+import type {
+  CoverageDatacenterRow,
+  CoverageGap,
+  CoverageGapRow,
+  StoredTime,
+} from "../queries/coverage-store.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { describeCopyFault, isOnHold } from "../views.ts";
 import { assessHostLoss } from "./host-loss.ts";
 
-type DestinationCoverage = Coverage["datacenters"][number]["copies"][number];
+type DestinationCoverage = CopyCoverage["datacenters"][number]["copies"][number];
 type CopyScope = { clusterId: string | null; datacenter: string | null };
 
 const isSameScope = (scope: CopyScope, other: CopyScope): boolean =>
@@ -24,7 +29,10 @@ const toIso = (stored: StoredTime | null): string | null =>
   stored === null ? null : new Date(stored).toISOString();
 
 /** Compares a datacenter's copies in a destination with its snapshots. @param gapCounts null: none is missing. */
-export function computeCoverageState(latestAt: StoredTime | null, gapCounts: GapRow | null): CoverageState {
+export function computeCoverageState(
+  latestAt: StoredTime | null,
+  gapCounts: CoverageGapRow | null,
+): CoverageState {
   if (gapCounts === null) return latestAt === null ? "none" : "good";
   if (Number(gapCounts.bad ?? 0) === 0 && Number(gapCounts.tried ?? 0) === 0) return "copying";
   if (latestAt !== null) return "late";
@@ -33,17 +41,24 @@ export function computeCoverageState(latestAt: StoredTime | null, gapCounts: Gap
 
 /** Shows what would be left after the loss of this host. */
 export function createCoverage(deps: {
-  store: Pick<CopyStore, "destinations" | "gaps" | "latest" | "datacenters" | "troubles">;
+  store: Pick<
+    CopyStore,
+    | "listDestinations"
+    | "countMissingCopies"
+    | "listLatestGoodCopies"
+    | "countSnapshotsByDatacenter"
+    | "listCopyProblems"
+  >;
   drivers: Pick<Drivers, "isEncrypted">;
-  lostWith: (destination: DestinationRecord) => Promise<LostWith | null>;
+  detectSharedLoss: (destination: DestinationRecord) => Promise<SharedLoss | null>;
   clock: Clock;
 }) {
-  const { store, drivers, lostWith: detectSharedLoss, clock } = deps;
+  const { store, drivers, detectSharedLoss: detectSharedLoss, clock } = deps;
 
   /** @param includesProviderText include the error messages of the storage providers. */
-  return async (reach: Reach, includesProviderText: boolean): Promise<AnsweredCoverage> => {
+  return async (reach: Reach, includesProviderText: boolean): Promise<AssessedCoverage> => {
     const now = new Date(clock.nowMs());
-    const records = await store.destinations();
+    const records = await store.listDestinations();
     const destinations = await Promise.all(
       records.map(async (record) => ({ record, lostWith: await detectSharedLoss(record) })),
     );
@@ -51,14 +66,14 @@ export function createCoverage(deps: {
       (destination) => destination.lostWith === null && !isOnHold(destination.record),
     );
     const offHostIds = offHost.map(({ record }) => record.id);
-    const visibleDatacenters = (await store.datacenters(offHostIds, now)).filter((dc) =>
+    const visibleDatacenters = (await store.countSnapshotsByDatacenter(offHostIds, now)).filter((dc) =>
       isPartlyInReach(reach, dc),
     );
-    const latestCopies = await store.latest(now);
+    const latestCopies = await store.listLatestGoodCopies(now);
 
     const findLatestCopyTime = (dc: CopyScope, id: string): StoredTime | null =>
       latestCopies.find((row) => row.destinationId === id && isSameScope(row, dc))?.latestAt ?? null;
-    const gaps: Gap[] = visibleDatacenters.flatMap(({ clusterId, datacenter, latestAt }) =>
+    const gaps: CoverageGap[] = visibleDatacenters.flatMap(({ clusterId, datacenter, latestAt }) =>
       records.flatMap((record) => {
         const latestCopyTime = findLatestCopyTime({ clusterId, datacenter }, record.id);
         const isUpToDate = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
@@ -67,9 +82,9 @@ export function createCoverage(deps: {
           : [{ clusterId, datacenter, destinationId: record.id, latestAt: latestCopyTime }];
       }),
     );
-    const gapCounts = await store.gaps(gaps);
+    const gapCounts = await store.countMissingCopies(gaps);
 
-    const summarizeCopies = (dc: DatacenterRow): DestinationCoverage[] =>
+    const summarizeCopies = (dc: CoverageDatacenterRow): DestinationCoverage[] =>
       records.flatMap((record) => {
         const latestAt = findLatestCopyTime(dc, record.id);
         if (!isShown(record, dc, latestAt)) return [];
@@ -79,7 +94,7 @@ export function createCoverage(deps: {
         const behind = Number(gap?.behind ?? 0n);
         return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
       });
-    const findLatestOffHostTime = (dc: DatacenterRow): StoredTime | null =>
+    const findLatestOffHostTime = (dc: CoverageDatacenterRow): StoredTime | null =>
       offHostIds.reduce<StoredTime | null>((last, id) => {
         const latestCopyTime = findLatestCopyTime(dc, id);
         return latestCopyTime !== null && (last === null || latestCopyTime > last) ? latestCopyTime : last;
@@ -102,7 +117,7 @@ export function createCoverage(deps: {
     const isVisible = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
       clusterId === null || usedDestinationIds.has(id) || isPartlyInReach(reach, { clusterId, datacenter });
 
-    const coverage: Coverage = {
+    const coverage: CopyCoverage = {
       destinations: destinations
         .filter(({ record }) => isVisible(record))
         .map(({ record, lostWith: detectSharedLoss }) => ({
@@ -112,7 +127,7 @@ export function createCoverage(deps: {
           isSealed: drivers.isEncrypted(record),
         })),
       datacenters,
-      troubles: (await store.troubles())
+      troubles: (await store.listCopyProblems())
         .filter((trouble) => isPartlyInReach(reach, trouble))
         // The destination's own message already explains why they fail.
         .filter(

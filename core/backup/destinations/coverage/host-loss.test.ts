@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import type { Coverage } from "../contract.ts";
+import type { CopyCoverage } from "../contract.ts";
 import { assessHostLoss } from "./host-loss.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 const latestAt = "2026-07-23T02:32:00.000Z";
-const dc = (datacenter: string, change: Partial<Coverage["datacenters"][number]> = {}) => ({
+const dc = (datacenter: string, change: Partial<CopyCoverage["datacenters"][number]> = {}) => ({
   clusterId: "c-prod",
   clusterName: "prod",
   datacenter,
@@ -16,7 +16,7 @@ const dc = (datacenter: string, change: Partial<Coverage["datacenters"][number]>
   ...change,
 });
 const bucket = { id: "e-s3", name: "s3-backups", lostWith: null, isSealed: false };
-const answer = (change: Partial<Coverage>) =>
+const answer = (change: Partial<CopyCoverage>) =>
   assessHostLoss({ destinations: [bucket], datacenters: [], troubles: [], ...change }, now);
 const lost = { latestAwayAt: null, onlyHere: 30 };
 const inBucket = (state: "none" | "copying" | "late") => [
@@ -51,7 +51,7 @@ it("names the recovery kits that would be needed", () => {
 });
 
 it("offers a solution", () => {
-  const helpOf = (change: Partial<Coverage>) => answer(change).help;
+  const helpOf = (change: Partial<CopyCoverage>) => answer(change).help;
   const folder = { ...bucket, lostWith: "disk" as const };
   const datacenters = [dc("stg", lost)];
   expect(helpOf({ destinations: [folder], datacenters })).toBeNull();

@@ -1,9 +1,9 @@
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
-import type { Coverage, HostLoss } from "../contract.ts";
+import type { CopyCoverage, HostLoss } from "../contract.ts";
 
-type Datacenter = Coverage["datacenters"][number];
+type Datacenter = CopyCoverage["datacenters"][number];
 
 const namesMax = 3;
 
@@ -22,7 +22,7 @@ function createNameFormatters(datacenters: readonly Datacenter[]) {
 }
 
 /** Whether everything could be restored after the loss of this host, and the best fix if not. */
-export function assessHostLoss(coverage: Coverage, now: number): HostLoss {
+export function assessHostLoss(coverage: CopyCoverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
   const { formatName, formatNames, formatNamesWithVerb } = createNameFormatters(datacenters);
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
@@ -73,7 +73,7 @@ export function assessHostLoss(coverage: Coverage, now: number): HostLoss {
 /** A snapshot that is being copied isn't late. */
 function isLate(
   { latestAt, latestAwayAt: offHostAt, copies }: Datacenter,
-  offHost: Coverage["destinations"],
+  offHost: CopyCoverage["destinations"],
 ): boolean {
   if (latestAt === null || offHostAt === null || offHostAt >= latestAt) return false;
   return !copies.some(
@@ -81,7 +81,7 @@ function isLate(
   );
 }
 
-function suggestFix({ copies }: Datacenter, { destinations, troubles }: Coverage): HostLoss["help"] {
+function suggestFix({ copies }: Datacenter, { destinations, troubles }: CopyCoverage): HostLoss["help"] {
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
   const offHostCopies = copies.find(({ destinationId }) => offHost.some(({ id }) => id === destinationId));
   if (offHostCopies === undefined) {

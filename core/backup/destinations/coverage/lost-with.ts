@@ -5,7 +5,7 @@ import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import { resolveRealFolder } from "#core/engine/storage/index.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
-import type { LostWith } from "../names.ts";
+import type { SharedLoss } from "../names.ts";
 
 /** A folder on an unavailable file server never responds. */
 const lookupTimeoutMs = 200;
@@ -57,8 +57,8 @@ export function createMountFinder() {
 }
 
 /** Finds out whether copies would be lost together with the archives. An unknown disk counts as a part of this host. */
-export function createLostWith(archivesFolder: string, findMount = createMountFinder()) {
-  return async (kind: DestinationKind, config: DriverConfig | null): Promise<LostWith | null> => {
+export function createSharedLossDetector(archivesFolder: string, findMount = createMountFinder()) {
+  return async (kind: DestinationKind, config: DriverConfig | null): Promise<SharedLoss | null> => {
     if (kind !== "folder") return null;
     if (config?.kind !== "folder") return "host";
     const [disk, archiveDisk] = await Promise.all([findMount(config.path), findMount(archivesFolder)]);

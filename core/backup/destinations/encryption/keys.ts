@@ -25,11 +25,11 @@ export const lostKeysText =
   "The encryption key of this destination was protected by an instance key that is lost. Change the encryption keys. You can still decrypt older copies with their recovery kit.";
 export type DestinationKeys = z.infer<typeof keys>;
 
-export const readKeys = defineStoredJson("the encryption keys of a destination", keys).read;
+export const parseDestinationKeys = defineStoredJson("the encryption keys of a destination", keys).read;
 export const lostKeys: DestinationKeys = { used: [], begun: null, areLost: true };
 
 /** Creates new keys in addition to the current ones, and returns the recovery kit's key, which is only shown once. */
-export async function beginKeys(
+export async function generatePendingKeys(
   before: DestinationKeys | null,
 ): Promise<{ keys: DestinationKeys; recoveryIdentity: string }> {
   const recoveryIdentity = await generateX25519Identity();
@@ -44,7 +44,7 @@ export async function beginKeys(
  * @param enteredKey null: the user entered the key when they requested approval.
  * @throws AppError unless the identity is that of the kit.
  */
-export async function confirmKeys(
+export async function activatePendingKeys(
   before: DestinationKeys | null,
   enteredKey: string | null,
 ): Promise<DestinationKeys> {

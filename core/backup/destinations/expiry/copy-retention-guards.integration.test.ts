@@ -30,12 +30,12 @@ async function fixtureWith(others: Record<string, CopyChange>) {
   await fixture.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });
   const drivers = {
     isEncrypted: ({ sealedKeys }: { sealedKeys: string | null }) => sealedKeys !== null,
-    locksByRules: ({ kind }: { kind: string }) => kind === "s3",
+    usesRuleBasedLocks: ({ kind }: { kind: string }) => kind === "s3",
   };
   const store = fixture.copies;
   const locks = createLocks({ ...fixture, store, drivers });
-  const readOther = async ({ id }: { id: string }) => void (await fixture.read(id));
-  const copyRetention = createCopyRetention({ ...fixture, store, drivers, locks, readOther });
+  const verifyOtherCopy = async ({ id }: { id: string }) => void (await fixture.read(id));
+  const copyRetention = createCopyRetention({ ...fixture, store, drivers, locks, verifyOtherCopy });
   /** Tests set these to let the destination fail, or something happen at the moment of a deletion. */
   const hooks: Pick<RemovableDriver, "readLock"> & { beforeDeletion?: (name: string) => unknown } = {};
   const around = (whole: RemovableDriver): RemovableDriver => ({
@@ -50,7 +50,7 @@ async function fixtureWith(others: Record<string, CopyChange>) {
   return {
     ...fixture,
     hooks,
-    lookSoon: copyRetention.lookSoon,
+    lookSoon: copyRetention.scheduleCheck,
     plan: async () => copyRetention.planCopies(await fixture.destination("a")),
     sweep: async () =>
       copyRetention.deleteExpired(await fixture.destination("a"), await fixture.open("a", around)),
@@ -225,7 +225,7 @@ describe("a copy of a listed snapshot", () => {
   ])("is read again after an interrupted deletion, because it may be gone, if %s", async (_, change) => {
     const fixture = await swept({ "old@a": {} }, inTurn(change, interrupted));
     expect(fixture.filesIn("a")).toEqual(["new@a", "old@a"]);
-    expect(await fixture.copies.nextWaiting("a", ago(0))).toMatchObject({
+    expect(await fixture.copies.findNextWaitingCopy("a", ago(0))).toMatchObject({
       id: "old@a",
       copiedAt: daysAgo(30),
     });

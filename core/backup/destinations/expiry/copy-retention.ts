@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import { loadSharedHoldFinder, type SharedHoldDeps } from "#core/backup/retention/index.ts";
 import { graceMs } from "#core/backup/retention/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
@@ -9,7 +9,7 @@ import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Drivers } from "../drivers.ts";
-import type { HeldCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/held-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { planMissingCopies, selectCopiesToDelete } from "./copy-rules.ts";
 import type { Locks } from "./locks.ts";
@@ -25,17 +25,17 @@ export type CopyRetentionDeps = SharedHoldDeps & {
   store: CopyStore;
   locks: Locks;
   drivers: Pick<Drivers, "isEncrypted">;
-  snapshots: Pick<SnapshotService, "newestAttempt">;
-  deletion: Pick<Deletion, "claimCopy" | "removeCopy">;
+  snapshots: Pick<SnapshotService, "findLatestAttempt">;
+  deletion: Pick<DeletionService, "claimCopy" | "removeCopy">;
   /** Reads a copy in another destination, to prove that it can replace a deleted one. */
-  readOther: (copy: CopyRecord) => Promise<void>;
+  verifyOtherCopy: (copy: CopyRecord) => Promise<void>;
   clock: SeenClock;
   log: Logger;
 };
 
 /** Decides which copies to create, and deletes expired ones. */
 export function createCopyRetention(deps: CopyRetentionDeps) {
-  const { store, locks, drivers, snapshots, deletion, readOther: verifyOtherCopy, clock, log } = deps;
+  const { store, locks, drivers, snapshots, deletion, verifyOtherCopy: verifyOtherCopy, clock, log } = deps;
   const lastCheckMsById = new Map<string, number>();
   /** The destinations that were checked since a snapshot was last deleted. */
   const upToDate = new Set<string>();
@@ -43,7 +43,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   const isDue = ({ id, rulesJson, outliveDays }: DestinationRecord): boolean =>
     Math.abs(clock.nowMs() - (lastCheckMsById.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs ||
     (!upToDate.has(id) && (rulesJson !== null || outliveDays === 0));
-  const isDeletableNow = ({ lockedUntil, nextTryAt }: HeldCopy): boolean =>
+  const isDeletableNow = ({ lockedUntil, nextTryAt }: RetainedCopy): boolean =>
     Math.max(lockedUntil ?? 0, nextTryAt ?? 0) <= clock.nowMs();
 
   /**
@@ -55,12 +55,12 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const now = new Date(clock.nowMs());
     if (isDue(destination) && drivers.isEncrypted(destination)) {
       const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
-      await store.encryptAll(id, { now, seenAfter });
+      await store.queueEncryptedCopies(id, { now, seenAfter });
     }
     const rules = parseDestinationRules(destination);
-    if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;
-    for await (const { copies, ...datacenter } of store.held(id, clock)) {
-      const findLossHold = await deps.lossHolds(datacenter);
+    if (rules === null || !(isDue(destination) || (await store.findNextWaitingCopy(id, now)))) return;
+    for await (const { copies, ...datacenter } of store.readRetainedCopiesByDatacenter(id, clock)) {
+      const findLossHold = await deps.loadLossHoldFinder(datacenter);
       const withHolds = copies.map((copy) =>
         findLossHold(datacenter, { id: copy.snapshotId, takenAt: copy.takenAt }) === null
           ? copy
@@ -79,7 +79,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const nowMs = clock.nowMs();
     lastCheckMsById.set(id, nowMs);
     upToDate.add(id);
-    for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
+    for (const copy of await store.listInterruptedDeletions(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
       if (await claimForDeletion(copy)) await deleteClaimed(driver, copy);
       else await store.update(copy.id, { state: "waiting", nextTryAt: null });
@@ -89,7 +89,10 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const isNew = updatedAt.getTime() === createdAt.getTime();
     if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
       const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
-      await deleteCopies(driver, toIds(await store.outlived(destination, seenBefore, new Date(nowMs))));
+      await deleteCopies(
+        driver,
+        toIds(await store.listOutlivedCopies(destination, seenBefore, new Date(nowMs))),
+      );
       await deleteCopiesByRules(destination, driver);
     }
     await locks.extend(destination, driver);
@@ -98,7 +101,10 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
   async function deleteCopiesByRules(destination: DestinationRecord, driver: Driver): Promise<void> {
     const failedIds = new Set<string>();
-    for await (const { copies: initialCopies, ...datacenter } of store.held(destination.id, clock)) {
+    for await (const { copies: initialCopies, ...datacenter } of store.readRetainedCopiesByDatacenter(
+      destination.id,
+      clock,
+    )) {
       const triedIds = new Set<string>();
       for (
         let copies = initialCopies;
@@ -127,7 +133,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
 
   async function loadHoldFinder({ clusterId, datacenter }: Scope) {
     const isTaken = clusterId !== null && datacenter !== null;
-    const attempt = isTaken ? await snapshots.newestAttempt({ clusterId, datacenter }) : null;
+    const attempt = isTaken ? await snapshots.findLatestAttempt({ clusterId, datacenter }) : null;
     return loadSharedHoldFinder({ clusterId, datacenter }, attempt, deps);
   }
 
@@ -170,7 +176,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
         await postponeDeletion(driver, copy, toAppError(error));
       return false;
     }
-    if (leftAt === null) await store.noteGone(id);
+    if (leftAt === null) await store.noteCopyDeleted(id);
     else await store.remove(id);
     log.info({ copy: id }, "expired copy deleted");
     return true;
@@ -193,7 +199,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     planCopies,
     deleteExpired,
     /** Call it after snapshots were deleted. */
-    lookSoon: () => upToDate.clear(),
+    scheduleCheck: () => upToDate.clear(),
   };
 }
 

@@ -1,31 +1,31 @@
 import { expect, it } from "vitest";
-import type { Rules } from "#core/backup/retention/index.ts";
+import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { copyOf as goodCopy } from "#testing/data/held-copy.ts";
-import type { HeldCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/held-sql.ts";
 import {
   computeGuaranteedKeepTimes,
   planMissingCopies,
   selectCopiesToDelete,
-  withClocks,
+  withCopyClocks,
 } from "./copy-rules.ts";
 
-type Change = Partial<HeldCopy>;
+type Change = Partial<RetainedCopy>;
 const now = Date.parse("2026-12-19T12:30Z");
-const copyOf = (id: string, takenAt: number, change: Change): HeldCopy =>
+const copyOf = (id: string, takenAt: number, change: Change): RetainedCopy =>
   goodCopy(takenAt, { id, snapshotId: id, ...change });
 /** Two copies of the same day, three days ago. */
 const pair = (old: Change, latest: Change = {}) => [
   copyOf("old", now - 3 * dayMs - hourMs, old),
   copyOf("latest", now - 3 * dayMs, latest),
 ];
-const ids = (copies: readonly HeldCopy[]) => copies.map(({ id }) => id);
+const ids = (copies: readonly RetainedCopy[]) => copies.map(({ id }) => id);
 const rules = { ...noRules, daily: 7, leastDays: 1 };
 const waiting = { state: "waiting" } as const;
 const expired = { state: "expired" } as const;
 
-it.each<[string, HeldCopy[], string[]]>([
+it.each<[string, RetainedCopy[], string[]]>([
   ["a later one replaces it", pair({}), ["old"]],
   ["the later one doesn't exist yet", pair({}, waiting), []],
   ["the later one was deleted", pair({}, expired), []],
@@ -41,7 +41,7 @@ it.each<[string, HeldCopy[], string[]]>([
 });
 
 const left = { leftAt: now - 2 * dayMs };
-it.each<[string, HeldCopy[], string[]]>([
+it.each<[string, RetainedCopy[], string[]]>([
   ["its snapshot was deleted long enough ago", pair(left), ["old"]],
   ["its snapshot was deleted a millisecond too recently", pair({ leftAt: left.leftAt + 1 }), []],
   ["its snapshot exists", pair({}), []],
@@ -51,7 +51,7 @@ it.each<[string, HeldCopy[], string[]]>([
   expect(ids(selectCopiesToDelete(copies, { rules: null, outliveDays: 2 }, now))).toEqual(going);
 });
 
-it.each<[string, HeldCopy[], Partial<Rules>, string[], string[]]>([
+it.each<[string, RetainedCopy[], Partial<RetentionRules>, string[], string[]]>([
   ["a later copy exists", pair(waiting), {}, ["old"], []],
   ["a later copy is planned", pair(waiting, waiting), {}, ["old"], []],
   ["the later copy has failed", pair(waiting, { ...waiting, hasFailed: true }), {}, [], []],
@@ -86,7 +86,7 @@ it.each<[string, Change, number | null]>([
   ["counts by the wall clock if that is all there is", { leftAt: now - dayMs }, now - dayMs],
   ["doesn't start while the snapshot exists", {}, null],
 ])("after the clock jumped ahead, the time since a deletion %s", (_, change, leftAt) => {
-  const [old] = withClocks(pair(change), { wallMs: now + 9 * dayMs, seenMs: now });
+  const [old] = withCopyClocks(pair(change), { wallMs: now + 9 * dayMs, seenMs: now });
   expect(old).toMatchObject({ leftAt, nowByItsClock: now });
 });
 
@@ -98,7 +98,7 @@ it.each([
   (lateMs, clockSetBacks) => {
     const beforeSetBack = copyOf("before", now + dayMs, { seenAt: now - dayMs });
     const late = copyOf("late", now - lateMs, { startedAt: now, seenAt: now });
-    expect(withClocks([beforeSetBack, late], { wallMs: now, seenMs: now })).toMatchObject([
+    expect(withCopyClocks([beforeSetBack, late], { wallMs: now, seenMs: now })).toMatchObject([
       { clockSetBacks: 1 },
       { clockSetBacks },
     ]);

@@ -1,29 +1,29 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Candidate, planRetention, type Rules } from "#core/backup/retention/index.ts";
+import { type RetentionCandidate, planRetention, type RetentionRules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { copyOf } from "#testing/data/held-copy.ts";
-import { computeInitialLockEnd, leastLockMs } from "../names.ts";
-import type { HeldCopy } from "../queries/held-sql.ts";
+import { computeInitialLockEnd, lockMsMin } from "../names.ts";
+import type { RetainedCopy } from "../queries/held-sql.ts";
 import {
   computeGuaranteedKeepTimes,
-  type Keeping,
+  type CopyRetentionRules,
   planMissingCopies,
   selectCopiesToDelete,
-  withClocks,
+  withCopyClocks,
 } from "./copy-rules.ts";
 import { computeExtendedLockEnd } from "./locks.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
-const ids = (copies: readonly HeldCopy[]) => copies.map(({ id }) => id);
+const ids = (copies: readonly RetainedCopy[]) => copies.map(({ id }) => id);
 
 const [old, newer, newest] = [copyOf(now - 3 * dayMs), copyOf(now - 2 * hourMs), copyOf(now - hourMs)];
 
 describe("copies in a destination with its own retention rules", () => {
-  const going = (copies: HeldCopy[], rules: Partial<Rules>) =>
+  const going = (copies: RetainedCopy[], rules: Partial<RetentionRules>) =>
     ids(selectCopiesToDelete(copies, { rules: { ...noRules, ...rules }, outliveDays: 30 }, now));
-  const made = (copies: HeldCopy[], rules: Partial<Rules>) => {
+  const made = (copies: RetainedCopy[], rules: Partial<RetentionRules>) => {
     const { spared, wanted } = planMissingCopies(copies, { ...noRules, ...rules }, now);
     return { spared: ids(spared), wanted: ids(wanted) };
   };
@@ -55,23 +55,25 @@ describe("copies in a destination with its own retention rules", () => {
 });
 
 it("copies without their own rules are deleted some days after their snapshots, and the latest good one stays", () => {
-  const keeping: Keeping = { rules: null, outliveDays: 2 };
-  const left = (copy: HeldCopy, days: number) => ({ ...copy, leftAt: now - days * dayMs });
+  const keeping: CopyRetentionRules = { rules: null, outliveDays: 2 };
+  const left = (copy: RetainedCopy, days: number) => ({ ...copy, leftAt: now - days * dayMs });
   expect(ids(selectCopiesToDelete([left(old, 2), left(newer, 1), newest], keeping, now))).toEqual([old.id]);
   expect(ids(selectCopiesToDelete([left(newer, 9), left(newest, 9)], keeping, now))).toEqual([newer.id]);
 });
 
 it("changing the clock deletes no copy, and doesn't shorten the time that a copy outlives its snapshot", () => {
-  const rules: Keeping = { rules: { ...noRules, daily: 3, leastDays: 1 }, outliveDays: 0 };
+  const rules: CopyRetentionRules = { rules: { ...noRules, daily: 3, leastDays: 1 }, outliveDays: 0 };
   const all = [1, 2, 3].map((days) => copyOf(now - days * dayMs));
   for (const days of [-400, -4, 4, 400]) {
     const wallMs = now + days * dayMs;
-    expect(ids(selectCopiesToDelete(withClocks(all, { wallMs, seenMs: now }), rules, wallMs))).toEqual([]);
+    expect(ids(selectCopiesToDelete(withCopyClocks(all, { wallMs, seenMs: now }), rules, wallMs))).toEqual(
+      [],
+    );
     const left = { ...old, leftAt: now - dayMs, leftSeenAt: now - dayMs };
-    const outliving: Keeping = { rules: null, outliveDays: 2 };
+    const outliving: CopyRetentionRules = { rules: null, outliveDays: 2 };
     const goesAfter = (passedMs: number) => {
       const clocks = { wallMs: wallMs + passedMs, seenMs: now + passedMs };
-      return ids(selectCopiesToDelete(withClocks([left, newest], clocks), outliving, clocks.wallMs));
+      return ids(selectCopiesToDelete(withCopyClocks([left, newest], clocks), outliving, clocks.wallMs));
     };
     expect(goesAfter(0)).toEqual([]);
     expect(goesAfter(dayMs)).toEqual([left.id]);
@@ -101,8 +103,8 @@ it("every copy in the plan exists, and no lock lasts longer than the plan by mor
   fc.assert(
     fc.property(someRules, history, (rules, steps) => {
       let atMs = Date.parse("2026-01-01T00:07:00Z");
-      const taken: Candidate[] = [];
-      let copies: HeldCopy[] = [];
+      const taken: RetentionCandidate[] = [];
+      let copies: RetainedCopy[] = [];
       for (const { quarters, isRemoteOnly } of steps) {
         atMs += quarters * 900_000;
         const one = copyOf(atMs, { state: "waiting" });
@@ -120,7 +122,7 @@ it("every copy in the plan exists, and no lock lasts longer than the plan by mor
         const going = selectCopiesToDelete(copies, { rules, outliveDays: 0 }, atMs);
         const certain = computeGuaranteedKeepTimes(copies, rules, atMs);
         for (const { lockedUntil, receivedAt } of going)
-          expect(lockedUntil ?? 0).toBeLessThanOrEqual(Math.max(atMs, receivedAt + leastLockMs));
+          expect(lockedUntil ?? 0).toBeLessThanOrEqual(Math.max(atMs, receivedAt + lockMsMin));
         copies = copies.map((copy) => {
           if (going.includes(copy) && (copy.lockedUntil ?? 0) <= atMs) return { ...copy, state: "expired" };
           const until = computeExtendedLockEnd(certain.get(copy.id) ?? 0, copy.lockedUntil, atMs);

@@ -1,28 +1,28 @@
 import {
-  type Candidate,
+  type RetentionCandidate,
   findGuaranteedKeepTime,
-  type Now,
+  type ClockReadings,
   planRetention,
-  type Rules,
-  withOwnClocks,
+  type RetentionRules,
+  withSnapshotClocks,
 } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import type { HeldCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/held-sql.ts";
 
 /** How long copies stay in a destination. `rules` null: as long as their snapshots, plus `outliveDays`. */
-export type Keeping = { rules: Rules | null; outliveDays: number };
+export type CopyRetentionRules = { rules: RetentionRules | null; outliveDays: number };
 
 /** Selects the expired copies of a datacenter. A copy that doesn't exist yet doesn't replace any. */
 export function selectCopiesToDelete(
-  copies: readonly HeldCopy[],
-  { rules, outliveDays }: Keeping,
+  copies: readonly RetainedCopy[],
+  { rules, outliveDays }: CopyRetentionRules,
   now: number,
-): HeldCopy[] {
+): RetainedCopy[] {
   const goodCopies = copies.filter(({ state }) => state === "good");
   // Without rules, the plan still keeps the latest good copy and those that are needed.
   const getKeepReasons = createKeepReasonLookup(goodCopies, rules ?? noRules, now);
-  const hasOutlived = ({ leftAt }: HeldCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
+  const hasOutlived = ({ leftAt }: RetainedCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
   const expiredCopies = goodCopies.filter(
     (copy) => getKeepReasons(copy).length === 0 && (rules !== null || hasOutlived(copy)),
   );
@@ -41,10 +41,10 @@ export function selectCopiesToDelete(
  * immediately. `wanted`: deleted ones that a rule wants again.
  */
 export function planMissingCopies(
-  copies: readonly HeldCopy[],
-  rules: Rules,
+  copies: readonly RetainedCopy[],
+  rules: RetentionRules,
   now: number,
-): { spared: HeldCopy[]; wanted: HeldCopy[] } {
+): { spared: RetainedCopy[]; wanted: RetainedCopy[] } {
   // A copy that failed may never succeed, so it must not displace others.
   const waiting = copies.filter(({ state, hasFailed }) => state === "waiting" && !hasFailed);
   const expired = copies.filter(({ state, hasSource }) => state === "expired" && hasSource);
@@ -59,8 +59,8 @@ export function planMissingCopies(
 
 /** Until when the destination's rules will certainly keep each copy. Future copies can replace the others. */
 export function computeGuaranteedKeepTimes(
-  copies: readonly HeldCopy[],
-  rules: Rules,
+  copies: readonly RetainedCopy[],
+  rules: RetentionRules,
   now: number,
 ): ReadonlyMap<string, number> {
   const goodOrWaitingCopies = copies.filter(({ state }) => state === "good" || state === "waiting");
@@ -71,12 +71,12 @@ export function computeGuaranteedKeepTimes(
 }
 
 /** Judges copies as the plan judges snapshots. */
-function createKeepReasonLookup(copies: readonly HeldCopy[], rules: Rules, now: number) {
+function createKeepReasonLookup(copies: readonly RetainedCopy[], rules: RetentionRules, now: number) {
   const getKeepReasons = planRetention(copies.map(toCandidate), rules, now);
-  return ({ id }: HeldCopy) => getKeepReasons.get(id) ?? [];
+  return ({ id }: RetainedCopy) => getKeepReasons.get(id) ?? [];
 }
 
-const toCandidate = (copy: HeldCopy): Candidate => ({
+const toCandidate = (copy: RetainedCopy): RetentionCandidate => ({
   id: copy.id,
   state: copy.isStale ? "stale" : "verified",
   takenAt: copy.takenAt,
@@ -93,12 +93,12 @@ const toCandidate = (copy: HeldCopy): Candidate => ({
  * Adds to each copy of a datacenter the clock that dated it, and converts the time since its snapshot was deleted to
  * the current clock.
  */
-export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
+export function withCopyClocks(copies: readonly RetainedCopy[], now: ClockReadings): RetainedCopy[] {
   const copyTimes = copies.map(({ id, takenAt, startedAt, seenAt }) => {
     const isFile = startedAt - takenAt > hourMs;
     return { id, takenAt, receivedAt: startedAt, seenAt, isFile };
   });
-  const clocks = withOwnClocks(copyTimes, now);
+  const clocks = withSnapshotClocks(copyTimes, now);
   return copies.map((copy, at) => {
     const { leftAt, leftSeenAt } = copy;
     const leftAtByCurrentClock = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);

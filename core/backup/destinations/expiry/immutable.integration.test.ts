@@ -6,8 +6,8 @@ import type { Fault } from "#testing/faults/fault-types.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
-import { copyTo } from "../copying/transfer.ts";
-import { tryDriver } from "../copying/try-driver.ts";
+import { writeAndVerifyCopy } from "../copying/transfer.ts";
+import { testDriver } from "../copying/try-driver.ts";
 import { markerName, readMarker, writeMarker } from "../ownership/marker.ts";
 
 const text = (status: number, code: string, message: string, headers: Record<string, string>): Fault => ({
@@ -66,7 +66,7 @@ describe.each(kinds)("$title", ({ title, refusal }) => {
   it("passes the test, which leaves its file there", async () => {
     const driver = await guarded.open(config);
     await proxy.use(refusal, { method: "DELETE" });
-    await tryDriver(guarded.deletion, driver, { isEncrypted: false });
+    await testDriver(guarded.deletion, driver, { isEncrypted: false });
     await proxy.clear();
     const before = new Date(Date.now() + 60_000);
     await guarded.deletion.removeLeftovers(driver, { isOwn: () => false, before });
@@ -86,7 +86,8 @@ describe.each(kinds)("$title", ({ title, refusal }) => {
       bytes: BigInt(content.length),
       sha256: createHash("sha256").update(content).digest("hex"),
     };
-    const write = (one: typeof copy) => copyTo(guarded.deletion, driver, one, Readable.from([content]));
+    const write = (one: typeof copy) =>
+      writeAndVerifyCopy(guarded.deletion, driver, one, Readable.from([content]));
     await write(copy);
     await proxy.use(refusal, { method: "PUT" });
     await write(copy);

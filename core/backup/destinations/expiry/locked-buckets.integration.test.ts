@@ -11,7 +11,7 @@ import { applyRules } from "#testing/data/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { tryDriver } from "../copying/try-driver.ts";
+import { testDriver } from "../copying/try-driver.ts";
 
 /** Larger than one part of a multipart upload. */
 const severalParts = 20 * 1024 * 1024;
@@ -71,7 +71,7 @@ describe("a bucket with object lock", () => {
         if ("lockDays" in config)
           expect((await driver.lock(name, version, later))?.getTime()).toBeCloseTo(later.getTime(), -4);
       }
-      await tryDriver(guarded.deletion, guarded.guard(driver), { isEncrypted: false });
+      await testDriver(guarded.deletion, guarded.guard(driver), { isEncrypted: false });
       expect(proxy.requests.filter(({ faults }) => faults.length > 0)).toEqual([]);
       driver.close();
     },
@@ -97,7 +97,7 @@ describe("a bucket with object lock", () => {
     const driver = await open({ lockDays: 2 });
     const trial = (identity: string) => {
       const encrypted = createEncryptingDriver(driver, { recipients, identities: [identity] });
-      return tryDriver(guarded.deletion, guarded.guard(encrypted), { isEncrypted: true });
+      return testDriver(guarded.deletion, guarded.guard(encrypted), { isEncrypted: true });
     };
     await trial(own);
     await expect(trial(other)).rejects.toThrow();

@@ -7,7 +7,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import { computeInitialLockEnd } from "../names.ts";
-import type { HeldCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/held-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { computeGuaranteedKeepTimes } from "./copy-rules.ts";
 import { parseDestinationRules } from "./own-rules.ts";
@@ -35,8 +35,8 @@ export type Locks = ReturnType<typeof createLocks>;
  */
 export function createLocks(deps: {
   store: CopyStore;
-  drivers: Pick<Drivers, "isEncrypted" | "locksByRules">;
-  retention: Pick<RetentionService, "judge" | "findEffectiveRules">;
+  drivers: Pick<Drivers, "isEncrypted" | "usesRuleBasedLocks">;
+  retention: Pick<RetentionService, "loadKeepReasons" | "findEffectiveRules">;
   clock: SeenClock;
   log: Logger;
 }) {
@@ -50,8 +50,11 @@ export function createLocks(deps: {
   }
 
   /** The lock for a new copy. */
-  async function first(destination: DestinationRecord, copy: CopyRecord): Promise<{ lockUntil?: Date }> {
-    if (!drivers.locksByRules(destination)) return {};
+  async function planInitialLock(
+    destination: DestinationRecord,
+    copy: CopyRecord,
+  ): Promise<{ lockUntil?: Date }> {
+    if (!drivers.usesRuleBasedLocks(destination)) return {};
     const now = clock.nowMs();
     const { clusterId, datacenter, takenAt } = copy;
     const destinationRules = parseDestinationRules(destination);
@@ -69,11 +72,14 @@ export function createLocks(deps: {
 
   /** Extends the locks of copies that stay after their period has ended. */
   async function extend(destination: DestinationRecord, driver: Driver): Promise<void> {
-    if (!drivers.locksByRules(destination)) return void (await store.forgetLocks(destination.id));
+    if (!drivers.usesRuleBasedLocks(destination)) return void (await store.forgetLocks(destination.id));
     const now = clock.nowMs();
     const rules = parseDestinationRules(destination);
     let failures = 0;
-    for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
+    for await (const { copies, ...datacenter } of store.readRetainedCopiesByDatacenter(
+      destination.id,
+      clock,
+    )) {
       const guaranteedUntil =
         rules === null
           ? await readSnapshotKeepTimes(datacenter, copies)
@@ -97,11 +103,11 @@ export function createLocks(deps: {
   /** Until when the snapshots of these copies will certainly stay, by copy ID. */
   async function readSnapshotKeepTimes(
     datacenter: Datacenter,
-    copies: readonly HeldCopy[],
+    copies: readonly RetainedCopy[],
   ): Promise<ReadonlyMap<string, number>> {
     const rules = await retention.findEffectiveRules(datacenter);
     if (rules === null) return new Map();
-    const judged = await retention.judge(datacenter, rules);
+    const judged = await retention.loadKeepReasons(datacenter, rules);
     const guaranteedUntil = new Map(
       judged.map(({ row, reasons }) => [row.id, findGuaranteedKeepTime(reasons) ?? 0]),
     );
@@ -129,5 +135,5 @@ export function createLocks(deps: {
     }
   }
 
-  return { read, first, extend };
+  return { read, planInitialLock, extend };
 }

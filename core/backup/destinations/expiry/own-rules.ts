@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Effect, type KeepRules, keepRules, ruleMax } from "#core/backup/retention/contract.ts";
+import { type RetentionEffect, type KeepRules, keepRules, ruleMax } from "#core/backup/retention/contract.ts";
 import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
@@ -7,9 +7,9 @@ import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { keepPreviewInput, saveDestinationInput } from "../contract.ts";
+import type { copyRulesPreviewInput, saveDestinationInput } from "../contract.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { type Keeping, selectCopiesToDelete } from "./copy-rules.ts";
+import { type CopyRetentionRules, selectCopiesToDelete } from "./copy-rules.ts";
 
 /** A form can leave out a count. In stored rules, that would delete the copies that the count keeps. */
 const count = z.number().int().min(0);
@@ -36,7 +36,7 @@ export const parseDestinationRules = ({
 }: Pick<DestinationRecord, "rulesJson">): KeepRules | null =>
   rulesJson === null ? null : storedRules.readOr(rulesJson, widestRules);
 
-export const toCopyRetention = (destination: DestinationRecord): Keeping => ({
+export const toCopyRetention = (destination: DestinationRecord): CopyRetentionRules => ({
   rules: parseDestinationRules(destination),
   outliveDays: destination.outliveDays,
 });
@@ -44,8 +44,8 @@ export const toCopyRetention = (destination: DestinationRecord): Keeping => ({
 type Input = z.output<typeof saveDestinationInput>;
 
 /** Validates the rules of a form and previews their effect. */
-export function createOwnRules(deps: {
-  store: Pick<CopyStore, "held">;
+export function createDestinationRules(deps: {
+  store: Pick<CopyStore, "readRetainedCopiesByDatacenter">;
   clusters: ClusterService;
   retention: Pick<RetentionService, "findEffectiveRules">;
   clock: SeenClock;
@@ -69,7 +69,7 @@ export function createOwnRules(deps: {
     },
 
     /** @throws AppError if locks should follow the rules, but there are none. */
-    async assertToLockBy({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
+    async assertHasRulesForLocks({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
       if (rulesJson !== null) return;
       const formatDatacenter = createDatacenterLabeler(
         (await clusters.list()).map(({ id }) => ({ clusterId: id })),
@@ -89,14 +89,18 @@ export function createOwnRules(deps: {
     },
 
     /** Previews the effect on existing copies. */
-    async preview({ id, outliveDays, ...enteredRules }: z.output<typeof keepPreviewInput>): Promise<Effect> {
+    async preview({
+      id,
+      outliveDays,
+      ...enteredRules
+    }: z.output<typeof copyRulesPreviewInput>): Promise<RetentionEffect> {
       const timeZone = isTimeZone(enteredRules.timeZone) ? enteredRules.timeZone : "UTC";
       const copyRules = {
         rules: outliveDays === undefined ? { ...enteredRules, timeZone } : null,
         outliveDays: outliveDays ?? 0,
       };
       const effect = { kept: 0, deleted: 0, freedBytes: 0 };
-      for await (const { copies } of store.held(id, clock)) {
+      for await (const { copies } of store.readRetainedCopiesByDatacenter(id, clock)) {
         const good = copies.filter(({ state }) => state === "good");
         const expiredCopies = selectCopiesToDelete(good, copyRules, clock.nowMs());
         effect.kept += good.length - expiredCopies.length;

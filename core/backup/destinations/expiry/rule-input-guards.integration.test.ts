@@ -12,7 +12,7 @@ import {
   type SnapshotChange,
   type Step,
 } from "#testing/fixtures/deletion-fixture.ts";
-import type { HeldCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/held-sql.ts";
 import { createCopyStore } from "../store.ts";
 
 const newFixture = prepareDeletionFixtures();
@@ -74,7 +74,7 @@ describe("a destination's rules", () => {
     return storeOf(fixture).listRetainedCopies("a", dc1, fixture.clock);
   }
 
-  it.each<[string, Step, Partial<HeldCopy>]>([
+  it.each<[string, Step, Partial<RetainedCopy>]>([
     ["is good", nothing, {}],
     ["wasn't written yet", copy({ copiedAt: null }), { hasFile: false }],
     ["has failed once", copy({ attempts: 1 }), { hasFailed: true }],
@@ -194,11 +194,11 @@ describe("whether a snapshot waits for its first copy, and whether a destination
   ])("if it %s", async (_, change, expected) => {
     const fixture = await fixtureAfter(change);
     const store = storeOf(fixture);
-    const waiting = await store.waitingForFirst(null);
-    const missing = await store.missing(await fixture.destination("a"));
+    const waiting = await store.listAwaitingFirstCopy(null);
+    const missing = await store.listSnapshotsToCopy(await fixture.destination("a"));
     expect({ waits: waiting.has("s"), isMissing: missing.length > 0 }).toEqual(expected);
-    expect(await store.waitingForFirst(["s"])).toEqual(waiting);
-    expect(await store.waitingForFirst(["other"])).toEqual(new Set());
+    expect(await store.listAwaitingFirstCopy(["s"])).toEqual(waiting);
+    expect(await store.listAwaitingFirstCopy(["other"])).toEqual(new Set());
   });
 });
 
@@ -213,7 +213,9 @@ describe("a batch", () => {
   ])("of local archives to remove %s", async (_, change, isListed) => {
     const addLatest: Step = (r) => r.addSnapshots({ latest: { takenAt: ago(0) } });
     const fixture = await fixtureAfter(inTurn(addLatest, copyIn("a"), change));
-    expect(await storeOf(fixture).withRemovableArchive("a", ago(0), ago(0))).toHaveLength(isListed ? 1 : 0);
+    expect(await storeOf(fixture).listCopiesWithRemovableArchive("a", ago(0), ago(0))).toHaveLength(
+      isListed ? 1 : 0,
+    );
   });
 
   it.each<[string, CopyChange, boolean]>([
@@ -221,7 +223,7 @@ describe("a batch", () => {
     ["has none of another program", { isFound: true }, false],
   ])("of copies that have outlived their snapshots %s", async (_, change, isListed) => {
     const fixture = await fixtureAfter(copyIn("a", { state: "damaged", leftSeenAt: daysAgo(1), ...change }));
-    const found = await storeOf(fixture).outlived(await fixture.destination("a"), ago(0), ago(0));
+    const found = await storeOf(fixture).listOutlivedCopies(await fixture.destination("a"), ago(0), ago(0));
     expect(found).toHaveLength(isListed ? 1 : 0);
   });
 });

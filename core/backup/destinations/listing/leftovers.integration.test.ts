@@ -13,7 +13,7 @@ import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isCopyName } from "../copying/object-name.ts";
-import { tryDriver } from "../copying/try-driver.ts";
+import { testDriver } from "../copying/try-driver.ts";
 
 describe("leftovers in a bucket", () => {
   let s3: S3Server;
@@ -94,7 +94,7 @@ describe("leftovers in a bucket", () => {
 
   it("from a test that a lock protected are hidden immediately, and deleted when the lock has ended", async () => {
     const driver = await open("locked");
-    await tryDriver(guarded.deletion, driver, { isEncrypted: false });
+    await testDriver(guarded.deletion, driver, { isEncrypted: false });
     const listed = [];
     for await (const one of driver.list()) listed.push(one);
     expect(listed).toEqual([]);

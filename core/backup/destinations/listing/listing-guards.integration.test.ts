@@ -8,11 +8,11 @@ import { whileUnreadable } from "#testing/faults/folder-faults.ts";
 import { content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { copyRow } from "../copying/copy-row.ts";
+import { toWaitingCopyRow } from "../copying/copy-row.ts";
 import { queueCopies } from "../copying/queue-copies.ts";
 import { writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
-import { createFoundStore } from "../queries/found-store.ts";
+import { createFoundFileStore } from "../queries/found-store.ts";
 import { reconcileDestination } from "./reconcile.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -27,7 +27,7 @@ async function openFixture() {
   const fixture = await newFixture();
   await fixture.addDestinations({ a: {} });
   await fixture.addSnapshots({ [snapshotId]: {} });
-  const row = copyRow("a", await fixture.snapshots.get(snapshotId), name);
+  const row = toWaitingCopyRow("a", await fixture.snapshots.get(snapshotId), name);
   await fixture.db.prisma.copy.create({ data: { ...row, state: "good", copiedAt: daysAgo(30) } });
   const root = path.join(fixture.folder, "copies", "a");
   const driver = await fixture.open("a");
@@ -37,11 +37,11 @@ async function openFixture() {
   const deps = {
     ...fixture,
     store: fixture.copies,
-    foundStore: createFoundStore(fixture.db),
+    foundStore: createFoundFileStore(fixture.db),
     drivers: { isEncrypted: () => false },
   };
   const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
-  await ownership.whyHeld(await fixture.destination("a"), driver, { atOnce: true });
+  await ownership.checkHoldReason(await fixture.destination("a"), driver, { atOnce: true });
   const list = async () =>
     reconcileDestination({ ...deps, ownership }, await fixture.destination("a"), driver);
   return { ...fixture, root, driver, ownership, put, list };
@@ -111,7 +111,7 @@ it.each<[string, boolean, Step<Fixture>]>([
 ])("if %s, the last check of the marker is still valid: %s", async (_, counts, change) => {
   const fixture = await openFixture();
   await change(fixture);
-  expect(fixture.ownership.isFresh(await fixture.destination("a"))).toBe(counts);
+  expect(fixture.ownership.wasRecentlyChecked(await fixture.destination("a"))).toBe(counts);
 });
 
 const other = "s-000000000002";

@@ -81,11 +81,11 @@ export function createListingTimes(clock: Clock) {
     getSkippedFolders: (destination: DestinationRecord): string[] =>
       findLastListing(destination)?.skipped ?? [],
     /** Asks for an earlier listing. The last one still counts as current. */
-    again(id: string, waitMs: number): void {
+    scheduleEarlier(id: string, waitMs: number): void {
       const last = lastListings.get(id);
       if (last !== undefined) last.waitMs = waitMs;
     },
-    doubt(id: string): void {
+    markOutdated(id: string): void {
       const last = lastListings.get(id);
       if (last !== undefined) last.isCurrent = false;
     },

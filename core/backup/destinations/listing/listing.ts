@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
@@ -6,7 +6,7 @@ import { isCopyName } from "../copying/object-name.ts";
 import { countUnencrypted } from "../encryption/unencrypted.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import type { ListingTimes } from "./listing-times.ts";
-import { type Listing, type ReconcileDeps, reconcileDestination } from "./reconcile.ts";
+import { type DestinationListing, type ReconcileDeps, reconcileDestination } from "./reconcile.ts";
 import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
 
 const faultsMax = 5;
@@ -21,9 +21,9 @@ const replacingMs = 2 * minuteMs;
 
 export type ListingDeps = ReconcileDeps &
   UnknownFileDeps & {
-    store: Pick<CopyStore, "noteUnencrypted" | "unencrypted">;
+    store: Pick<CopyStore, "noteUnencrypted" | "readUnencryptedFiles">;
     listingTimes: ListingTimes;
-    deletion: Pick<Deletion, "removeLeftovers">;
+    deletion: Pick<DeletionService, "removeLeftovers">;
   };
 
 /** Lists a destination when that is due, reads its unknown files, and removes what a killed process left there. */
@@ -35,7 +35,7 @@ export function createListing(deps: ListingDeps) {
   async function readUnknownFiles(
     destination: DestinationRecord,
     driver: Driver,
-    { unknown, removed }: Listing,
+    { unknown, removed }: DestinationListing,
     runBetweenFiles: () => Promise<unknown>,
   ): Promise<string | null> {
     const faults: string[] = [];
@@ -49,14 +49,14 @@ export function createListing(deps: ListingDeps) {
       await unknownFiles.read(destination, driver, file).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         if (isNoResponse(error)) {
-          listingTimes.again(destination.id, retryMs);
+          listingTimes.scheduleEarlier(destination.id, retryMs);
           throw error;
         }
         faults.push(`${file.name}: ${formatFullMessage(toAppError(error))}`);
       });
     }
-    await foundStore.forget(removed);
-    await unknownFiles.dropLost();
+    await foundStore.removeRows(removed);
+    await unknownFiles.removeLostSnapshots();
     const archivedFile = unknown.find(({ isArchived }) => isArchived);
     return (
       faults[0] ??
@@ -78,15 +78,18 @@ export function createListing(deps: ListingDeps) {
     }
   }
 
-  async function noteUnencrypted({ id }: DestinationRecord, { unencrypted }: Listing): Promise<void> {
-    const before = await store.unencrypted(id);
+  async function noteUnencrypted(
+    { id }: DestinationRecord,
+    { unencrypted }: DestinationListing,
+  ): Promise<void> {
+    const before = await store.readUnencryptedFiles(id);
     if (before === null && unencrypted.length === 0) return;
     await store.noteUnencrypted(id, countUnencrypted(unencrypted, before !== null));
-    if (unencrypted.length > 0) listingTimes.again(id, before === null ? replacingMs : hourMs);
+    if (unencrypted.length > 0) listingTimes.scheduleEarlier(id, before === null ? replacingMs : hourMs);
   }
 
   return {
-    dropLost: unknownFiles.dropLost,
+    dropLost: unknownFiles.removeLostSnapshots,
     /** @param runBetweenFiles runs again and again while unknown files are read, so that new copies don't wait for a long import. */
     async run(
       destination: DestinationRecord,
@@ -99,7 +102,7 @@ export function createListing(deps: ListingDeps) {
         driver.signal.throwIfAborted();
         return toAppError(error);
       });
-      if (listing === null) return listingTimes.doubt(destination.id);
+      if (listing === null) return listingTimes.markOutdated(destination.id);
       const hasFailed = listing instanceof Error;
       listingTimes.end(destination, hasFailed ? listing.userMessage : null);
       // The destination shows that itself, and only while it is true.

@@ -1,7 +1,7 @@
 import type { Driver } from "#core/engine/storage/index.ts";
 
 /** Reads at most the first bytes of an object. @returns null if it doesn't exist. */
-export async function readStart(
+export async function readObjectStart(
   driver: Driver,
   name: string,
   bytesMax: number,

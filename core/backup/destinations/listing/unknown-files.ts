@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import { detectFileKind, inspectArchive, startBytes } from "#core/engine/archive/index.ts";
 import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
@@ -9,16 +9,16 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobQueue, type Turn } from "#core/platform/jobs/index.ts";
 import { toCopyId, toFoundFileId } from "../copying/copy-row.ts";
 import { type CopyName, parseCopyName, toSafeFolderName } from "../copying/object-name.ts";
-import type { FoundRow, FoundStore } from "../queries/found-store.ts";
+import type { FoundFileRow, FoundFileStore } from "../queries/found-store.ts";
 import type { DestinationRecord } from "../store.ts";
-import { readStart } from "./read-start.ts";
+import { readObjectStart } from "./read-start.ts";
 
 /** Files with such a name are reported if they aren't snapshots. Others are skipped. */
 const archiveName = /\.snap(\.age)?$/i;
 
 export type UnknownFileDeps = {
-  foundStore: FoundStore;
-  deletion: Pick<Deletion, "findDeletionTime">;
+  foundStore: FoundFileStore;
+  deletion: Pick<DeletionService, "findDeletionTime">;
   snapshots: Pick<SnapshotService, "adopt" | "markUnavailable">;
   clusters: Pick<ClusterService, "list">;
   /** Deletes a snapshot, in the name of a destination. */
@@ -88,7 +88,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
         text: text && `Not a usable snapshot: ${text}`,
       });
     };
-    const toGoodRow = (snapshot: AdoptedSnapshot): FoundRow => ({
+    const toGoodRow = (snapshot: AdoptedSnapshot): FoundFileRow => ({
       ...row,
       ...(snapshot.id === copyName?.snapshotId && { id: toCopyId(destination.id, snapshot.id) }),
       snapshotId: snapshot.id,
@@ -102,7 +102,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     });
     try {
       if (!archiveName.test(name)) {
-        const start = await turn.waitFor(readStart(driver, name, startBytes));
+        const start = await turn.waitFor(readObjectStart(driver, name, startBytes));
         const { kind } = detectFileKind(start ?? Buffer.alloc(0));
         if (kind === "other") return await recordSkippedFile(null);
         if (kind === "wrapped")
@@ -160,8 +160,8 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     },
 
     /** Handles snapshots whose only archive is gone, because it was deleted there or the destination was removed. */
-    async dropLost(): Promise<void> {
-      for (const { id, foundIn } of await foundStore.nowhere()) {
+    async removeLostSnapshots(): Promise<void> {
+      for (const { id, foundIn } of await foundStore.listSnapshotsWithoutArchive()) {
         if (foundIn === null) {
           const text = "The archive was stored only at a destination, and no copy of it is known.";
           await snapshots.markUnavailable(id, text);

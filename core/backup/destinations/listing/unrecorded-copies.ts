@@ -5,13 +5,13 @@ import { type QueueDeps, queueCopies } from "../copying/queue-copies.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { findHiddenVersion } from "../verification/hidden-version.ts";
-import { readStart } from "./read-start.ts";
+import { readObjectStart } from "./read-start.ts";
 
 /** The start waits this long at most. The copier finds the copies of a slower destination later. */
 const searchTimeoutMs = 10_000;
 
 type Deps = QueueDeps & {
-  store: Pick<CopyStore, "destinations" | "unwritten" | "updateIf">;
+  store: Pick<CopyStore, "listDestinations" | "listUnwrittenCopies" | "updateIf">;
   drivers: Pick<Drivers, "open">;
   clock: Clock;
   log: Logger;
@@ -23,7 +23,7 @@ type Deps = QueueDeps & {
  */
 export async function findUnrecordedCopies(deps: Deps): Promise<void> {
   const signal = AbortSignal.timeout(searchTimeoutMs);
-  const searches = (await deps.store.destinations())
+  const searches = (await deps.store.listDestinations())
     .filter(({ enabled }) => enabled)
     .map((destination) =>
       searchDestination(deps, destination, signal).catch((error: unknown) =>
@@ -45,8 +45,8 @@ async function searchDestination(
   await queueCopies(deps, destination);
   const driver = await drivers.open(destination, signal);
   try {
-    for (const copy of await store.unwritten(destination.id)) {
-      const isVisible = (await readStart(driver, copy.objectName, 1)) !== null;
+    for (const copy of await store.listUnwrittenCopies(destination.id)) {
+      const isVisible = (await readObjectStart(driver, copy.objectName, 1)) !== null;
       const version = isVisible ? null : await findHiddenVersion(driver, copy.objectName);
       signal.throwIfAborted();
       if (isVisible || version !== null)

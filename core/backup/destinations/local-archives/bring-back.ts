@@ -6,13 +6,13 @@ import type { Drivers } from "../drivers.ts";
 import type { CopyRecord, DestinationRecord } from "../store.ts";
 
 /** Adds a copy of a deleted snapshot to the history again, after it verifies. */
-export function createBringBack(deps: {
+export function createSnapshotFromCopyAdder(deps: {
   drivers: Drivers;
   snapshots: Pick<SnapshotService, "receiveUpload">;
-  find: (id: string) => Promise<DestinationRecord>;
+  findDestination: (id: string) => Promise<DestinationRecord>;
   findCopy: (id: string) => Promise<CopyRecord>;
 }) {
-  const { drivers, snapshots, find: findDestination, findCopy } = deps;
+  const { drivers, snapshots, findDestination: findDestination, findCopy } = deps;
 
   return async function bringBack(
     id: string,

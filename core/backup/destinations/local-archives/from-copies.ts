@@ -1,4 +1,4 @@
-import type { FromCopies } from "#core/backup/snapshots/index.ts";
+import type { CopyReader } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -6,7 +6,7 @@ import type { Drivers } from "../drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 
 /** @param exceptId the copy that is about to be replaced. */
-export type FromOtherCopies = (...args: [...Parameters<FromCopies>, exceptId?: string]) => Promise<void>;
+export type OtherCopiesReader = (...args: [...Parameters<CopyReader>, exceptId?: string]) => Promise<void>;
 
 const rankByState = ({ state }: CopyRecord): number =>
   state === "good" ? 0 : state === "waiting" || state === "copying" ? 1 : 2;
@@ -15,18 +15,18 @@ const rankByState = ({ state }: CopyRecord): number =>
  * Reads an archive from the first complete copy: good ones first, then unchecked ones, then bad ones, which may have been
  * repaired. The caller compares the checksum in any case.
  */
-export function createFromCopies(deps: {
+export function createCopyReader(deps: {
   store: CopyStore;
   drivers: Pick<Drivers, "open">;
   signal: AbortSignal;
   log: Logger;
   /** Saves the state of a copy that could not be read. */
-  check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<void>;
-}): FromOtherCopies {
-  const { store, drivers, signal, log, check: checkCopy } = deps;
+  checkCopy: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<void>;
+}): OtherCopiesReader {
+  const { store, drivers, signal, log, checkCopy: checkCopy } = deps;
   return async (snapshotId, put, exceptId) => {
     const faults: string[] = [];
-    const copies = (await store.of(snapshotId)).filter(
+    const copies = (await store.listBySnapshot(snapshotId)).filter(
       ({ id, state, copiedAt }) => id !== exceptId && state !== "expired" && copiedAt !== null,
     );
     for (const copy of copies.sort((a, b) => rankByState(a) - rankByState(b))) {

@@ -5,7 +5,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createChecks } from "../verification/checks.ts";
+import { createCopyChecks } from "../verification/checks.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -24,7 +24,8 @@ async function openFixture() {
     ...fixture,
     store: fixture.copies,
     contents: { openForSinglePass: async () => null },
-    check: createChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } }).vouch,
+    verifyCopy: createCopyChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } })
+      .verifyBeforeDeletion,
   });
   return {
     ...fixture,

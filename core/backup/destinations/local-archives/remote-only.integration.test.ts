@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { missingCode } from "#core/backup/snapshots/names.ts";
+import { missingArchiveCode } from "#core/backup/snapshots/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
@@ -133,7 +133,7 @@ it("stays missing, not damaged, when it is requested after its last copy is gone
   nowMs += 31 * dayMs;
   await untilState("corrupt");
   await snapkeep().execute("snapshots.archive", { id: fixture.snapshotId });
-  expect(await row()).toMatchObject({ state: "corrupt", failureCode: missingCode });
+  expect(await row()).toMatchObject({ state: "corrupt", failureCode: missingArchiveCode });
   renameSync(`${file}.aside`, file);
   nowMs += 2 * dayMs;
   await untilState("verified");

@@ -22,10 +22,10 @@ export function createLocalArchiveRemoval(deps: {
   snapshots: Pick<SnapshotService, "removeLocalArchive" | "fetch">;
   contents: Pick<ContentsService, "openForSinglePass">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
-  check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
+  verifyCopy: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */
   hasSeveralHosts?: boolean;
-  lossHolds: SharedHoldDeps["lossHolds"];
+  loadLossHoldFinder: SharedHoldDeps["loadLossHoldFinder"];
   clock: Clock;
   log: Logger;
 }) {
@@ -35,7 +35,7 @@ export function createLocalArchiveRemoval(deps: {
   return {
     async restoreLocalArchives(destinationId: string, signal: AbortSignal): Promise<void> {
       const removedAfter = deps.hasSeveralHosts ? new Date(0) : await store.readArchiveLossTime();
-      for (const { id } of await store.returning(destinationId, removedAfter)) {
+      for (const { id } of await store.listArchivesToDownload(destinationId, removedAfter)) {
         const nowMs = clock.monotonicMs();
         if (signal.aborted) return;
         if (nowMs - (triedMs.get(id) ?? Number.NEGATIVE_INFINITY) < tryEveryMs) continue;
@@ -48,12 +48,12 @@ export function createLocalArchiveRemoval(deps: {
       const dayAgo = new Date(clock.nowMs() - dayMs);
       // Archives of other programs were only downloaded to open them.
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
-      for (const copy of await store.withRemovableArchive(id, takenBefore, dayAgo)) {
+      for (const copy of await store.listCopiesWithRemovableArchive(id, takenBefore, dayAgo)) {
         if (driver.signal.aborted) return;
         // For a loss that is only a notice, the copy is enough, because notices must not fill the archive disk.
-        const findLossHold = await deps.lossHolds(copy);
+        const findLossHold = await deps.loadLossHoldFinder(copy);
         if (findLossHold(copy, { id: copy.snapshotId, takenAt: copy.takenAt.getTime() }) === "loss") continue;
-        if (!(await deps.check(destination, driver, copy))) continue;
+        if (!(await deps.verifyCopy(destination, driver, copy))) continue;
         // A postponed index can only be created while the archive is here.
         await deps.contents
           .openForSinglePass(copy.snapshotId, null)

@@ -1,10 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { claimMs, decideOwnershipMove, isOutdated, type Move, type Situation } from "./claims.ts";
-import { createNextMarkerNumber, type Marker, parseMarkerCounter } from "./marker.ts";
+import {
+  claimMs,
+  decideOwnershipAction,
+  isDatabaseOutdated,
+  type OwnershipAction,
+  type OwnershipFacts,
+} from "./claims.ts";
+import { createNextMarkerNumber, type DestinationMarker, parseMarkerCounter } from "./marker.ts";
 
 const nowMs = 100 * dayMs;
-const own: Marker = {
+const own: DestinationMarker = {
   installation: "i",
   destination: "e",
   number: "5/own",
@@ -14,7 +20,9 @@ const own: Marker = {
   isCopy: false,
   isTakenOver: false,
 };
-const marker = (...changes: Partial<Marker>[]) => ({ marker: Object.assign({}, own, ...changes) as Marker });
+const marker = (...changes: Partial<DestinationMarker>[]) => ({
+  marker: Object.assign({}, own, ...changes) as DestinationMarker,
+});
 const rival = { number: "6/rival", home: "there" };
 const claim = { replaces: "4/before" };
 const byCopy = { isCopy: true };
@@ -22,11 +30,11 @@ const owner = (ageMs = 0) => ({ written: { isClaim: false, ageMs } });
 const claimant = (ageMs = 0) => ({ written: { isClaim: true, ageMs } });
 const yielded = (ageMs = 0) => ({ ...claimant(ageMs), hasYielded: true });
 
-type Row = [string, Partial<Situation>, Move, isOutdated?: boolean];
+type Row = [string, Partial<OwnershipFacts>, OwnershipAction, isOutdated?: boolean];
 function check(...[, change, move, outdated = false]: Row): void {
   const start = { marker: own, numbers: [own.number], written: null, hasYielded: false, isCopy: false };
   const situation = { ...start, home: "here", nowMs, ...change };
-  expect([decideOwnershipMove(situation), isOutdated(situation)]).toEqual([move, outdated]);
+  expect([decideOwnershipAction(situation), isDatabaseOutdated(situation)]).toEqual([move, outdated]);
 }
 const table = (rows: Row[]) =>
   it.each(rows.map((row) => [row[0], row] as const))("%s", (_, row) => check(...row));

@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { type Marker, parseMarkerCounter } from "./marker.ts";
+import { type DestinationMarker, parseMarkerCounter } from "./marker.ts";
 
 /** Longer than the time between two reads of the marker, in which a running instance rejects a claim. */
 export const claimMs = 15 * minuteMs;
@@ -12,8 +12,8 @@ const claimAgainMs = hourMs;
 const rewriteMs = dayMs;
 
 /** What an instance knows about a location of its own destination. */
-export type Situation = {
-  marker: Marker | null;
+export type OwnershipFacts = {
+  marker: DestinationMarker | null;
   /** The numbers in the database. Empty: this installation has never written a marker there. */
   numbers: readonly string[];
   /** The last marker of this process, and its age; null: none yet. */
@@ -29,12 +29,12 @@ export type Situation = {
  * `own`: write a marker, and delete from then on. `claim`: write one that another instance can reject, and delete
  * nothing yet. `yield`: stop writing. `stay`: change nothing.
  */
-export type Move = "own" | "claim" | "yield" | "stay";
+export type OwnershipAction = "own" | "claim" | "yield" | "stay";
 
-const isClaim = ({ replaces }: Marker): boolean => replaces !== null;
+const isClaim = ({ replaces }: DestinationMarker): boolean => replaces !== null;
 
 /** The marker of another instance with this database. An earlier one of our own only means that the location is behind. */
-export function findRivalMarker({ marker, numbers }: Situation): Marker | null {
+export function findRivalMarker({ marker, numbers }: OwnershipFacts): DestinationMarker | null {
   if (marker === null || numbers.includes(marker.number)) return null;
   return numbers.every((ownNumber) => parseMarkerCounter(marker.number) >= parseMarkerCounter(ownNumber))
     ? marker
@@ -42,7 +42,7 @@ export function findRivalMarker({ marker, numbers }: Situation): Marker | null {
 }
 
 /** Decides which of several instances with the same database uses a location. */
-export function decideOwnershipMove(situation: Situation): Move {
+export function decideOwnershipAction(situation: OwnershipFacts): OwnershipAction {
   const { marker, numbers, written, hasYielded, isCopy } = situation;
   const rival = findRivalMarker(situation);
   if (hasYielded && isCopy) return "stay";
@@ -58,14 +58,14 @@ export function decideOwnershipMove(situation: Situation): Move {
 }
 
 /** Whether a starting instance can be sure that no other one is running. */
-function isAlone({ marker, numbers, home, nowMs }: Situation): boolean {
+function isAlone({ marker, numbers, home, nowMs }: OwnershipFacts): boolean {
   if (marker === null) return numbers.length === 0;
   // An unanswered claim of an earlier process counts. Otherwise, a host that only runs for minutes would never delete.
   return isClaim(marker) ? nowMs - marker.atMs >= claimMs : marker.home === home;
 }
 
 /** Whether another instance may have changed what this database doesn't know. A short test doesn't count. */
-export function isOutdated(situation: Situation): boolean {
+export function isDatabaseOutdated(situation: OwnershipFacts): boolean {
   const { written, hasYielded } = situation;
   const rival = findRivalMarker(situation);
   if (rival === null || (hasYielded && written !== null)) return false;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { noResponse } from "#testing/faults/folder-faults.ts";
 import { daysAgo, inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
-import type { HeldReason } from "../names.ts";
+import type { DestinationHoldReason } from "../names.ts";
 import { createCopyStore } from "../store.ts";
 import { checkForWrongLocation } from "./location.ts";
 import { type FoundMarker, readMarker } from "./marker.ts";
@@ -14,7 +14,7 @@ const goodCopy: Step = (r) => r.addCopies({ "s@a": {} });
 const unreadCopy: Step = (r) => r.addCopies({ "s@a": { state: "waiting" } });
 const damage: Step = (r) => r.damage(r.copyFile("s@a"));
 const heldFor =
-  (reason: HeldReason): Step =>
+  (reason: DestinationHoldReason): Step =>
   (r) =>
     r.setDestination("a", { heldFor: reason });
 
@@ -52,7 +52,7 @@ it.each<[string, Step]>([
   expect(await reasonAfter(change, null)).toBe("missing");
 });
 
-it.each<[string, Step, HeldReason | null]>([
+it.each<[string, Step, DestinationHoldReason | null]>([
   ["is the destination if a known copy reads back", goodCopy, null],
   ["is foreign to a new folder", nothing, "foreign"],
   ["is foreign to a new bucket", (r) => r.setDestination("a", { kind: "s3" }), "foreign"],

@@ -1,12 +1,15 @@
 import { randomUUID } from "node:crypto";
-import { readBack } from "#core/backup/deletion/index.ts";
+import { readBackCopy } from "#core/backup/deletion/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
-import type { HeldReason } from "../names.ts";
+import type { DestinationHoldReason } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import type { FoundMarker } from "./marker.ts";
 
-export type Wrong = { reason: HeldReason; text: string };
-type Store = Pick<CopyStore, "findDestination" | "installation" | "onlyThere" | "samples">;
+export type LocationProblem = { reason: DestinationHoldReason; text: string };
+type Store = Pick<
+  CopyStore,
+  "findDestination" | "readOrCreateInstallationId" | "listArchivesOnlyThere" | "listSampleCopies"
+>;
 
 /**
  * Whatever its address, a location is a destination if it has its marker, or if it has none and a known copy reads back.
@@ -17,9 +20,9 @@ export async function checkForWrongLocation(
   destination: DestinationRecord,
   driver: Driver,
   marker: FoundMarker,
-): Promise<Wrong | null> {
+): Promise<LocationProblem | null> {
   if (marker !== null && marker !== "unreadable") {
-    if (marker.installation !== (await store.installation(randomUUID)))
+    if (marker.installation !== (await store.readOrCreateInstallationId(randomUUID)))
       return { reason: "foreign", text: "Another Snapkeep installation uses this location." };
     // A destination that was removed and added again finds the marker of its former ID.
     const other =
@@ -28,9 +31,9 @@ export async function checkForWrongLocation(
   }
   // Only a folder can hide its contents, below a missing mount. A bucket that is empty was emptied.
   if (marker === null && destination.kind !== "folder") return null;
-  const samples = await store.samples(destination.id);
+  const samples = await store.listSampleCopies(destination.id);
   for (const copy of samples) {
-    const sample = await readBack(driver, copy).catch((error: unknown) => {
+    const sample = await readBackCopy(driver, copy).catch((error: unknown) => {
       if (isNoResponse(error)) throw error;
       return null;
     });
@@ -42,7 +45,7 @@ export async function checkForWrongLocation(
     // A destination that was on hold has seen files here, although it has written none.
     (destination.heldFor === null || destination.heldFor === "unreachable") &&
     samples.every(({ state }) => state !== "good") &&
-    (await store.onlyThere(destination.id)).length === 0;
+    (await store.listArchivesOnlyThere(destination.id)).length === 0;
   return isNew ? null : { reason: "missing", text: await describeMissingMarker(driver) };
 }
 

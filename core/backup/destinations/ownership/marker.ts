@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { z } from "zod";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { readStart } from "../listing/read-start.ts";
+import { readObjectStart } from "../listing/read-start.ts";
 
 const markerPrefix = "snapkeep-destination";
 /** In the root of a destination, next to the folders of the clusters. */
@@ -31,9 +31,9 @@ const marker = z.object({
   /** An administrator gave this location to this instance. Only version 0.1.0 reads it. */
   isTakenOver: z.boolean().default(false),
 });
-export type Marker = z.infer<typeof marker>;
+export type DestinationMarker = z.infer<typeof marker>;
 /** null: there is none. `unreadable`: this version can't read it. */
-export type FoundMarker = Marker | "unreadable" | null;
+export type FoundMarker = DestinationMarker | "unreadable" | null;
 
 /** Numbers count up, so that an earlier marker can be told from another instance's. Those of 0.1.0 are only random. */
 export const parseMarkerCounter = (number: string | null): number =>
@@ -70,7 +70,7 @@ async function findLastMarkerFileNumber(driver: Driver): Promise<number> {
 }
 
 export async function readMarker(driver: Driver): Promise<FoundMarker> {
-  const content = await readStart(
+  const content = await readObjectStart(
     driver,
     toMarkerFileName(await findLastMarkerFileNumber(driver)),
     markerBytesMax,

@@ -15,11 +15,11 @@ export const describeArchivesOnlyThere = (count: number): string =>
  * @throws AppError `conflict` if archives would be left behind.
  */
 export async function assertNothingLeftBehind(
-  { store, drivers }: { store: Pick<CopyStore, "onlyThere">; drivers: Pick<Drivers, "open"> },
+  { store, drivers }: { store: Pick<CopyStore, "listArchivesOnlyThere">; drivers: Pick<Drivers, "open"> },
   before: DestinationRecord,
   after: DestinationRecord,
 ): Promise<void> {
-  const names = await store.onlyThere(before.id);
+  const names = await store.listArchivesOnlyThere(before.id);
   if (names.length === 0) return;
   async function listMissingObjects(destination: DestinationRecord): Promise<Set<string>> {
     const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));

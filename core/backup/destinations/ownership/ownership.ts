@@ -6,19 +6,19 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { decideOwnershipMove, findRivalMarker, isOutdated } from "./claims.ts";
-import { checkForWrongLocation, type Wrong } from "./location.ts";
-import { createNextMarkerNumber, type Marker, readMarker, writeMarker } from "./marker.ts";
+import { decideOwnershipAction, findRivalMarker, isDatabaseOutdated } from "./claims.ts";
+import { checkForWrongLocation, type LocationProblem } from "./location.ts";
+import { createNextMarkerNumber, type DestinationMarker, readMarker, writeMarker } from "./marker.ts";
 
 /** How often the marker is read if nothing else is due. */
 const checkEveryMs = 10 * 60_000;
 
-const inUseProblem: Wrong = {
+const inUseProblem: LocationProblem = {
   reason: "outdated",
   text: "Another instance with a copy of this database is using this location.",
 };
 
-export type Ownership = ReturnType<typeof createOwnership>;
+export type DestinationOwnership = ReturnType<typeof createOwnership>;
 
 /**
  * Reads and writes the markers of destinations. A destination is on hold while its location is the wrong one
@@ -26,7 +26,7 @@ export type Ownership = ReturnType<typeof createOwnership>;
  */
 export function createOwnership(deps: {
   store: CopyStore;
-  oldDatabase: Pick<OldDatabase, "doubtMove" | "note" | "noteOriginal" | "read">;
+  oldDatabase: Pick<OldDatabase, "ruleOutMove" | "note" | "noteOriginal" | "read">;
   /** Called if a location may not contain what the database says. */
   onSurprise: (destinationId: string) => void;
   /** Identifies this instance, see `fingerprintDataFolder`. */
@@ -48,7 +48,7 @@ export function createOwnership(deps: {
     destination: DestinationRecord,
     driver: Driver,
     isClaim: boolean,
-    currentMarker: Marker | null,
+    currentMarker: DestinationMarker | null,
   ) {
     const { id, marker, nextMarker, heldFor } = destination;
     const isCopy = (await oldDatabase.read())?.isCopy ?? false;
@@ -57,7 +57,7 @@ export function createOwnership(deps: {
     const numberInPlace = currentMarker !== null && currentMarker.number === nextMarker ? nextMarker : marker;
     await store.setMarker(destination, { marker: numberInPlace, nextMarker: number });
     await writeMarker(driver, {
-      installation: await store.installation(randomUUID),
+      installation: await store.readOrCreateInstallationId(randomUUID),
       destination: id,
       number,
       home,
@@ -76,12 +76,15 @@ export function createOwnership(deps: {
     lastWrites.set(id, { isClaim, isCopy, atMs: clock.monotonicMs() });
   }
 
-  async function putOnHold(destination: DestinationRecord, { reason, text }: Wrong): Promise<string> {
+  async function putOnHold(
+    destination: DestinationRecord,
+    { reason, text }: LocationProblem,
+  ): Promise<string> {
     const { id, name, heldFor, heldText, heldSince } = destination;
     lastRead.delete(id);
     if (heldFor !== reason) log.error({ destination: name, text }, "destination is on hold");
     if (heldFor !== reason || heldText !== text)
-      await store.hold(destination, reason, text, heldSince ?? new Date(clock.nowMs()));
+      await store.putOnHold(destination, reason, text, heldSince ?? new Date(clock.nowMs()));
     return text;
   }
 
@@ -103,7 +106,7 @@ export function createOwnership(deps: {
       return putOnHold(destination, locationProblem);
     }
     if (marker === null || ![destination.marker, destination.nextMarker].includes(marker.number))
-      await oldDatabase.doubtMove(id);
+      await oldDatabase.ruleOutMove(id);
     if (heldFor !== null || (marker?.number ?? null) !== destination.marker) deps.onSurprise(id);
     const read = { sealedConfig, atMs: clock.monotonicMs(), isWritten: false };
     if (heldFor !== inUseProblem.reason) lastRead.set(id, read);
@@ -118,7 +121,11 @@ export function createOwnership(deps: {
     return null;
   }
 
-  async function claimOrYield(destination: DestinationRecord, driver: Driver, marker: Marker | null) {
+  async function claimOrYield(
+    destination: DestinationRecord,
+    driver: Driver,
+    marker: DestinationMarker | null,
+  ) {
     const { id, name, heldFor } = destination;
     const lastWrite = lastWrites.get(id);
     const hasYielded = heldFor === inUseProblem.reason;
@@ -141,9 +148,10 @@ export function createOwnership(deps: {
     const rival = findRivalMarker(situation);
     if (rival !== null && !hasYielded)
       log.warn({ destination: name }, "another instance with a copy of this database has written the marker");
-    const action = decideOwnershipMove(situation);
+    const action = decideOwnershipAction(situation);
     // While this instance gave way, the other one may have pinned anything.
-    if (isOutdated(situation) || (hasYielded && action === "own")) await oldDatabase.note("used elsewhere");
+    if (isDatabaseOutdated(situation) || (hasYielded && action === "own"))
+      await oldDatabase.note("used elsewhere");
     if (action === "yield")
       lastWrites.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
     if (action === "own" || action === "claim")
@@ -164,7 +172,7 @@ export function createOwnership(deps: {
   }
 
   /** Whether the marker was read recently and was correct. */
-  function isFresh({ id, heldFor, sealedConfig }: DestinationRecord): boolean {
+  function wasRecentlyChecked({ id, heldFor, sealedConfig }: DestinationRecord): boolean {
     const read = lastRead.get(id);
     return (
       heldFor === null &&
@@ -175,13 +183,13 @@ export function createOwnership(deps: {
   }
 
   return {
-    isFresh,
+    wasRecentlyChecked,
     /** @returns why the destination can't be used; null: copies can be written and count. */
-    async whyHeld(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
-      return !atOnce && isFresh(destination) ? null : queueOwnershipCheck(destination, driver);
+    async checkHoldReason(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
+      return !atOnce && wasRecentlyChecked(destination) ? null : queueOwnershipCheck(destination, driver);
     },
     /** Whether the last check found the right location. It can then be listed and read, even if it can't be written. */
-    isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>
+    isRightLocation: ({ id, sealedConfig }: DestinationRecord): boolean =>
       lastRead.get(id)?.sealedConfig === sealedConfig,
     /** Whether copies there, or local archives that have a copy there, can be deleted. */
     mayDelete: ({ id }: DestinationRecord): boolean => lastWrites.get(id)?.isClaim === false,

@@ -5,7 +5,7 @@ import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { claimMs } from "./claims.ts";
-import { createNextMarkerNumber, type Marker, readMarker, writeMarker } from "./marker.ts";
+import { createNextMarkerNumber, type DestinationMarker, readMarker, writeMarker } from "./marker.ts";
 import { createOwnership } from "./ownership.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -23,8 +23,12 @@ async function openFixture() {
     createOwnership({ ...fixture, store: fixture.copies, home, isRehearsal, onSurprise });
   const running = { ownership: start("here") };
   const look = async (faults: Partial<typeof driver> = {}) =>
-    running.ownership.whyHeld(await fixture.destination("a"), { ...driver, ...faults }, { atOnce: true });
-  async function marker(): Promise<Marker> {
+    running.ownership.checkHoldReason(
+      await fixture.destination("a"),
+      { ...driver, ...faults },
+      { atOnce: true },
+    );
+  async function marker(): Promise<DestinationMarker> {
     const found = await readMarker(driver);
     if (found === null || found === "unreadable") throw new Error("The disk has no marker.");
     return found;
@@ -44,7 +48,7 @@ const restart =
     r.running.ownership = r.start(home);
   };
 const rival =
-  (change: Partial<Marker> = {}): Step<Fixture> =>
+  (change: Partial<DestinationMarker> = {}): Step<Fixture> =>
   async (r) => {
     const before = await r.marker();
     await writeMarker(r.driver, {
@@ -119,7 +123,7 @@ it.each<[string, boolean, AppError["code"], Step<Fixture>]>([
   const fixture = await openFixture();
   await change(fixture);
   expect(await refusal(fixture.look({ put: failWith(code) }))).toMatch(works ? /^ok$/ : code);
-  expect(fixture.running.ownership.isFresh(await fixture.destination("a"))).toBe(works);
+  expect(fixture.running.ownership.wasRecentlyChecked(await fixture.destination("a"))).toBe(works);
 });
 
 it.each<[string, Step<Fixture>]>([
@@ -128,7 +132,7 @@ it.each<[string, Step<Fixture>]>([
 ])("a location isn't listed if %s", async (_, change) => {
   const fixture = await openFixture();
   await change(fixture);
-  expect(fixture.running.ownership.isRight(await fixture.destination("a"))).toBe(false);
+  expect(fixture.running.ownership.isRightLocation(await fixture.destination("a"))).toBe(false);
 });
 
 it.each([
@@ -141,7 +145,7 @@ it.each([
     const [destination, marker] = [await fixture.destination("a"), await fixture.marker()];
     await fixture.setDestination("a", { sealedConfig });
     const ownership = fixture.start("here", isRehearsal);
-    await ownership.whyHeld(destination, fixture.driver, { atOnce: true });
+    await ownership.checkHoldReason(destination, fixture.driver, { atOnce: true });
     expect(await fixture.marker()).toEqual(marker);
     expect(ownership.mayDelete(destination)).toBe(false);
   },

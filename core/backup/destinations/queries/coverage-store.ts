@@ -6,16 +6,16 @@ type Destination = Scope & { id: string; since: Date; createdAt: Date };
 /** A time as plain SQL returns it: text from SQLite, a date from PostgreSQL. Both are compared and read by `new Date()` alike. */
 export type StoredTime = string | Date;
 type Scope = { clusterId: string | null; datacenter: string | null };
-export type DatacenterRow = Scope & {
+export type CoverageDatacenterRow = Scope & {
   clusterName: string;
   snapshots: bigint;
   onlyHere: bigint;
   latestAt: StoredTime | null;
 };
-export type LatestRow = Scope & { destinationId: string; latestAt: StoredTime };
-export type Gap = Scope & { destinationId: string; latestAt: StoredTime | null };
-export type GapRow = { position: bigint; behind: bigint; bad: bigint | null; tried: bigint | null };
-export type TroubleRow = Scope & {
+export type LatestCopyRow = Scope & { destinationId: string; latestAt: StoredTime };
+export type CoverageGap = Scope & { destinationId: string; latestAt: StoredTime | null };
+export type CoverageGapRow = { position: bigint; behind: bigint; bad: bigint | null; tried: bigint | null };
+export type CopyProblemRow = Scope & {
   destinationId: string;
   clusterName: string;
   state: Extract<CopyState, "waiting" | "damaged" | "gone" | "unreadable">;
@@ -47,9 +47,9 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
      * Good snapshots by datacenter. They are counted in an index, and only the latest is read, for its cluster's name.
      * @param offHostIds the destinations that outlive this host.
      */
-    datacenters: (offHostIds: readonly string[], now: Date) =>
+    countSnapshotsByDatacenter: (offHostIds: readonly string[], now: Date) =>
       prisma
-        .$queryRawUnsafe<DatacenterRow[]>(
+        .$queryRawUnsafe<CoverageDatacenterRow[]>(
           `WITH "dc" AS (SELECT "clusterId", "datacenter", MAX("takenAt") AS "namedAt", COUNT(*) AS "snapshots",
           MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
           COUNT(*) FILTER (WHERE NOT EXISTS (SELECT 1 FROM "Copy" AS "c" WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
@@ -71,8 +71,8 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
           ),
         ),
     /** The latest good copy of each datacenter in each destination. */
-    latest: (now: Date) =>
-      prisma.$queryRaw<LatestRow[]>`
+    listLatestGoodCopies: (now: Date) =>
+      prisma.$queryRaw<LatestCopyRow[]>`
         SELECT "destinationId", "clusterId", "datacenter", MAX("takenAt") AS "latestAt" FROM "Copy"
         WHERE "state" = 'good' AND "leftAt" IS NULL AND NOT "isStale" AND "takenAt" <= ${now}
         GROUP BY "destinationId", "clusterId", "datacenter"`,
@@ -80,8 +80,8 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
      * The copies that are missing after the latest one, without those that the destination's rules deleted. `position`:
      * the index of the gap.
      */
-    gaps: (gaps: readonly Gap[]) =>
-      prisma.$queryRawUnsafe<GapRow[]>(
+    countMissingCopies: (gaps: readonly CoverageGap[]) =>
+      prisma.$queryRawUnsafe<CoverageGapRow[]>(
         `SELECT CAST("g"."value" ->> 'position' AS INTEGER) AS "position", COUNT(*) AS "behind",
           COUNT(*) FILTER (WHERE "c"."state" IN ('damaged', 'gone', 'unreadable')) AS "bad",
           COUNT(*) FILTER (WHERE "c"."id" IS NULL OR "c"."attempts" > 0) AS "tried"
@@ -96,8 +96,8 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
         ),
       ),
     /** Copies that are bad or can't be created, by datacenter and state, with the message of the latest one. */
-    troubles: () =>
-      prisma.$queryRawUnsafe<TroubleRow[]>(`
+    listCopyProblems: () =>
+      prisma.$queryRawUnsafe<CopyProblemRow[]>(`
         SELECT * FROM (
           SELECT "destinationId", "c"."clusterId", "clusterName", "c"."datacenter", "state", "takenAt", "text", "said", "nextTryAt",
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
@@ -106,7 +106,7 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
         WHERE "position" = 1 ORDER BY "state", "takenAt" DESC`),
     /** Matching good snapshots from before the destination was added, without a copy there. */
-    async older({ id, clusterId, datacenter, since, createdAt }: Destination): Promise<number> {
+    async countOlderSnapshots({ id, clusterId, datacenter, since, createdAt }: Destination): Promise<number> {
       // Usually few snapshots are that old, so this starts from their index.
       const [row] = await prisma.$queryRaw<{ count: bigint }[]>`
         SELECT COUNT(*) AS "count"
@@ -118,7 +118,7 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
       return Number(row?.count ?? 0n);
     },
     /** Makes waiting copies due immediately. */
-    retry: (destinationId: string, now: Date, tx: Tx = prisma) =>
+    retryWaitingCopies: (destinationId: string, now: Date, tx: Tx = prisma) =>
       tx.copy.updateMany({
         where: { destinationId, state: { in: ["waiting", ...badCopyStates] }, nextTryAt: { gt: now } },
         data: { nextTryAt: now },

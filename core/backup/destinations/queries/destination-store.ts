@@ -4,7 +4,7 @@ import { sortByName } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
-import { type HeldFor, toBackupSettingKey } from "../names.ts";
+import { type DestinationHoldState, toBackupSettingKey } from "../names.ts";
 
 const storedUnencrypted = defineStoredJson(
   "the list of unencrypted files in a destination",
@@ -19,7 +19,7 @@ const toUnencryptedSettingKey = (id: string): string => `unencrypted:${id}`;
 /** The rows of destinations, with their markers and holds. */
 export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
   return {
-    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }).then(sortByName),
+    listDestinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
     putDestination: (row: DestinationRecord, tx: Tx) =>
       tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),
@@ -35,14 +35,14 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
     forgetBackup: (id: string, tx: Tx) => tx.setting.deleteMany({ where: { key: toBackupSettingKey(id) } }),
     /** The id of this installation, which its markers carry. */
-    async installation(createId: () => string): Promise<string> {
+    async readOrCreateInstallationId(createId: () => string): Promise<string> {
       const storedId = await readSetting(prisma, installationKey);
       if (storedId !== null) return storedId;
       await writeSetting(prisma, installationKey, createId());
       return (await readSetting(prisma, installationKey)) ?? "";
     },
     /** What the last listing of an encrypted destination found. null: everything is encrypted. */
-    async unencrypted(id: string): Promise<UnencryptedFiles | null> {
+    async readUnencryptedFiles(id: string): Promise<UnencryptedFiles | null> {
       const text = await readSetting(prisma, toUnencryptedSettingKey(id));
       return storedUnencrypted.readOr(text, null);
     },
@@ -51,7 +51,12 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       else await writeSetting(prisma, toUnencryptedSettingKey(id), JSON.stringify(files));
     },
     /** Does nothing if an administrator has confirmed the location since the destination was read. */
-    hold: ({ id, heldFor }: DestinationRecord, holdState: HeldFor, heldText: string, heldSince: Date) =>
+    putOnHold: (
+      { id, heldFor }: DestinationRecord,
+      holdState: DestinationHoldState,
+      heldText: string,
+      heldSince: Date,
+    ) =>
       prisma.destination.updateMany({
         where: { id, heldFor },
         data: { heldFor: holdState, heldText, heldSince },
@@ -67,7 +72,7 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       data: Partial<Pick<DestinationRecord, "marker" | "nextMarker">>,
     ) => prisma.destination.updateMany({ where: { id, sealedConfig }, data }),
     /** Snapkeep doesn't read the copies of a disabled destination. They stop counting when the first check is a day late. */
-    async holdIfUnread({ id, heldFor, checkDays }: DestinationRecord, now: Date): Promise<void> {
+    async holdIfChecksOverdue({ id, heldFor, checkDays }: DestinationRecord, now: Date): Promise<void> {
       const checkedAt = { lt: new Date(now.getTime() - (checkDays + 1) * dayMs) };
       const where = { destinationId: id, state: "good", checkedAt } as const;
       if (heldFor !== null || (await prisma.copy.findFirst({ where, select: { id: true } })) === null) return;
@@ -79,13 +84,13 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     },
     noteFailing: (id: string, failingSince: Date) =>
       prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } }),
-    noteStored: (id: string) =>
+    clearFailing: (id: string) =>
       prisma.destination.updateMany({
         where: { id, NOT: { failingSince: null } },
         data: { failingSince: null },
       }),
     /** Call it when the destination has responded. It works again if no copy has failed since. */
-    async noteStoredAll(id: string): Promise<void> {
+    async clearFailingIfNoCopyFailed(id: string): Promise<void> {
       const failed = await prisma.copy.count({
         where: { destinationId: id, state: "waiting", attempts: { gt: 0 } },
       });

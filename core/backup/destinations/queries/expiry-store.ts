@@ -1,13 +1,13 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { withClocks } from "../expiry/copy-rules.ts";
+import { withCopyClocks } from "../expiry/copy-rules.ts";
 import type { CopyState } from "../names.ts";
-import { atOnce, badSql } from "./copy-sql.ts";
+import { copyBatchSize, badCopyStatesSql } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
-import { buildCopyDatacentersSql, buildRetainedCopiesSql, parseHeldCopies } from "./held-sql.ts";
+import { buildCopyDatacentersSql, buildRetainedCopiesSql, parseRetainedCopies } from "./held-sql.ts";
 
-const notGoodSql = `'waiting', 'copying', ${badSql}`;
+const notGoodSql = `'waiting', 'copying', ${badCopyStatesSql}`;
 
 /** Reads the copies that retention judges, and records its deletions. */
 export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
@@ -18,7 +18,7 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
       buildRetainedCopiesSql(dialect),
       ...params,
     );
-    return withClocks(parseHeldCopies(row?.json ?? "[]", dc), {
+    return withCopyClocks(parseRetainedCopies(row?.json ?? "[]", dc), {
       wallMs: clock.nowMs(),
       seenMs: clock.seenMs(),
     });
@@ -26,12 +26,12 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
 
   return {
     /** Forgets a copy, unless its snapshot is in the history. @returns whether it did. */
-    removeIfLeft: async ({ id }: { id: string }): Promise<boolean> =>
+    removeIfSnapshotDeleted: async ({ id }: { id: string }): Promise<boolean> =>
       (await prisma.$executeRaw`DELETE FROM "Copy" WHERE "id" = ${id}
         AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId")`) > 0,
     listRetainedCopies,
     /** The same for all datacenters. Each has its own history, so one is read at a time. */
-    async *held(destinationId: string, clock: SeenClock) {
+    async *readRetainedCopiesByDatacenter(destinationId: string, clock: SeenClock) {
       for (const dc of await prisma.$queryRawUnsafe<Datacenter[]>(
         buildCopyDatacentersSql(dialect),
         destinationId,
@@ -41,7 +41,7 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
       }
     },
     /** Expired copies of deleted snapshots that no rules apply to: without a datacenter, or bad without separate rules. */
-    outlived: ({ id, rulesJson }: DestinationRecord, seenBefore: Date, now: Date) =>
+    listOutlivedCopies: ({ id, rulesJson }: DestinationRecord, seenBefore: Date, now: Date) =>
       // The inner query reads only indexes, and finds few.
       prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Copy" WHERE "id" IN (
@@ -49,7 +49,7 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
               WHERE ("clusterId" IS NULL OR "datacenter" IS NULL) AND "destinationId" = ?
             UNION SELECT "id" FROM "Copy" WHERE "destinationId" = ? AND "state" IN (${notGoodSql}) AND ${rulesJson === null})
           AND NOT "isFound" AND "leftSeenAt" <= ? AND "state" <> 'expired'
-          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ?) AND ("nextTryAt" IS NULL OR "nextTryAt" <= ?) LIMIT ${atOnce}`,
+          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ?) AND ("nextTryAt" IS NULL OR "nextTryAt" <= ?) LIMIT ${copyBatchSize}`,
         id,
         id,
         seenBefore,
@@ -57,13 +57,13 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
         now,
       ),
     async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
-      for (let at = 0; at < ids.length; at += atOnce) {
-        const where = { id: { in: ids.slice(at, at + atOnce) }, state: from };
+      for (let at = 0; at < ids.length; at += copyBatchSize) {
+        const where = { id: { in: ids.slice(at, at + copyBatchSize) }, state: from };
         await prisma.copy.updateMany({ where, data: { state, attempts: 0, nextTryAt: null } });
       }
     },
     /** Records that a copy was deleted while its snapshot exists, so that it isn't created again. */
-    noteGone: (id: string) =>
+    noteCopyDeleted: (id: string) =>
       prisma.copy.update({
         where: { id },
         data: {
@@ -77,7 +77,7 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
         },
       }),
     /** Copies marked as deleted that may still exist because of an interruption. */
-    halfDeleted: (destinationId: string, now: Date) =>
+    listInterruptedDeletions: (destinationId: string, now: Date) =>
       prisma.copy.findMany({
         where: {
           destinationId,
@@ -86,7 +86,7 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
           copiedAt: { not: null },
           OR: [{ lockedUntil: null }, { lockedUntil: { lte: now } }],
         },
-        take: atOnce,
+        take: copyBatchSize,
       }),
     /** Removes the rows of copies that were deleted before their snapshots, once those are deleted, too. */
     removeExpired: (destinationId: string) =>

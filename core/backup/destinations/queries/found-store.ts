@@ -3,7 +3,7 @@ import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { toCopyId } from "../copying/copy-row.ts";
 import type { CopyRecord, DestinationRecord } from "../store.ts";
 
-export type FoundStore = ReturnType<typeof createFoundStore>;
+export type FoundFileStore = ReturnType<typeof createFoundFileStore>;
 
 const batchSize = 500;
 const comparedColumns = ["id", "snapshotId", "objectName", "state"] as const;
@@ -14,7 +14,7 @@ export type KnownObject = Pick<CopyRecord, (typeof comparedColumns)[number]> & {
 };
 
 /** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
-export function createFoundStore({ prisma, dialect }: Database) {
+export function createFoundFileStore({ prisma, dialect }: Database) {
   /** As one JSON text, which is many times faster than Prisma's objects. */
   async function readObjects(ids: readonly string[]): Promise<KnownObject[]> {
     const row = dialect.jsonObject({
@@ -31,7 +31,7 @@ export function createFoundStore({ prisma, dialect }: Database) {
   }
 
   return {
-    objects: readObjects,
+    readObjects: readObjects,
     /** The known objects in a destination, except for some IDs. */
     async *listKnownObjects(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
       for (let after = ""; ; ) {
@@ -69,14 +69,14 @@ export function createFoundStore({ prisma, dialect }: Database) {
     },
     /** For a snapshot that left the history only because its file or destination did. */
     forgetDeletion: (id: string) => prisma.deletion.deleteMany({ where: { id } }),
-    put: ({ id, ...row }: FoundRow, tx: Tx = prisma) =>
+    put: ({ id, ...row }: FoundFileRow, tx: Tx = prisma) =>
       tx.copy.upsert({ where: { id }, create: { id, ...row }, update: row }),
-    async forget(ids: readonly string[]): Promise<void> {
+    async removeRows(ids: readonly string[]): Promise<void> {
       for (let at = 0; at < ids.length; at += batchSize)
         await prisma.copy.deleteMany({ where: { id: { in: ids.slice(at, at + batchSize) } } });
     },
     /** Snapshots without a local archive or a known copy. */
-    nowhere: () =>
+    listSnapshotsWithoutArchive: () =>
       prisma.$queryRaw<{ id: string; foundIn: string | null }[]>`
         SELECT "id", "foundIn" FROM "Snapshot" WHERE "awayAt" IS NOT NULL AND "state" IN ('verified', 'stale')
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id") LIMIT ${batchSize}`,
@@ -88,7 +88,7 @@ export function createFoundStore({ prisma, dialect }: Database) {
   };
 }
 
-export type FoundRow = Omit<
+export type FoundFileRow = Omit<
   CopyRecord,
   "attempts" | "nextTryAt" | "version" | "lockedUntil" | "isStale" | "isScripted" | "isLockFinal"
 >;

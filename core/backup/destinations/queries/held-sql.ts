@@ -5,7 +5,7 @@ import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { CopyState } from "../names.ts";
 
 /** The data of a copy that retention rules need. Times in ms since 1970. */
-export type HeldCopy = {
+export type RetainedCopy = {
   id: string;
   snapshotId: string;
   clusterId: string;
@@ -51,7 +51,7 @@ type Time = string;
 type Columns = [
   id: string,
   snapshotId: string,
-  state: HeldCopy["state"],
+  state: RetainedCopy["state"],
   bytes: number,
   flags: [
     hasFile: Flag,
@@ -113,7 +113,7 @@ export const buildRetainedCopiesSql = (
 
 const parseTimeMs = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
 
-export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacenter): HeldCopy[] {
+export function parseRetainedCopies(json: string, { clusterId, datacenter }: Datacenter): RetainedCopy[] {
   return parseTransientJson<Columns[]>(json).map(
     ([id, snapshotId, state, bytes, flagValues, dateValues, endValues]) => ({
       id,

@@ -1,20 +1,20 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { newestFirst } from "./copy-sql.ts";
+import { newestCopiesFirst } from "./copy-sql.ts";
 
 /** Queries about all copies in a destination, for when it is recognized, moved, encrypted or removed. */
 export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
   return {
     /** A few copies that should be in a destination, to recognize it. A rule there may have deleted new or old ones. */
-    async samples(destinationId: string) {
+    async listSampleCopies(destinationId: string) {
       const where = { destinationId, state: { in: ["good", "waiting"] }, copiedAt: { not: null } } as const;
-      const newest = await prisma.copy.findMany({ where, orderBy: newestFirst, take: 3 });
+      const newest = await prisma.copy.findMany({ where, orderBy: newestCopiesFirst, take: 3 });
       return [...newest, ...(await prisma.copy.findMany({ where, orderBy: { takenAt: "asc" }, take: 2 }))];
     },
     /**
      * Call it after the location of a destination was changed or confirmed: its copies only count again after they were
      * read. After a move, those of deleted snapshots are forgotten, unless the new location has them.
      */
-    async readAllAgain(destinationId: string, { isMoved }: { isMoved: boolean }, tx: Tx): Promise<void> {
+    async markAllUnverified(destinationId: string, { isMoved }: { isMoved: boolean }, tx: Tx): Promise<void> {
       const where = { destinationId, state: { not: "expired" } } as const;
       const unverifiedFields = {
         state: "waiting",
@@ -37,7 +37,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
         });
     },
     /** The number of snapshots with one of Snapkeep's names that were found in a destination, and aren't accepted. */
-    async unaccepted(destinationId: string): Promise<number> {
+    async countUnacceptedSnapshots(destinationId: string): Promise<number> {
       // SQLite uses no index for IS NOT NULL.
       const [row] = await prisma.$queryRaw<{ count: bigint }[]>`
         SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" >= ''
@@ -45,7 +45,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
       return Number(row?.count ?? 0n);
     },
     /** Makes the found snapshots Snapkeep's own, with their copies in all destinations. @returns how many there were. */
-    async accept(destinationId: string, tx: Tx): Promise<number> {
+    async acceptFoundSnapshots(destinationId: string, tx: Tx): Promise<number> {
       const count = await tx.$executeRaw`
         UPDATE "Snapshot" AS "s" SET "foundIn" = NULL WHERE "foundIn" IS NOT NULL
           AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
@@ -59,7 +59,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
      * The names of the archives that exist only in this destination, also if they weren't read yet. Found ones count if
      * they were written while it was in use, because this installation has probably taken them.
      */
-    async onlyThere(destinationId: string): Promise<string[]> {
+    async listArchivesOnlyThere(destinationId: string): Promise<string[]> {
       const rows = await prisma.$queryRaw<{ objectName: string }[]>`
         SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
         WHERE "destinationId" = ${destinationId} AND "s"."awayAt" IS NOT NULL
@@ -76,7 +76,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
      * ones until they can be deleted.
      * @param seenAfter earlier copies stay, because another instance may need them and lacks the key.
      */
-    encryptAll: (
+    queueEncryptedCopies: (
       destinationId: string,
       { now, seenAfter }: { now: Date; seenAfter: Date },
       tx: Tx = prisma,

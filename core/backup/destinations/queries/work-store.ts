@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { atOnce, badSql, newestFirst } from "./copy-sql.ts";
+import { copyBatchSize, badCopyStatesSql, newestCopiesFirst } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
 
 /** No copy waits longer than a day, so a later time was set by a wrong clock. */
@@ -18,15 +18,15 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
      * as copies, because they can be deleted at any time. New snapshots are recognized by both clocks: the system clock
      * may have been set back, and a crash loses up to a minute of the other.
      */
-    missing: ({ id, clusterId, datacenter, since, createdAt }: DestinationRecord) =>
+    listSnapshotsToCopy: ({ id, clusterId, datacenter, since, createdAt }: DestinationRecord) =>
       prisma.$queryRaw<{ id: string }[]>`
         SELECT "id" FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale') AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
           AND ("seenAt" >= ${since} OR "startedAt" >= ${createdAt})
           AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")
-        ORDER BY "takenAt" DESC LIMIT ${atOnce}`,
+        ORDER BY "takenAt" DESC LIMIT ${copyBatchSize}`,
     /** Of these snapshots, those that have no copy in a destination and are too old for `listSnapshotsToCopy`. */
-    olderAmong: ({ id, since, createdAt }: DestinationRecord, ids: readonly string[]) =>
+    listOlderSnapshotsAmong: ({ id, since, createdAt }: DestinationRecord, ids: readonly string[]) =>
       prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" AS "s" WHERE "id" IN (${dialect.texts("?")})
           AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
@@ -41,7 +41,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
      * The snapshots that a destination should copy, but that have no good copy in any. @param ids null: check all
      * snapshots.
      */
-    async waitingForFirst(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
+    async listAwaitingFirstCopy(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
       const idCondition = ids === null ? "TRUE" : `"s"."id" IN (${dialect.texts("?")})`;
       const waitingRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE ${idCondition} AND "s"."archiveSha256" IS NOT NULL
@@ -57,17 +57,17 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
       );
       return new Set(waitingRows.map(({ id }) => id));
     },
-    nextWaiting: (destinationId: string, now: Date) =>
+    findNextWaitingCopy: (destinationId: string, now: Date) =>
       prisma.copy.findFirst({
         where: { destinationId, state: "waiting", OR: [{ nextTryAt: null }, ...buildDueFilters(now)] },
-        orderBy: newestFirst,
+        orderBy: newestCopiesFirst,
       }),
     /** The latest copies of which no file is known. */
-    unwritten: (destinationId: string) =>
+    listUnwrittenCopies: (destinationId: string) =>
       prisma.copy.findMany({
         where: { destinationId, state: { in: ["waiting", "copying"] }, copiedAt: null },
-        orderBy: newestFirst,
-        take: atOnce,
+        orderBy: newestCopiesFirst,
+        take: copyBatchSize,
       }),
     /** Lets copies in progress start again. It reads first, because every write makes open pages reload. */
     async resumeInterrupted(destinationId: string): Promise<void> {
@@ -76,7 +76,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
         await prisma.copy.updateMany({ where, data: { state: "waiting" } });
     },
     /** The next copy to verify: a good one after its interval, or else a bad one that can't be replaced from here. */
-    async longestUnread(destinationId: string, before: Date, now: Date) {
+    async findNextCopyToVerify(destinationId: string, before: Date, now: Date) {
       const isDueSql = `("nextTryAt" <= ? OR "nextTryAt" > ?)`;
       const due = [now, computeLatestValidRetry(now)];
       /** Reads only an index, in its order, because usually no copy is due. */
@@ -96,16 +96,16 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
           before,
           now,
           ...due,
-        )) ?? findLeastRecentlyChecked(`"state" IN (${badSql}) AND ${isDueSql}`, ...due)
+        )) ?? findLeastRecentlyChecked(`"state" IN (${badCopyStatesSql}) AND ${isDueSql}`, ...due)
       );
     },
     /** Missing and damaged copies of good snapshots wait to be written again. */
-    async replaceBad(): Promise<void> {
+    async requeueBadCopies(): Promise<void> {
       const badCopies = await prisma.$queryRaw<{ id: string }[]>`
         SELECT "c"."id" FROM "Copy" AS "c" CROSS JOIN "Snapshot" AS "s"
         WHERE "c"."destinationId" IN (SELECT "id" FROM "Destination") AND "c"."state" IN ('damaged', 'gone')
           AND "s"."id" = "c"."snapshotId"
-          AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
+          AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${copyBatchSize}`;
       if (badCopies.length === 0) return;
       const where = { id: { in: badCopies.map(({ id }) => id) } };
       await prisma.copy.updateMany({
@@ -114,17 +114,17 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
       });
     },
     /** Damaged archives that a good copy could replace. */
-    repairable: () =>
+    listRepairableSnapshots: () =>
       prisma.$queryRaw<{ id: string }[]>`
         SELECT "id" FROM "Snapshot" WHERE "state" = 'corrupt'
-          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id" AND "state" = 'good') LIMIT ${atOnce}`,
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id" AND "state" = 'good') LIMIT ${copyBatchSize}`,
     /** Copies whose snapshot is no longer here. */
-    left: () =>
+    listCopiesOfDeletedSnapshots: () =>
       prisma.$queryRaw<{ id: string }[]>`
         SELECT "id" FROM "Copy" WHERE "leftAt" IS NULL
-          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId") LIMIT ${atOnce}`,
+          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId") LIMIT ${copyBatchSize}`,
     /** Copies whose local archive may be removed, oldest first. */
-    async withRemovableArchive(destinationId: string, takenBefore: Date, fetchedBefore: Date) {
+    async listCopiesWithRemovableArchive(destinationId: string, takenBefore: Date, fetchedBefore: Date) {
       const copyIdRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "Copy"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy"
         WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
@@ -137,7 +137,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
           AND "s"."id" IS DISTINCT FROM (SELECT "id" FROM "Snapshot" AS "n" WHERE "n"."clusterId" IS NOT DISTINCT FROM "s"."clusterId"
             AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
             AND "n"."foundIn" IS NOT DISTINCT FROM "s"."foundIn" ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
-        ORDER BY "s"."takenAt" LIMIT ${atOnce}`,
+        ORDER BY "s"."takenAt" LIMIT ${copyBatchSize}`,
         destinationId,
         takenBefore,
         destinationId,
@@ -151,13 +151,13 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
      * Archives that exist only as copies although they are pinned, or although this destination no longer allows
      * removing local archives. The latter only if they were removed after a time.
      */
-    returning: (destinationId: string, removedAfter: Date) =>
+    listArchivesToDownload: (destinationId: string, removedAfter: Date) =>
       prisma.$queryRaw<{ id: string }[]>`
         SELECT "s"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy" AS "c"
         WHERE "s"."id" = "snapshotId" AND "destinationId" = ${destinationId} AND "c"."state" = 'good' AND "s"."awayAt" IS NOT NULL
           AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND "s"."awayAt" > ${removedAfter} AND NOT EXISTS (
             SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
-        ORDER BY "s"."takenAt" DESC LIMIT ${atOnce}`,
+        ORDER BY "s"."takenAt" DESC LIMIT ${copyBatchSize}`,
   };
 }

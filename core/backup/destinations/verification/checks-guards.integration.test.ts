@@ -7,7 +7,7 @@ import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { administrator } from "#testing/runtime.ts";
-import { createChecks } from "./checks.ts";
+import { createCopyChecks } from "./checks.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
 const newFixture = prepareRetentionFixtures();
@@ -18,7 +18,7 @@ async function openFixture() {
   await fixture.addDestinations({ a: {}, b: {} });
   await fixture.addSnapshots({ s: { awayAt: ago(0) } });
   await fixture.addCopies({ "s@a": {} });
-  const checks = createChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } });
+  const checks = createCopyChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } });
   const hooks = { whileReading: (): unknown => null };
   async function check(): Promise<void> {
     const driver = await fixture.open("a", (whole) => ({
@@ -104,7 +104,11 @@ it.each([
     const versions = { isHidden: async () => isHidden, async *listHidden() {} };
     const driver = await fixture.open("a", (whole) => ({ ...whole, versions }));
     expect(
-      await fixture.checks.vouch(await fixture.destination("a"), driver, await fixture.copy("s@a")),
+      await fixture.checks.verifyBeforeDeletion(
+        await fixture.destination("a"),
+        driver,
+        await fixture.copy("s@a"),
+      ),
     ).toBe(!isHidden);
     expect(await fixture.copy("s@a")).toMatchObject({ state });
   },

@@ -1,4 +1,4 @@
-import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
+import type { CopyCondition, DeletionService } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -7,7 +7,7 @@ import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Locks } from "../expiry/locks.ts";
-import { readStart } from "../listing/read-start.ts";
+import { readObjectStart } from "../listing/read-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 
 const findings = {
@@ -20,16 +20,16 @@ const findings = {
   },
 } as const;
 
-export type Checks = ReturnType<typeof createChecks>;
+export type CopyChecks = ReturnType<typeof createCopyChecks>;
 
 /**
  * Reads copies again, and records what is wrong with them. A copy is only good while it can be read.
  * Downloads and other destinations check copies, too, so a result is dropped if the copy was deleted meanwhile.
  */
-export function createChecks(deps: {
-  store: Pick<CopyStore, "of" | "removeIfLeft" | "updateIf">;
+export function createCopyChecks(deps: {
+  store: Pick<CopyStore, "listBySnapshot" | "removeIfSnapshotDeleted" | "updateIf">;
   audit: Pick<AuditService, "findSnapshotDeletion">;
-  deletion: Pick<Deletion, "isFresh" | "readCopy">;
+  deletion: Pick<DeletionService, "wasRecentlyVerified" | "readCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
   locks: Pick<Locks, "read">;
   clock: Clock;
@@ -39,10 +39,12 @@ export function createChecks(deps: {
   const getTimeFromNow = (ms: number): Date => new Date(clock.nowMs() + ms);
 
   /** Whether another copy is good or was not tried yet. */
-  async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
+  async function mayHaveOtherCopy({ id, snapshotId }: CopyRecord): Promise<boolean> {
     const isGoodOrUntried = ({ state, attempts }: CopyRecord): boolean =>
       state === "good" || ((state === "waiting" || state === "copying") && attempts === 0);
-    return (await store.of(snapshotId)).some((other) => other.id !== id && isGoodOrUntried(other));
+    return (await store.listBySnapshot(snapshotId)).some(
+      (other) => other.id !== id && isGoodOrUntried(other),
+    );
   }
 
   /**
@@ -51,7 +53,8 @@ export function createChecks(deps: {
    */
   async function forgetIfErased(copy: CopyRecord): Promise<boolean> {
     const actorKind = (await audit.findSnapshotDeletion(copy.snapshotId))?.actorKind;
-    if ((actorKind !== "person" && actorKind !== "token") || !(await store.removeIfLeft(copy))) return false;
+    if ((actorKind !== "person" && actorKind !== "token") || !(await store.removeIfSnapshotDeleted(copy)))
+      return false;
     log.info({ copy: copy.id }, "copy of a deleted snapshot no longer exists");
     return true;
   }
@@ -69,7 +72,7 @@ export function createChecks(deps: {
     if (!(await store.updateIf(copy, { state, text, said, attempts, nextTryAt: getTimeFromNow(dayMs) })))
       return;
     if (copy.state !== state) log.error({ copy: copy.id, text }, "copy is missing or damaged");
-    if (await mayBeElsewhere(copy)) return;
+    if (await mayHaveOtherCopy(copy)) return;
     await snapshots.markUnavailable(
       copy.snapshotId,
       `The archive was stored only at its destinations, and no copy ${noCopy}. ${text}`,
@@ -117,15 +120,20 @@ export function createChecks(deps: {
   }
 
   return {
-    mayBeElsewhere,
+    mayHaveOtherCopy,
     noteBad,
     check,
     /**
      * Verifies a copy before something else is deleted because of it. If it was read within the last day, it only has to
      * exist.
      */
-    async vouch(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
-      const isProven = deletion.isFresh(copy.id) && (await hasReadableFile(driver, copy).catch(() => false));
+    async verifyBeforeDeletion(
+      destination: DestinationRecord,
+      driver: Driver,
+      copy: CopyRecord,
+    ): Promise<boolean> {
+      const isProven =
+        deletion.wasRecentlyVerified(copy.id) && (await hasReadableFile(driver, copy).catch(() => false));
       return isProven || check(destination, driver, copy);
     },
   };
@@ -133,5 +141,5 @@ export function createChecks(deps: {
 
 async function hasReadableFile(driver: Driver, { objectName, version }: CopyRecord): Promise<boolean> {
   if (version !== null && (await driver.versions?.isHidden(objectName, version))) return false;
-  return (await readStart(driver, objectName, 1, version))?.length === 1;
+  return (await readObjectStart(driver, objectName, 1, version))?.length === 1;
 }

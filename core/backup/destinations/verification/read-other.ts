@@ -2,14 +2,14 @@ import type { Driver } from "#core/engine/storage/index.ts";
 import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { destinationPatienceMs } from "../names.ts";
-import type { Ownership } from "../ownership/ownership.ts";
+import type { DestinationOwnership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
-import type { createChecks } from "./checks.ts";
+import type { createCopyChecks } from "./checks.ts";
 
 type Deps = {
   store: Pick<CopyStore, "findDestination">;
-  ownership: Pick<Ownership, "whyHeld">;
-  checks: Pick<ReturnType<typeof createChecks>, "vouch">;
+  ownership: Pick<DestinationOwnership, "checkHoldReason">;
+  checks: Pick<ReturnType<typeof createCopyChecks>, "verifyBeforeDeletion">;
   withDriver: <T>(destination: DestinationRecord, use: (driver: Driver) => Promise<T>) => Promise<T>;
 };
 
@@ -20,7 +20,7 @@ const createNoResponseError = ({ name }: DestinationRecord) =>
  * Reads the copy that a deletion in another destination relies on. New copies wait behind that deletion, so it gives
  * up on a silent destination, and is tried again later.
  */
-export function createReadOther({ store, ownership, checks, withDriver }: Deps) {
+export function createOtherCopyVerifier({ store, ownership, checks, withDriver }: Deps) {
   const unresponsiveIds = new Set<string>();
 
   return async (copy: CopyRecord): Promise<void> => {
@@ -29,7 +29,7 @@ export function createReadOther({ store, ownership, checks, withDriver }: Deps) 
     if (unresponsiveIds.has(destination.id)) throw createNoResponseError(destination);
     // The marker is read in any case: if two destinations have come to share a location, both rows name one file.
     const holdCheck = withDriver(destination, (driver) =>
-      ownership.whyHeld(destination, driver, { atOnce: true }),
+      ownership.checkHoldReason(destination, driver, { atOnce: true }),
     );
     if (!(await waitAtMost(holdCheck, destinationPatienceMs))) {
       unresponsiveIds.add(destination.id);
@@ -37,6 +37,6 @@ export function createReadOther({ store, ownership, checks, withDriver }: Deps) 
       throw createNoResponseError(destination);
     }
     if ((await holdCheck) === null)
-      await withDriver(destination, (driver) => checks.vouch(destination, driver, copy));
+      await withDriver(destination, (driver) => checks.verifyBeforeDeletion(destination, driver, copy));
   };
 }

@@ -2,20 +2,20 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { createFromCopies } from "../local-archives/from-copies.ts";
+import type { createCopyReader } from "../local-archives/from-copies.ts";
 
 /** Limits how often an archive that can't be repaired is downloaded. */
 const retryAfterMs = hourMs;
 
 type Deps = {
   snapshots: Pick<SnapshotService, "replaceArchive">;
-  fromCopies: ReturnType<typeof createFromCopies>;
+  fromCopies: ReturnType<typeof createCopyReader>;
   clock: Clock;
   log: Logger;
 };
 
 /** Replaces damaged archives with good copies. */
-export function createRepair({ snapshots, fromCopies, clock, log }: Deps) {
+export function createArchiveRepair({ snapshots, fromCopies, clock, log }: Deps) {
   const triedAtMs = new Map<string, number>();
   return async (damaged: readonly { id: string }[]): Promise<void> => {
     for (const { id } of damaged) {

@@ -8,7 +8,7 @@ import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { missingCode } from "../names.ts";
+import { missingArchiveCode } from "../names.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -92,7 +92,7 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   const file = snapkeep.archivePath(id);
   await startAgain(() => renameSync(file, `${file}.aside`));
   const row = await stateOf(id, "corrupt");
-  expect(row).toMatchObject({ failureCode: missingCode, failureText: "The archive file is missing." });
+  expect(row).toMatchObject({ failureCode: missingArchiveCode, failureText: "The archive file is missing." });
   const target = { snapshotId: id, clusterId, datacenter: "dc1" };
   expect(await refusal(snapkeep.execute("restores.startPreflight", target))).toBe(
     `not_found: ${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,

@@ -10,12 +10,12 @@ import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import { isMissing, isRemoteOnly, keptStates, missingCode } from "../names.ts";
+import { isMissing, isRemoteOnly, statesWithArchive, missingArchiveCode } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
-import { classifyFreshness } from "../storing/outcomes.ts";
+import { classifyStaleness } from "../storing/outcomes.ts";
 import { toSnapshotTarget } from "../targets.ts";
 import type { MountCheck } from "./mount-check.ts";
-import { readWhole } from "./verify-stored.ts";
+import { verifyArchiveAndIndex } from "./verify-stored.ts";
 
 const failure = "archives could not be checked";
 const everyMsDefault = 60_000;
@@ -43,13 +43,13 @@ export type IntegrityDeps = {
 
 type ArchiveFacts = Awaited<ReturnType<ArchiveStore["stat"]>>;
 /** Why an archive can't be used: it is damaged, or missing. */
-type Fault = { code: "archive_invalid" | typeof missingCode; text: string };
+type Fault = { code: "archive_invalid" | typeof missingArchiveCode; text: string };
 
 /**
  * Monitors the stored archives. A good archive can be damaged, truncated or deleted later. Other code reports such
  * problems here. A repaired archive counts as good again.
  */
-export function createIntegrity(deps: IntegrityDeps) {
+export function createIntegrityChecks(deps: IntegrityDeps) {
   const { store, archives, mountCheck, saveEnd, clock, log, fingerprintKey } = deps;
   const everyMs = deps.checksEveryMs ?? everyMsDefault;
   const runningChecks = createOneJobPerKey();
@@ -79,12 +79,12 @@ export function createIntegrity(deps: IntegrityDeps) {
     const savedCode = row.state === "corrupt" ? row.failureCode : null;
     const hasChanged = savedCode !== (fault?.code ?? null);
     if (!hasChanged) {
-      if (readAt !== undefined) await store.updateIf(row.id, [...keptStates], checkedAt);
+      if (readAt !== undefined) await store.updateIf(row.id, [...statesWithArchive], checkedAt);
       return row;
     }
     const columns =
       fault === null
-        ? { state: classifyFreshness(row), failureCode: null, failureText: null }
+        ? { state: classifyStaleness(row), failureCode: null, failureText: null }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
     const { id } = row;
     const target = toSnapshotTarget(row);
@@ -95,7 +95,7 @@ export function createIntegrity(deps: IntegrityDeps) {
       subject: createSystemSubject({ action: "snapshot.check", by: "snapkeep", target }),
       outcome: fault === null ? "ok" : "failed",
       text,
-      row: (tx) => store.updateIf(id, [...keptStates], { ...columns, ...checkedAt }, tx),
+      row: (tx) => store.updateIf(id, [...statesWithArchive], { ...columns, ...checkedAt }, tx),
     };
     if (!deps.isInTransaction()) await saveEnd(end);
     // Written separately after the caller's transaction, which may be rolled back because of this result.
@@ -107,7 +107,7 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function checkSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
     if (facts === null) {
       // A missing archive folder says nothing about a single archive.
-      return (await mountCheck.isThere()) ? saveResult(row, createMissingFault(missingText)) : row;
+      return (await mountCheck.isMounted()) ? saveResult(row, createMissingFault(missingText)) : row;
     }
     const { bytes, changedAtMs } = facts;
     const expectedBytes = Number(row.archiveBytes ?? bytes);
@@ -123,12 +123,12 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   async function verifyArchive(id: string): Promise<void> {
     const row = await store.find(id);
-    if (row === null || !keptStates.includes(row.state)) return;
+    if (row === null || !statesWithArchive.includes(row.state)) return;
     if ((await archives.stat(id)) === null) return void (await checkSize(row, null));
     // The check is dated at its start, so that a damaged file that is replaced during the check is verified again.
     const readAt = new Date(clock.nowMs());
     const archive = { id, store: archives, stateSha256: row.stateSha256 ?? "" };
-    const result = await readWhole(archive, { signal: rounds.signal, fingerprintKey }).catch(
+    const result = await verifyArchiveAndIndex(archive, { signal: rounds.signal, fingerprintKey }).catch(
       (error: unknown) => {
         rounds.signal.throwIfAborted();
         // An unreadable sector is the most common kind of damage.
@@ -161,7 +161,7 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   async function compareSizes(): Promise<void> {
     const idsToVerify: string[] = [];
-    for await (const rows of store.keptIds(sizesAtOnce)) {
+    for await (const rows of store.readLocalArchivePages(sizesAtOnce)) {
       if (rounds.signal.aborted) return;
       await Promise.all(
         rows.map(async ({ id, archiveBytes, state }) => {
@@ -172,7 +172,7 @@ export function createIntegrity(deps: IntegrityDeps) {
           if (hasRightSize && state === "corrupt") idsToVerify.push(id);
           if (hasRightSize) return;
           const row = await store.find(id);
-          if (row !== null && keptStates.includes(row.state)) await checkSize(row, facts);
+          if (row !== null && statesWithArchive.includes(row.state)) await checkSize(row, facts);
         }),
       );
     }
@@ -185,7 +185,7 @@ export function createIntegrity(deps: IntegrityDeps) {
    * that is still being copied has the wrong size, so damaged archives are included.
    */
   async function recheckUnusable(): Promise<void> {
-    for await (const rows of store.unusable())
+    for await (const rows of store.readUnusablePages())
       for (const row of rows) {
         if (rounds.signal.aborted) return;
         const facts = await archives.stat(row.id);
@@ -199,13 +199,15 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   /** Verifies the archives that were checked the longest ago, within the daily limit. */
   async function verifyDueArchives(): Promise<void> {
-    if (deps.bytesPerDay <= 0 || !(await mountCheck.isThere())) return;
+    if (deps.bytesPerDay <= 0 || !(await mountCheck.isMounted())) return;
     let bytesLeft = (deps.bytesPerDay * everyMs) / (24 * 3_600_000);
     while (bytesLeft > 0 && !rounds.signal.aborted && !(await deps.isRestoring())) {
       const nowMs = clock.nowMs();
-      const next = await store.longestUnread(new Date(nowMs - freshMs), new Date(nowMs));
+      const next = await store.findNextArchiveToVerify(new Date(nowMs - freshMs), new Date(nowMs));
       if (next === null) return;
-      if ((await store.bytesReadSince(new Date(nowMs - 24 * 3_600_000), new Date(nowMs))) >= deps.bytesPerDay)
+      if (
+        (await store.sumBytesReadSince(new Date(nowMs - 24 * 3_600_000), new Date(nowMs))) >= deps.bytesPerDay
+      )
         return;
       await check(next.id);
       bytesLeft -= Math.max(1, Number(next.archiveBytes ?? 1n));
@@ -243,7 +245,7 @@ export function createIntegrity(deps: IntegrityDeps) {
 }
 
 const missingText = "The archive file is missing.";
-const createMissingFault = (text: string): Fault => ({ code: missingCode, text });
+const createMissingFault = (text: string): Fault => ({ code: missingArchiveCode, text });
 const createDamagedFault = (text: string): Fault => ({ code: "archive_invalid", text });
 
 const describeSizeMismatch = (bytes: number, expectedBytes: number): string =>

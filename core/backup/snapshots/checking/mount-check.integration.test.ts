@@ -26,8 +26,8 @@ it("is available to a transaction while another caller requests it", async () =>
   const outside = new AsyncResource("whoever asks for the health of this process");
   const startMs = performance.now();
   const asked = await db.transaction(async () => {
-    const answer = outside.runInAsyncScope(() => mountCheck.isThere());
-    await mountCheck.assertThere();
+    const answer = outside.runInAsyncScope(() => mountCheck.isMounted());
+    await mountCheck.assertMounted();
     return { answer };
   });
   expect(await asked.answer).toBe(true);

@@ -32,7 +32,7 @@ export function createMountCheck(deps: {
   /** Whether one of the stored archives is present, or none is stored. */
   async function hasStoredArchive(presentIds: ReadonlySet<string>): Promise<boolean> {
     let isEmpty = true;
-    for await (const rows of store.keptIds()) {
+    for await (const rows of store.readLocalArchivePages()) {
       if (rows.some(({ id }) => presentIds.has(id))) return true;
       isEmpty = false;
     }
@@ -41,14 +41,14 @@ export function createMountCheck(deps: {
 
   async function checkFolder(): Promise<boolean> {
     const mark = await archives.readMark();
-    const savedMark = await store.setting(settingKey);
+    const savedMark = await store.readSetting(settingKey);
     if (mark !== null && mark === savedMark) return true;
     const presentIds = new Set(await archives.list());
     const isOurs = await hasStoredArchive(presentIds);
     if (!isOurs && !deps.mayBeNew) return false;
     // Archives that are missing here are downloaded from their copies when needed. The folder can also be that of another host.
     const now = new Date(clock.nowMs());
-    if (deps.mayBeNew && (await store.leaveToCopies(now, [...presentIds])) > 0)
+    if (deps.mayBeNew && (await store.markAbsentAsRemoteOnly(now, [...presentIds])) > 0)
       await store.putSetting(archivesLostKey, now.toISOString());
     // Another folder gets another mark, so that a return to the old one is noticed.
     const nextMark = mark ?? (isOurs ? savedMark : null) ?? randomUUID();
@@ -70,12 +70,12 @@ export function createMountCheck(deps: {
   }
 
   return {
-    isThere: () => checkIfOlderThan(checkEveryMs),
+    isMounted: () => checkIfOlderThan(checkEveryMs),
     /**
      * Checks again, because the volume may have gone or returned since the last check.
      * @throws AppError `storage_failed`: the volume isn't mounted, so it would later hide a new archive.
      */
-    async assertThere(): Promise<void> {
+    async assertMounted(): Promise<void> {
       if (!(await checkIfOlderThan(0)))
         throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
     },

@@ -13,7 +13,7 @@ export function createUnlistedCounter({
   archives,
   clock,
 }: {
-  store: Pick<SnapshotStore, "withoutRow">;
+  store: Pick<SnapshotStore, "listIdsWithoutRow">;
   archives: Pick<ArchiveStore, "list">;
   clock: Clock;
 }) {
@@ -24,7 +24,7 @@ export function createUnlistedCounter({
   return async function unlisted(): Promise<number | null> {
     if (clock.monotonicMs() - checkedMs < checkEveryMs) return count;
     checkedMs = clock.monotonicMs();
-    const idsWithoutRow = await store.withoutRow(await archives.list());
+    const idsWithoutRow = await store.listIdsWithoutRow(await archives.list());
     const earlierIds = lastIds;
     count = earlierIds && idsWithoutRow.filter((id) => earlierIds.has(id)).length;
     lastIds = new Set(idsWithoutRow);

@@ -7,15 +7,18 @@ import type { ArchiveStore } from "#core/engine/storage/index.ts";
 export type StoredArchive = { id: string; store: ArchiveStore; stateSha256: string };
 
 /** Reads the stored archive once more, from the first byte to the last, and decodes every record. */
-export async function verifyStored(archive: StoredArchive, signal: AbortSignal): Promise<VerifyReport> {
-  return (await readWhole(archive, { signal })).report;
+export async function verifyStoredArchive(
+  archive: StoredArchive,
+  signal: AbortSignal,
+): Promise<VerifyReport> {
+  return (await verifyArchiveAndIndex(archive, { signal })).report;
 }
 
 /**
  * Also checks whether the stored index matches the archive.
  * @returns `isIndexed` null: there is no index, or the check wasn't requested.
  */
-export async function readWhole(
+export async function verifyArchiveAndIndex(
   archive: StoredArchive,
   options: { signal: AbortSignal; fingerprintKey?: string },
 ): Promise<{ report: VerifyReport; isIndexed: boolean | null }> {

@@ -40,7 +40,7 @@ export async function deliverUnstored(options: {
     if (!report.ok) throw createBadArchiveError(report, "consul");
     await options.assertWanted(report);
     delivery.release();
-    await delivery.untilReceived();
+    await delivery.waitUntilReceived();
   } catch (error) {
     thread.abort();
     // Without a client, only the reason why nothing was stored matters.

@@ -21,14 +21,14 @@ it.each<[string, string, ("release" | "fail" | "close")[]]>([
   for (const step of steps) await delivery[step](createConflictError("The snapshot has failed."));
   const received: Buffer[] = [];
   const receive = async () => {
-    for await (const piece of delivery.pieces()) received.push(piece);
+    for await (const piece of delivery.readPieces()) received.push(piece);
   };
   const receiving = refusal(receive());
   await setImmediate();
   await delivery.close();
   expect(await receiving).toMatch(outcome);
   expect(received).toEqual(outcome === "ok" ? [archive] : []);
-  expect(await refusal(delivery.untilReceived())).toMatch(outcome === "ok" ? "ok" : "cancelled");
+  expect(await refusal(delivery.waitUntilReceived())).toMatch(outcome === "ok" ? "ok" : "cancelled");
 });
 
 it("a client that has left gets no more data", async () => {
@@ -43,7 +43,7 @@ it("a file that has lost bytes isn't filled up, and its delivery fails", async (
   await delivery.follow(path.join(folderWith({ archive }), "archive"));
   delivery.setFileBytes(archive.length + 1);
   delivery.release();
-  const pieces = delivery.pieces();
+  const pieces = delivery.readPieces();
   expect((await pieces.next()).value).toEqual(archive);
   expect(await refusal(pieces.next())).toContain("fewer bytes");
 });

@@ -58,10 +58,10 @@ export function createDelivery() {
 
   return {
     /** Consul's response headers. They are available once `readPieces` has yielded for the first time. */
-    headers: (): readonly HeaderPair[] => headers,
+    getHeaders: (): readonly HeaderPair[] => headers,
 
     /** All bytes in order, for the client. @throws AppError before the last bytes if the snapshot failed. */
-    async *pieces(): AsyncGenerator<Buffer> {
+    async *readPieces(): AsyncGenerator<Buffer> {
       for (let at = 0; ; ) {
         if (failure !== null) throw failure;
         if (isClosed) throw createClientGoneError();
@@ -127,7 +127,7 @@ export function createDelivery() {
       wakeWaiters();
     },
     /** Resolves when the client has received everything. @throws AppError `cancelled` if it left earlier. */
-    async untilReceived(): Promise<void> {
+    async waitUntilReceived(): Promise<void> {
       while (!isClosed && !isReceived) await waitForChange();
       if (!isReceived) throw createClientGoneError();
     },

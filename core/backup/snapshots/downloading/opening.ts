@@ -1,36 +1,36 @@
 import type { ArchiveStore, ArchiveByteRange } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { createIntegrity } from "../checking/integrity.ts";
+import type { createIntegrityChecks } from "../checking/integrity.ts";
 import { type MountCheck, missingStoreText } from "../checking/mount-check.ts";
 import type { StoredArchive } from "../checking/verify-stored.ts";
-import { isMissing, keptStates } from "../contract.ts";
+import { isMissing, statesWithArchive } from "../contract.ts";
 import { isRemoteOnly } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
 /** Opens stored archives, or says why one can't be opened. */
-export function createOpening({
+export function createArchiveOpener({
   archives,
   store,
   mountCheck,
   integrity,
-  row,
+  requireRow,
   log,
 }: {
   log: Logger;
   archives: ArchiveStore;
   store: Pick<SnapshotStore, "listGoodSnapshots">;
-  mountCheck: Pick<MountCheck, "isThere">;
-  integrity: Pick<ReturnType<typeof createIntegrity>, "checkSize">;
+  mountCheck: Pick<MountCheck, "isMounted">;
+  integrity: Pick<ReturnType<typeof createIntegrityChecks>, "checkSize">;
   /** @throws AppError `not_found` */
-  row: (id: string) => Promise<SnapshotRecord>;
+  requireRow: (id: string) => Promise<SnapshotRecord>;
 }) {
   /** A row whose archive is there. @throws AppError `not_found`. */
   async function findStored(
     id: string,
   ): Promise<{ found: SnapshotRecord; bytes: number; changedAtMs: number }> {
-    const savedRow = await row(id);
-    const isKept = keptStates.includes(savedRow.state);
+    const savedRow = await requireRow(id);
+    const isKept = statesWithArchive.includes(savedRow.state);
     const facts = await archives.stat(id);
     const snapshot = isKept ? await integrity.checkSize(savedRow, facts) : savedRow;
     if (facts !== null && isKept) return { found: snapshot, ...facts };
@@ -39,7 +39,7 @@ export function createOpening({
 
   async function explainMissingArchive(id: string, isKept: boolean): Promise<string> {
     if (!isKept) return "This snapshot has no stored archive.";
-    if (!(await mountCheck.isThere())) return missingStoreText;
+    if (!(await mountCheck.isMounted())) return missingStoreText;
     return `${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`;
   }
 
@@ -86,14 +86,14 @@ export function createOpening({
     },
 
     /** For reading an archive's contents. @throws AppError `not_found`. */
-    async stored(id: string): Promise<StoredArchive> {
+    async findStoredArchive(id: string): Promise<StoredArchive> {
       const { found: snapshot } = await findStored(id);
       return { id, store: archives, stateSha256: snapshot.stateSha256 ?? "" };
     },
 
     /** Like `findStoredArchive`, for callers that only read the index. Doesn't check whether the archive still exists. */
-    async storedUnchecked(id: string): Promise<StoredArchive> {
-      return { id, store: archives, stateSha256: (await row(id)).stateSha256 ?? "" };
+    async findStoredArchiveUnchecked(id: string): Promise<StoredArchive> {
+      return { id, store: archives, stateSha256: (await requireRow(id)).stateSha256 ?? "" };
     },
 
     /** The latest good archives of a datacenter, oldest first. */

@@ -1,20 +1,20 @@
 import { AsyncResource } from "node:async_hooks";
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
-import { asLocal, isRemoteOnly, keptStates } from "../names.ts";
+import { asLocal, isRemoteOnly, statesWithArchive } from "../names.ts";
 import type { SnapshotStore } from "../store.ts";
 
 /** Passes each copy of an archive to `put` until one succeeds. @throws AppError if none does. */
-export type FromCopies = (
+export type CopyReader = (
   id: string,
   put: (source: Readable, from: string) => Promise<void>,
 ) => Promise<void>;
 
-export type Fetching = { from: string; bytesDone: number; bytes: number };
+export type CopyDownloadProgress = { from: string; bytesDone: number; bytes: number };
 
 /**
  * Handles archives that only exist as copies. Their size and contents are known here. Opening one waits for its
@@ -23,15 +23,15 @@ export type Fetching = { from: string; bytesDone: number; bytes: number };
 export function createRemoteArchives(deps: {
   store: SnapshotStore;
   archives: ArchiveStore;
-  deletion: Pick<Deletion, "removeStray">;
+  deletion: Pick<DeletionService, "removeUnlistedArchive">;
   clock: Clock;
   isInTransaction: () => boolean;
 }) {
   const { store, archives, clock } = deps;
   const outsideTransaction = new AsyncResource("fetch");
-  const fetches = new Map<string, { done: Promise<void>; progress: Fetching | null }>();
+  const fetches = new Map<string, { done: Promise<void>; progress: CopyDownloadProgress | null }>();
   const faults = new Map<string, string>();
-  let readFromCopies: FromCopies = async () => {
+  let readFromCopies: CopyReader = async () => {
     throw new AppError({ code: "storage_failed", userMessage: "This archive has no copies." });
   };
 
@@ -68,7 +68,8 @@ export function createRemoteArchives(deps: {
     });
     const fetched = { ...asLocal, fetchedAt: new Date(clock.nowMs()) };
     // The snapshot was deleted meanwhile, and its secrets must not stay.
-    if (!(await store.updateIf(id, [...keptStates], fetched))) await deps.deletion.removeStray(id);
+    if (!(await store.updateIf(id, [...statesWithArchive], fetched)))
+      await deps.deletion.removeUnlistedArchive(id);
   }
 
   /** All callers share one download, which continues without them. @returns false if the archive is already here. */
@@ -123,7 +124,7 @@ export function createRemoteArchives(deps: {
     /** The archive store for all other code. */
     archives: archivesWithRemote,
     write,
-    setCopyReader(reader: FromCopies): void {
+    setCopyReader(reader: CopyReader): void {
       readFromCopies = reader;
     },
     /** The progress of a download, or its last error. */
@@ -137,9 +138,10 @@ export function createRemoteArchives(deps: {
      * among the first to be verified again. Removing it requires reading a copy first.
      */
     async cleanUpAfterCrash(): Promise<void> {
-      const remoteOnly = await store.remoteOnlyIds();
+      const remoteOnly = await store.listRemoteOnlyIds();
       for (const id of await archives.list())
-        if (remoteOnly.has(id)) await store.updateIf(id, [...keptStates], { ...asLocal, checkedAt: null });
+        if (remoteOnly.has(id))
+          await store.updateIf(id, [...statesWithArchive], { ...asLocal, checkedAt: null });
     },
   };
 }

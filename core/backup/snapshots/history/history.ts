@@ -6,7 +6,7 @@ import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type {
   ChartsInput,
-  listInput,
+  snapshotListInput,
   SnapshotDetail,
   SnapshotPage,
   SnapshotRow,
@@ -17,31 +17,31 @@ import type {
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { createDiskSpace } from "../storing/disk-space.ts";
 import { toSnapshotRow } from "./rows.ts";
-import { loadSnapshotCharts, readLatest, summarize, withSlack } from "./summary.ts";
+import { loadSnapshotCharts, readLatestSnapshots, loadSnapshotSummary, addClockSlack } from "./summary.ts";
 import { loadSnapshotTrends } from "./trends.ts";
 
 /** Reads the history of snapshots: lists, summaries, and the latest ones of a datacenter. It changes nothing. */
-export function createHistory(deps: {
+export function createSnapshotHistory(deps: {
   store: SnapshotStore;
   diskSpace: ReturnType<typeof createDiskSpace>;
   clock: SeenClock;
-  recordsFault: () => string | null;
-  row: (id: string) => Promise<SnapshotRecord>;
+  getDatabaseFault: () => string | null;
+  requireRow: (id: string) => Promise<SnapshotRecord>;
   /** The progress of a running snapshot, which is newer than its row. */
   getLiveProgress: (id: string) => Parameters<typeof toSnapshotRow>[1];
   loadSnapshotDetail: (snapshot: SnapshotRecord, reach?: Reach) => Promise<SnapshotDetail>;
 }) {
-  const { store, diskSpace, clock, row, getLiveProgress, loadSnapshotDetail } = deps;
+  const { store, diskSpace, clock, requireRow, getLiveProgress, loadSnapshotDetail } = deps;
 
   return {
     /** @param reach where the caller can read; null: everywhere. */
-    async page(input: z.output<typeof listInput>, reach: Reach = null): Promise<SnapshotPage> {
-      const page = await store.page(input, reach);
+    async listPage(input: z.output<typeof snapshotListInput>, reach: Reach = null): Promise<SnapshotPage> {
+      const page = await store.listPage(input, reach);
       const rows = page.rows.map((snapshot) => toSnapshotRow(snapshot, getLiveProgress(snapshot.id)));
       return { ...page, rows: rows.map(await readNotedRestores(store, rows)) };
     },
     async get(id: string, reach?: Reach): Promise<SnapshotDetail> {
-      const detail = await loadSnapshotDetail(await row(id), reach);
+      const detail = await loadSnapshotDetail(await requireRow(id), reach);
       return (await readNotedRestores(store, [detail]))(detail);
     },
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
@@ -51,54 +51,56 @@ export function createHistory(deps: {
       return scope;
     },
     /** Datacenters with at least one snapshot attempt. */
-    datacenters: () => store.datacenters(null),
+    listDatacenters: () => store.listDatacenters(null),
     /** The datacenters of which Snapkeep itself has taken a good snapshot. */
-    takenDatacenters: () => store.takenDatacenters(),
-    async summary(reach: Reach = null, { history = true } = {}): Promise<SnapshotSummary> {
-      const summary = await summarize(store, clock.nowMs(), reach, history);
+    listBackedUpDatacenters: () => store.listBackedUpDatacenters(),
+    async readSummary(reach: Reach = null, { history = true } = {}): Promise<SnapshotSummary> {
+      const summary = await loadSnapshotSummary(store, clock.nowMs(), reach, history);
       const sizes = summary.datacenters.map(({ lastGood }) => lastGood?.archiveBytes ?? 0);
-      return { ...summary, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
+      return { ...summary, store: await diskSpace.readState(sizes), recordsFault: deps.getDatabaseFault() };
     },
-    async status(reach: Reach): Promise<SnapshotStatus> {
-      const recent = await store.recent(reach, new Date(clock.nowMs()));
+    async readStatus(reach: Reach): Promise<SnapshotStatus> {
+      const recent = await store.listRecentAttempts(reach, new Date(clock.nowMs()));
       return {
         ...(await store.readStoredTotals(reach)),
-        freeBytes: (await diskSpace.state([])).freeBytes,
+        freeBytes: (await diskSpace.readState([])).freeBytes,
         recent: recent.map((snapshot) => toSnapshotRow(snapshot, getLiveProgress(snapshot.id))),
       };
     },
-    trends: (reach: Reach, filter: z.output<typeof trendsInput>) =>
+    readTrends: (reach: Reach, filter: z.output<typeof trendsInput>) =>
       loadSnapshotTrends(store, clock.nowMs(), reach, filter),
-    charts: (reach: Reach, filter: ChartsInput) => loadSnapshotCharts(store, clock.nowMs(), reach, filter),
-    async latest(sizesMax: number) {
-      const latest = await readLatest(store, clock.nowMs(), sizesMax);
+    readCharts: (reach: Reach, filter: ChartsInput) =>
+      loadSnapshotCharts(store, clock.nowMs(), reach, filter),
+    async readLatest(sizesMax: number) {
+      const latest = await readLatestSnapshots(store, clock.nowMs(), sizesMax);
       const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
-      return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
+      return { ...latest, store: await diskSpace.readState(sizes), recordsFault: deps.getDatabaseFault() };
     },
-    lastSuggested: (datacenters: readonly Datacenter[]) =>
-      store.lastSuggested(datacenters, withSlack(clock.nowMs())),
-    lastGood: (datacenters: readonly Datacenter[], until = withSlack(clock.nowMs())) =>
-      store.lastGood(datacenters, until),
-    lastVerified: (datacenters: readonly Datacenter[]) =>
-      store.lastVerified(datacenters, withSlack(clock.nowMs())),
-    lastAttempts: (datacenters: readonly Datacenter[]) =>
-      store.lastAttempts(datacenters, withSlack(clock.nowMs())),
+    findLatestSuggested: (datacenters: readonly Datacenter[]) =>
+      store.findLatestSuggested(datacenters, addClockSlack(clock.nowMs())),
+    findLatestGood: (datacenters: readonly Datacenter[], until = addClockSlack(clock.nowMs())) =>
+      store.findLatestGood(datacenters, until),
+    findLatestVerified: (datacenters: readonly Datacenter[]) =>
+      store.findLatestVerified(datacenters, addClockSlack(clock.nowMs())),
+    findLatestAttempts: (datacenters: readonly Datacenter[]) =>
+      store.findLatestAttempts(datacenters, addClockSlack(clock.nowMs())),
 
     /** The latest good snapshot of a datacenter, from any source. */
-    newestVerified: async (clusterId: string, datacenter: string): Promise<string | null> =>
-      (await store.newestVerified(clusterId, datacenter, new Date(clock.nowMs())))?.id ?? null,
+    findLatestGoodId: async (clusterId: string, datacenter: string): Promise<string | null> =>
+      (await store.findLatestGoodIncludingUploads(clusterId, datacenter, new Date(clock.nowMs())))?.id ??
+      null,
 
     listKeptSnapshots: store.listKeptSnapshots,
-    keptDatacenters: store.keptDatacenters,
+    sumKeptByDatacenter: store.sumKeptByDatacenter,
     /** The latest finished attempt to take a snapshot. */
-    async newestAttempt(dc: Datacenter) {
-      const attempt = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(toScopeKey(dc));
+    async findLatestAttempt(dc: Datacenter) {
+      const attempt = (await store.findLatestAttempts([dc], new Date(clock.nowMs()))).get(toScopeKey(dc));
       return attempt === undefined ? null : { ...attempt, takenAt: new Date(attempt.takenAt) };
     },
     findLatestUploadTime: store.findLatestUploadTime,
-    lastProven: store.lastProven,
-    runningAnywhere: store.runningAnywhere,
-    pinsThatEnded: () => store.pinsThatEnded(new Date(clock.nowMs()), new Date(clock.seenMs())),
+    findLatestProofs: store.findLatestProofs,
+    countAllRunning: store.countAllRunning,
+    listExpiredPins: () => store.listExpiredPins(new Date(clock.nowMs()), new Date(clock.seenMs())),
 
     /** The snapshot of a request, or null if it was never created. */
     async findByRequest(requestId: string): Promise<SnapshotDetail | null> {
@@ -108,7 +110,7 @@ export function createHistory(deps: {
 
     /** The size and duration of a datacenter's last stored snapshot, as an estimate for the next one. */
     async readLastSizeAndDuration(clusterId: string, datacenter: string) {
-      const snapshot = await store.lastKept(clusterId, datacenter);
+      const snapshot = await store.findLatestWithArchive(clusterId, datacenter);
       const bytes = snapshot?.archiveBytes ?? null;
       return { bytes: bytes === null ? null : Number(bytes), ms: snapshot?.durationMs ?? null };
     },
@@ -119,11 +121,11 @@ export function createHistory(deps: {
 
 /** @returns a function that adds `noteRestoredTo` to each of these rows. */
 async function readNotedRestores(
-  store: Pick<SnapshotStore, "restoresAmong">,
+  store: Pick<SnapshotStore, "listRestoresByIds">,
   rows: readonly Pick<SnapshotRow, "note">[],
 ) {
   const ids = rows.map(({ note }) => parseRestoreNote(note)?.id).filter((id) => id !== undefined);
-  const restores = ids.length === 0 ? [] : await store.restoresAmong(ids);
+  const restores = ids.length === 0 ? [] : await store.listRestoresByIds(ids);
   return <Row extends SnapshotRow>(row: Row): Row => {
     const restore = restores.find(({ id }) => id === parseRestoreNote(row.note)?.id);
     // Users can write any note, and their roles may not cover another datacenter.

@@ -12,7 +12,7 @@ import {
 import { isFoundCopy } from "../found-copy.ts";
 import type { SnapshotRecord } from "../store.ts";
 import { toLoadProblem } from "../storing/load-problem.ts";
-import type { Progress } from "../storing/transfer-progress.ts";
+import type { TransferStatus } from "../storing/transfer-progress.ts";
 
 const headersSchema = z.array(z.tuple([z.string(), z.string()]));
 const storedHeaders = defineStoredJson("the response headers of a snapshot", headersSchema);
@@ -43,7 +43,7 @@ const suffrages = ["voter", "nonvoter", "staging"] as const;
 const toNumber = (value: bigint | null): number | null => (value === null ? null : Number(value));
 
 /** Converts a row for pages and programs. `liveProgress` is newer than the row while an operation runs here. */
-export function toSnapshotRow(row: SnapshotRecord, liveProgress: Progress | null): SnapshotRow {
+export function toSnapshotRow(row: SnapshotRecord, liveProgress: TransferStatus | null): SnapshotRow {
   const inProgress = row.state === "taking" || row.state === "uploading";
   return toJson(snapshotRow, {
     ...row,
@@ -66,7 +66,7 @@ const recordChanges = z.object({
   isFirst: z.boolean(),
 });
 const storedChanges = defineStoredJson("the changes in a snapshot", recordChanges);
-export type RecordChanges = z.infer<typeof recordChanges>;
+export type StoredRecordChanges = z.infer<typeof recordChanges>;
 
 function toRecordChanges(json: string | null): SnapshotRow["recordChanges"] {
   const changes = storedChanges.readOr(json, null);
@@ -87,7 +87,7 @@ function toDrill(row: SnapshotRecord): SnapshotRow["drill"] {
   };
 }
 
-function toRowProgress(row: SnapshotRecord, liveProgress: Progress | null): SnapshotRow["progress"] {
+function toRowProgress(row: SnapshotRecord, liveProgress: TransferStatus | null): SnapshotRow["progress"] {
   return {
     phase: liveProgress?.phase ?? row.phase,
     bytesDone: liveProgress?.bytesDone ?? Number(row.bytesDone),
@@ -101,7 +101,7 @@ function toRowProgress(row: SnapshotRecord, liveProgress: Progress | null): Snap
 
 export function toSnapshotDetail(
   row: SnapshotRecord,
-  liveProgress: Progress | null,
+  liveProgress: TransferStatus | null,
   copies: readonly string[],
 ): z.output<typeof storedDetail> {
   return toJson(storedDetail, {
@@ -112,13 +112,13 @@ export function toSnapshotDetail(
       row.transferMs === null || row.transferLimitMs === null
         ? null
         : { ms: row.transferMs, limitMs: row.transferLimitMs },
-    meta: row.metaJson === null ? null : toMeta(row.metaJson),
+    meta: row.metaJson === null ? null : parseStoredSnapshotMeta(row.metaJson),
     records: storedRecords.readOr(row.recordsJson, []),
     copies: [...copies],
   });
 }
 
-export function toMeta(json: string): SnapshotDetail["meta"] {
+export function parseStoredSnapshotMeta(json: string): SnapshotDetail["meta"] {
   // The text comes from the archive, so another shape is no fault of the database.
   const parsed = metaSchema.safeParse(parseIfJson(json));
   if (!parsed.success) return null;
@@ -143,7 +143,7 @@ export function toMeta(json: string): SnapshotDetail["meta"] {
 
 /** The raft IDs of the servers that a snapshot's datacenter had. */
 export const parseRaftServerIds = (metaJson: string | null): string[] =>
-  toMeta(metaJson ?? "")?.servers.map(({ id }) => id) ?? [];
+  parseStoredSnapshotMeta(metaJson ?? "")?.servers.map(({ id }) => id) ?? [];
 
 /** Raft names a snapshot `<term>-<index>-<unix ms>`. @returns null if the ID has no plausible time. */
 export function parseTimeFromRaftId(metaId: string): Date | null {

@@ -8,9 +8,9 @@ import {
   type SnapshotChange,
 } from "#testing/fixtures/deletion-fixture.ts";
 import { withRetention } from "#testing/fixtures/retention-fixture.ts";
-import { listInput } from "../contract.ts";
+import { snapshotListInput } from "../contract.ts";
 import { createSnapshotStore, type SnapshotStore } from "../store.ts";
-import { readLatest } from "./summary.ts";
+import { readLatestSnapshots } from "./summary.ts";
 
 const newFixture = prepareDeletionFixtures();
 
@@ -25,7 +25,7 @@ it.each(["lastAttempts", "lastVerified"] as const)(
       await db.prisma.snapshot.updateMany({ data: { state: "verified" } });
       return rows;
     };
-    const { attempts, good } = await readLatest({ ...store, [query]: thenEnd }, clock.nowMs(), 1);
+    const { attempts, good } = await readLatestSnapshots({ ...store, [query]: thenEnd }, clock.nowMs(), 1);
     expect([attempts.has(toScopeKey(dc1)), good.has(toScopeKey(dc1))]).not.toEqual([true, false]);
   },
 );
@@ -33,7 +33,7 @@ it.each(["lastAttempts", "lastVerified"] as const)(
 it("finds the snapshots of loss detection by the name that pages show", async () => {
   const { snapshots, addSnapshots } = withRetention(await newFixture());
   await addSnapshots({ "s-check": { source: "schedule", byName: "removal check" }, "s-other": {} });
-  const { rows } = await snapshots.page(listInput.parse({ q: "loss Detection" }), null);
+  const { rows } = await snapshots.listPage(snapshotListInput.parse({ q: "loss Detection" }), null);
   expect(rows).toMatchObject([{ id: "s-check", byName: "removal check" }]);
 });
 
@@ -49,22 +49,22 @@ it.each<[string, number, Reach]>([
   await addSnapshots({ "s-good": { takenAt: daysAgo(0.5) }, "s-running": { state: "taking" } });
   const half = count / 2;
   for (const filter of [{}, { q: "prod" }, { q: "s-" }])
-    expect(await snapshots.page(listInput.parse(filter), reach)).toMatchObject({
+    expect(await snapshots.listPage(snapshotListInput.parse(filter), reach)).toMatchObject({
       total: count,
       storedCount: half,
     });
   const store = createSnapshotStore(db);
-  expect(await store.recent(reach, new Date(clock.nowMs()))).toHaveLength(count);
-  expect(await store.datacenters(reach)).toHaveLength(half);
-  expect(await store.namedDatacenters(reach, [daysAgo(1), daysAgo(0)])).toHaveLength(half);
+  expect(await store.listRecentAttempts(reach, new Date(clock.nowMs()))).toHaveLength(count);
+  expect(await store.listDatacenters(reach)).toHaveLength(half);
+  expect(await store.listNamedDatacenters(reach, [daysAgo(1), daysAgo(0)])).toHaveLength(half);
 });
 
 it("a later page neither shows nor counts the snapshots of other clusters", async () => {
   const { db, addSnapshots } = await newFixture();
   await addSnapshots({ a: {}, b: { clusterId: "d" }, c: {} });
   const store = createSnapshotStore(db);
-  const { nextCursor: cursor } = await store.page({ limit: 1 }, [dc1]);
-  const page = await store.page(listInput.parse({ cursor }), [dc1]);
+  const { nextCursor: cursor } = await store.listPage({ limit: 1 }, [dc1]);
+  const page = await store.listPage(snapshotListInput.parse({ cursor }), [dc1]);
   expect(page).toMatchObject({ rows: [{ id: "a" }], total: 2 });
 });
 
@@ -80,7 +80,7 @@ it.each<[string, number, SnapshotChange]>([
   await addSnapshots({ s: change });
   const store = createSnapshotStore(db);
   const period = [daysAgo(40), daysAgo(0)] as const;
-  expect((await store.counts(dc1, period, 1)).map(([good]) => good)).toEqual([count]);
-  expect(await store.sizes(dc1, period, 5)).toHaveLength(count);
+  expect((await store.countStatesByPart(dc1, period, 1)).map(([good]) => good)).toEqual([count]);
+  expect(await store.listSizes(dc1, period, 5)).toHaveLength(count);
   expect((await store.findLatestSnapshots(dc1, daysAgo(0))).lastGood !== null).toBe(count === 1);
 });

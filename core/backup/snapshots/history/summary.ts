@@ -3,8 +3,8 @@ import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { ChartsInput, DatacenterSummary, SnapshotSummary } from "../contract.ts";
-import { chartedMax } from "../names.ts";
-import type { Span } from "../queries/summary-sql.ts";
+import { chartedDatacentersMax } from "../names.ts";
+import type { HistorySpan } from "../queries/summary-sql.ts";
 import type { SnapshotStore } from "../store.ts";
 import { toSnapshotRow } from "./rows.ts";
 
@@ -17,7 +17,7 @@ const sizesMax = 400;
 const chartDays = 14;
 
 /** The last days, including today. */
-function toHistorySpan(nowMs: number): Span {
+function toHistorySpan(nowMs: number): HistorySpan {
   const endMs = (Math.floor(nowMs / dayMs) + 1) * dayMs;
   return [new Date(endMs - days * dayMs), new Date(endMs)];
 }
@@ -34,9 +34,9 @@ export async function loadSnapshotCharts(
     span[0].getTime(),
     from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
   );
-  const datacenters = (await store.namedDatacenters(reach, [new Date(fromMs), new Date(to ?? span[1])])).sort(
-    compareDatacenters,
-  );
+  const datacenters = (
+    await store.listNamedDatacenters(reach, [new Date(fromMs), new Date(to ?? span[1])])
+  ).sort(compareDatacenters);
   const matching = datacenters.filter(
     (dc) =>
       dc.isDrawn &&
@@ -45,39 +45,39 @@ export async function loadSnapshotCharts(
   );
   const charted = await Promise.all(
     matching
-      .slice(0, chartedMax)
+      .slice(0, chartedDatacentersMax)
       .map(async (dc) => ({ ...dc, ...(await loadDailyHistory(store, dc, span)) })),
   );
   return { datacenters, matching: matching.length, charted };
 }
 
 /** The latest time at which a snapshot isn't dated in the future. */
-export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
+export const addClockSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
 
 /** What alerts and metrics need of every datacenter with a row, by `toScopeKey`. The number of queries is fixed. */
-export async function readLatest(store: SnapshotStore, nowMs: number, sizesPerDatacenter: number) {
-  const datacenters = await store.datacenters(null);
+export async function readLatestSnapshots(store: SnapshotStore, nowMs: number, sizesPerDatacenter: number) {
+  const datacenters = await store.listDatacenters(null);
   // Read first: a snapshot that ends between the queries would otherwise be an attempt that left no good snapshot.
-  const attempts = await store.lastAttempts(datacenters, new Date(nowMs));
+  const attempts = await store.findLatestAttempts(datacenters, new Date(nowMs));
   return {
-    good: await store.lastVerified(datacenters, withSlack(nowMs)),
+    good: await store.findLatestVerified(datacenters, addClockSlack(nowMs)),
     attempts,
-    ahead: await store.ahead(datacenters, withSlack(nowMs)),
-    sizes: await store.lastSizes(datacenters, toHistorySpan(nowMs), sizesPerDatacenter),
+    ahead: await store.findLatestDatedAhead(datacenters, addClockSlack(nowMs)),
+    sizes: await store.listLatestSizesByDatacenter(datacenters, toHistorySpan(nowMs), sizesPerDatacenter),
   };
 }
 
 /** The figures of every datacenter with a row: the latest good snapshot, thirty days of results, sizes. */
-export async function summarize(
+export async function loadSnapshotSummary(
   store: SnapshotStore,
   nowMs: number,
   reach: Reach,
   hasHistory: boolean,
 ): Promise<Omit<SnapshotSummary, "store" | "recordsFault">> {
   const span = toHistorySpan(nowMs);
-  const [stored, dcs] = await Promise.all([store.readStoredTotals(reach), store.datacenters(reach)]);
+  const [stored, dcs] = await Promise.all([store.readStoredTotals(reach), store.listDatacenters(reach)]);
   const datacenters = await Promise.all(
-    dcs.map((dc) => loadDatacenterSummary(store, dc, hasHistory ? span : null, withSlack(nowMs))),
+    dcs.map((dc) => loadDatacenterSummary(store, dc, hasHistory ? span : null, addClockSlack(nowMs))),
   );
   return {
     ...stored,
@@ -88,7 +88,7 @@ export async function summarize(
 async function loadDatacenterSummary(
   store: SnapshotStore,
   dc: Datacenter,
-  span: Span | null,
+  span: HistorySpan | null,
   now: Date,
 ): Promise<DatacenterSummary | null> {
   const { ahead, lastAttempt, lastGood } = await store.findLatestSnapshots(dc, now);
@@ -109,15 +109,15 @@ async function loadDatacenterSummary(
 async function loadDailyHistory(
   store: SnapshotStore,
   dc: Datacenter,
-  span: Span,
+  span: HistorySpan,
 ): Promise<Pick<DatacenterSummary, "days" | "sizes">> {
-  const counts = await store.counts(dc, span, days);
+  const counts = await store.countStatesByPart(dc, span, days);
   return {
     days: counts.map(([good, [stale, staleAt], [failed, failedAt]], day) => {
       const date = new Date(span[0].getTime() + day * dayMs).toISOString().slice(0, 10);
       return { date, good, stale, failed, staleAt: toIso(staleAt), failedAt: toIso(failedAt) };
     }),
-    sizes: await store.sizes(dc, span, sizesMax),
+    sizes: await store.listSizes(dc, span, sizesMax),
   };
 }
 

@@ -2,10 +2,10 @@ import type { z } from "zod";
 import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { chartedMax, type SnapshotTrends, type trendsInput } from "../contract.ts";
-import type { Span } from "../queries/summary-sql.ts";
+import { chartedDatacentersMax, type SnapshotTrends, type trendsInput } from "../contract.ts";
+import type { HistorySpan } from "../queries/summary-sql.ts";
 import type { SnapshotStore } from "../store.ts";
-import { withSlack } from "./summary.ts";
+import { addClockSlack } from "./summary.ts";
 
 /** The history of the first few datacenters that match the list's filter. Unlike summaries, it includes files. */
 export async function loadSnapshotTrends(
@@ -15,8 +15,8 @@ export async function loadSnapshotTrends(
   filter: z.output<typeof trendsInput>,
 ): Promise<SnapshotTrends> {
   // A snapshot that a wrong clock has dated years ahead would squeeze all others into one pixel.
-  const span: Span = [new Date(filter.from ?? 0), new Date(filter.to ?? withSlack(nowMs))];
-  const scopes = (await store.trendScopes(span))
+  const span: HistorySpan = [new Date(filter.from ?? 0), new Date(filter.to ?? addClockSlack(nowMs))];
+  const scopes = (await store.listTrendScopes(span))
     .filter((scope) => reach === null || reach.some((grant) => isRoleValidInScope(grant, scope)))
     .sort((a, b) => Number(a.clusterId === null) - Number(b.clusterId === null) || compareDatacenters(a, b));
   const matching = scopes.filter(
@@ -25,10 +25,10 @@ export async function loadSnapshotTrends(
       clusterId === (filter.clusterId ?? clusterId) &&
       datacenter === (filter.datacenter ?? datacenter),
   );
-  const trends = matching.slice(0, chartedMax).map(async (scope) => ({
+  const trends = matching.slice(0, chartedDatacentersMax).map(async (scope) => ({
     ...scope,
-    ...(await store.trendPoints(scope, span, filter.measure)),
-    restores: await store.restoresInto(scope, span),
+    ...(await store.readTrendPoints(scope, span, filter.measure)),
+    restores: await store.listRestoresInto(scope, span),
   }));
   return {
     datacenters: scopes.flatMap(({ clusterId, clusterName, datacenter }) =>

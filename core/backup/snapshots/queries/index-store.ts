@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { newestFirst } from "./row-filters.ts";
+import { newestSnapshotsFirst } from "./row-filters.ts";
 
 const goodSnapshotFilter = { state: { in: ["verified", "stale"] } } as const;
 
@@ -20,7 +20,7 @@ export function createIndexStore({ prisma }: Database) {
       if (mode !== "file" && (await prisma.snapshotChange.count({ where: { id } })) === 0) return true;
       const latestTwo = await prisma.snapshot.findMany({
         where: { clusterId, datacenter, ...goodSnapshotFilter },
-        orderBy: newestFirst,
+        orderBy: newestSnapshotsFirst,
         take: 2,
         select: { id: true },
       });

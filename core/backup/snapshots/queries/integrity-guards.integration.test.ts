@@ -16,7 +16,7 @@ it.each<[string, Date | null, Date | null, { isDue: boolean; bytesRead: number }
   await addSnapshots({ s: { verifiedAt, checkedAt, archiveBytes: 10 } });
   const store = createIntegrityStore(db);
   expect({
-    isDue: (await store.longestUnread(daysAgo(7), now)) !== null,
-    bytesRead: await store.bytesReadSince(daysAgo(1), now),
+    isDue: (await store.findNextArchiveToVerify(daysAgo(7), now)) !== null,
+    bytesRead: await store.sumBytesReadSince(daysAgo(1), now),
   }).toEqual(wanted);
 });

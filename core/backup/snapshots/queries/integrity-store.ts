@@ -1,12 +1,12 @@
 import { type Database, readInPages } from "#core/engine/db/index.ts";
-import { keptStates, missingCode } from "../contract.ts";
+import { statesWithArchive, missingArchiveCode } from "../contract.ts";
 import { isKeptSql } from "./page-sql.ts";
-import { hasArchive } from "./row-filters.ts";
+import { withArchiveFilter } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
 const idsAtOnce = 5_000;
-const localArchives = { ...hasArchive, awayAt: null };
-const missingArchives = { state: "corrupt", failureCode: missingCode } as const;
+const localArchives = { ...withArchiveFilter, awayAt: null };
+const missingArchives = { state: "corrupt", failureCode: missingArchiveCode } as const;
 
 /** Which archives should be on the archive disk, and which of them are due to be verified. */
 export function createIntegrityStore(db: Database) {
@@ -18,7 +18,7 @@ export function createIntegrityStore(db: Database) {
      * The local archive that was verified longest ago, or never; null: all were verified since `before`. Times in the
      * future are invalid, because the clock was wrong. Missing archives can't be verified, so they don't hold up others.
      */
-    longestUnread: (before: Date, now: Date) =>
+    findNextArchiveToVerify: (before: Date, now: Date) =>
       prisma.snapshot.findFirst({
         where: {
           ...localArchives,
@@ -29,27 +29,28 @@ export function createIntegrityStore(db: Database) {
         select: { id: true, archiveBytes: true },
       }),
     /** Local archives that are missing or damaged. */
-    unusable: () => readInPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
+    readUnusablePages: () =>
+      readInPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
     /** The first verification doesn't count, or many new snapshots would leave nothing of the daily limit. */
-    async bytesReadSince(time: Date, now: Date): Promise<number> {
+    async sumBytesReadSince(time: Date, now: Date): Promise<number> {
       const readAgain = [
         { verifiedAt: null },
         { NOT: { checkedAt: { equals: prisma.snapshot.fields.verifiedAt } } },
       ];
-      const where = { ...hasArchive, checkedAt: { gte: time, lte: now }, OR: readAgain };
+      const where = { ...withArchiveFilter, checkedAt: { gte: time, lte: now }, OR: readAgain };
       const { _sum } = await prisma.snapshot.aggregate({ where, _sum: { archiveBytes: true } });
       return Number(_sum.archiveBytes ?? 0n);
     },
 
     /** Snapshots that should have a local archive. */
-    async *keptIds(rowsAtOnce?: number) {
+    async *readLocalArchivePages(rowsAtOnce?: number) {
       const select = { id: true, archiveBytes: true, state: true } as const;
       // With the states in the query, SQLite would use their index, and sort all rows for each page.
       for await (const rows of readInPages(
         (page) => prisma.snapshot.findMany({ ...page({ awayAt: null }), select }),
         rowsAtOnce,
       )) {
-        const keptRows = rows.filter(({ state }) => keptStates.includes(state));
+        const keptRows = rows.filter(({ state }) => statesWithArchive.includes(state));
         if (keptRows.length > 0) yield keptRows;
       }
     },
@@ -57,7 +58,7 @@ export function createIntegrityStore(db: Database) {
      * For a new archive folder: marks snapshots as remote-only if their archive isn't in `present`, and they have a copy
      * that is good or waits to be verified.
      */
-    leaveToCopies: (now: Date, present: readonly string[]) =>
+    markAbsentAsRemoteOnly: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
         `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${dialect.texts("?")})
           AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id"
@@ -66,13 +67,13 @@ export function createIntegrityStore(db: Database) {
         JSON.stringify(present),
       ),
     /** Snapshots that exist only as copies. As one text, because there may be a hundred thousand. */
-    async remoteOnlyIds(): Promise<ReadonlySet<string>> {
+    async listRemoteOnlyIds(): Promise<ReadonlySet<string>> {
       const text = `SELECT ${dialect.jsonText(dialect.jsonList('"id"'))} AS "json" FROM "Snapshot"
         WHERE "awayAt" IS NOT NULL AND ${isKeptSql}`;
       return new Set((await queryJson<string[]>({ text, params: [] })).flat());
     },
     /** Which of these IDs have no row. */
-    async withoutRow(ids: readonly string[]): Promise<string[]> {
+    async listIdsWithoutRow(ids: readonly string[]): Promise<string[]> {
       const text = `SELECT "value" FROM (${dialect.texts("?")}) AS "given"
         WHERE NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "given"."value")`;
       const batches: { value: string }[][] = [];

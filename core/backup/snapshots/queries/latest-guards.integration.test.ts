@@ -41,8 +41,8 @@ it.each<[RestoreState, string, keyof typeof taken]>([
     await db.prisma.restore.create({ data: { ...restore, id: "without" } });
 
     const store = createSnapshotStore(db);
-    expect((await store.lastGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
-    expect(await store.newestVerified(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
+    expect((await store.findLatestGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
+    expect(await store.findLatestGoodIncludingUploads(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
     expect(await createProtectionStore(db).listLatestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
   },
 );
@@ -64,7 +64,7 @@ it.each([
     } as const;
     await addSnapshots({ earlier: taken.earlier, later: { ...copy, ...change } });
     const store = createSnapshotStore(db);
-    expect((await store.lastGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe("earlier");
-    expect((await store.lastSuggested([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
+    expect((await store.findLatestGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe("earlier");
+    expect((await store.findLatestSuggested([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
   },
 );

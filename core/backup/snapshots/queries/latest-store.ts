@@ -5,7 +5,7 @@ import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
 import { buildNotReplacedSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
-import type { Span } from "./summary-sql.ts";
+import type { HistorySpan } from "./summary-sql.ts";
 
 type LatestSnapshot = {
   id: string;
@@ -83,20 +83,20 @@ export function createLatestStore({ prisma, dialect }: Database) {
 
   return {
     /** The latest good snapshots up to a time. */
-    lastGood: createLatestQuery(isGood),
+    findLatestGood: createLatestQuery(isGood),
     /** Where the choice for a restore starts: the latest good snapshots, or later copies that were found in a destination. */
-    lastSuggested: createLatestQuery(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
+    findLatestSuggested: createLatestQuery(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
     /** The latest good ones with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
-    lastVerified: createLatestQuery(`"state" = 'verified' AND "takenAt" <= ?`),
+    findLatestVerified: createLatestQuery(`"state" = 'verified' AND "takenAt" <= ?`),
     /** The latest finished attempts up to a time. Cancelled ones have no result. */
-    lastAttempts: createLatestQuery(
+    findLatestAttempts: createLatestQuery(
       `"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`,
       index,
     ),
     /** The latest snapshots that a wrong clock has dated after a time. */
-    ahead: createLatestQuery('"takenAt" > ?', index),
+    findLatestDatedAhead: createLatestQuery('"takenAt" > ?', index),
     /** When a drill or a restore last proved a snapshot of each datacenter, and how long the drill took. */
-    async lastProven(): Promise<Map<string, Proof>> {
+    async findLatestProofs(): Promise<Map<string, Proof>> {
       type Time = Date | string | null;
       type Row = Datacenter & { drilledAt: Time; drillMs: number | bigint | null; restoredAt: Time };
       const proven = new Map<string, Proof>();
@@ -112,9 +112,9 @@ export function createLatestStore({ prisma, dialect }: Database) {
       return proven;
     },
     /** The sizes of the latest archives in a period, newest first. */
-    async lastSizes(
+    async listLatestSizesByDatacenter(
       datacenters: readonly Datacenter[],
-      period: Span,
+      period: HistorySpan,
       limit: number,
     ): Promise<Map<string, number[]>> {
       const sizes = `(SELECT ${dialect.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}

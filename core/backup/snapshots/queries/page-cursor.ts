@@ -2,11 +2,14 @@ import { AppError } from "#core/kernel/errors.ts";
 import { defaultSort, type SnapshotSort } from "../names.ts";
 
 /** A position between rows of the history. `rank` is the whole number that the order compares first. */
-export type Position = { rank: number; takenAt: Date; id: string };
-export type Cursor = Position & { isBackwards: boolean };
+export type HistoryPosition = { rank: number; takenAt: Date; id: string };
+export type HistoryCursor = HistoryPosition & { isBackwards: boolean };
 
 /** Links contain cursors, so the directions keep their names from the default order. */
-export function writeCursor({ isBackwards, takenAt, id, rank }: Cursor, sort: SnapshotSort): string {
+export function formatHistoryCursor(
+  { isBackwards, takenAt, id, rank }: HistoryCursor,
+  sort: SnapshotSort,
+): string {
   const parts = [
     isBackwards ? "newer" : "older",
     takenAt.toISOString(),
@@ -17,7 +20,7 @@ export function writeCursor({ isBackwards, takenAt, id, rank }: Cursor, sort: Sn
 }
 
 /** @throws AppError `invalid_input`, also for a cursor of another order. */
-export function parseCursor(text: string, sort: SnapshotSort): Cursor {
+export function parseHistoryCursor(text: string, sort: SnapshotSort): HistoryCursor {
   const parts = Buffer.from(text, "base64url").toString("utf8").split(" ");
   const [direction, time = "", id = "", cursorSort = defaultSort, rankText = "0"] = parts;
   const takenAt = new Date(time);

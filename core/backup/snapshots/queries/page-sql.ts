@@ -2,29 +2,38 @@ import type { z } from "zod";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { findDownloadName } from "#core/kernel/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { keptStates, type listInput, type Measure, type SnapshotSort } from "../contract.ts";
+import { statesWithArchive, type snapshotListInput, type Measure, type SnapshotSort } from "../contract.ts";
 import { lossCheckLabel, lossCheckName } from "../names.ts";
-import type { Cursor, Position } from "./page-cursor.ts";
+import type { HistoryCursor, HistoryPosition } from "./page-cursor.ts";
 
 /** A piece of SQL with its values. */
-export type Sql = { text: string; params: (string | number | Date)[] };
-type Filter = Omit<z.output<typeof listInput>, "cursor" | "limit" | "sort">;
+export type SnapshotSql = { text: string; params: (string | number | Date)[] };
+type Filter = Omit<z.output<typeof snapshotListInput>, "cursor" | "limit" | "sort">;
 
-export const sql = (text: string, ...params: Sql["params"]): Sql => ({ text, params });
+export const snapshotSql = (text: string, ...params: SnapshotSql["params"]): SnapshotSql => ({
+  text,
+  params,
+});
 
-export function joinSqlWithAnd(parts: readonly Sql[]): Sql {
-  if (parts.length === 0) return sql("TRUE");
-  return sql(parts.map(({ text }) => `(${text})`).join(" AND "), ...parts.flatMap(({ params }) => params));
+export function joinSqlWithAnd(parts: readonly SnapshotSql[]): SnapshotSql {
+  if (parts.length === 0) return snapshotSql("TRUE");
+  return snapshotSql(
+    parts.map(({ text }) => `(${text})`).join(" AND "),
+    ...parts.flatMap(({ params }) => params),
+  );
 }
 
-function joinSqlWithOr(parts: readonly Sql[]): Sql {
-  if (parts.length === 0) return sql("FALSE");
-  return sql(parts.map(({ text }) => `(${text})`).join(" OR "), ...parts.flatMap(({ params }) => params));
+function joinSqlWithOr(parts: readonly SnapshotSql[]): SnapshotSql {
+  if (parts.length === 0) return snapshotSql("FALSE");
+  return snapshotSql(
+    parts.map(({ text }) => `(${text})`).join(" OR "),
+    ...parts.flatMap(({ params }) => params),
+  );
 }
 
 const everyRow = joinSqlWithAnd([]);
 /** The index has all filtered columns, but no ranks. The rows are ten times as large. Counting every row needs neither. */
-function buildFromSql(dialect: SqlDialect, { text }: Sql, sort: SnapshotSort): string {
+function buildFromSql(dialect: SqlDialect, { text }: SnapshotSql, sort: SnapshotSort): string {
   if (text === everyRow.text) return `FROM "Snapshot"`;
   return `FROM "Snapshot" ${rankSql[sort] === null ? dialect.indexedBy("Snapshot_search_idx") : ""} WHERE ${text}`;
 }
@@ -38,16 +47,16 @@ const searchedColumns = [
 ];
 
 /** The condition for the rows that match a filter and are within reach. */
-export function buildSnapshotFilterSql(dialect: SqlDialect, filter: Filter, reach: Reach): Sql {
+export function buildSnapshotFilterSql(dialect: SqlDialect, filter: Filter, reach: Reach): SnapshotSql {
   const { clusterId, datacenter, state, source, pinned, q } = filter;
   const equalityConditions = Object.entries({ clusterId, datacenter, state, source }).flatMap(
-    ([column, value]) => (value === undefined ? [] : [sql(`"${column}" = ?`, value)]),
+    ([column, value]) => (value === undefined ? [] : [snapshotSql(`"${column}" = ?`, value)]),
   );
   return joinSqlWithAnd([
     ...equalityConditions,
-    ...(pinned === undefined ? [] : [sql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
-    ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
-    ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
+    ...(pinned === undefined ? [] : [snapshotSql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
+    ...(filter.from === undefined ? [] : [snapshotSql(`"takenAt" >= ?`, new Date(filter.from))]),
+    ...(filter.to === undefined ? [] : [snapshotSql(`"takenAt" < ?`, new Date(filter.to))]),
     ...(reach === null ? [] : [joinSqlWithOr(reach.map(buildScopeSql))]),
     ...(q === undefined || q === "" ? [] : [buildTextSearchSql(dialect, q)]),
   ]);
@@ -55,25 +64,27 @@ export function buildSnapshotFilterSql(dialect: SqlDialect, filter: Filter, reac
 
 const buildScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
   joinSqlWithAnd([
-    clusterId === null ? sql(`"clusterId" IS NULL`) : sql(`"clusterId" = ?`, clusterId),
-    ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),
+    clusterId === null ? snapshotSql(`"clusterId" IS NULL`) : snapshotSql(`"clusterId" = ?`, clusterId),
+    ...(datacenter === null ? [] : [snapshotSql(`"datacenter" = ?`, datacenter)]),
   ]);
 
 /** Any part of a text, or the beginning of an id or a checksum, or a whole Raft index or file name. */
-function buildTextSearchSql(dialect: SqlDialect, q: string): Sql {
+function buildTextSearchSql(dialect: SqlDialect, q: string): SnapshotSql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
   const file = findDownloadName(q);
   return joinSqlWithOr([
     ...(file === null
       ? []
-      : [sql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
-    sql(`${dialect.joined(...searchedColumns)} ${dialect.like} ?`, `%${q}%`),
+      : [snapshotSql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
+    snapshotSql(`${dialect.joined(...searchedColumns)} ${dialect.like} ?`, `%${q}%`),
     // Users search for the name that the list shows.
-    ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [sql(`"byName" = ?`, lossCheckName)] : []),
-    sql(`"id" ${dialect.like} ?`, `${q}%`),
-    ...(/^[0-9a-f]+$/i.test(checksum) ? [sql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)] : []),
-    ...(/^\d{1,15}$/.test(digits) ? [sql(`"raftIndex" = ?`, Number(digits))] : []),
+    ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [snapshotSql(`"byName" = ?`, lossCheckName)] : []),
+    snapshotSql(`"id" ${dialect.like} ?`, `${q}%`),
+    ...(/^[0-9a-f]+$/i.test(checksum)
+      ? [snapshotSql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)]
+      : []),
+    ...(/^\d{1,15}$/.test(digits) ? [snapshotSql(`"raftIndex" = ?`, Number(digits))] : []),
   ]);
 }
 
@@ -95,15 +106,18 @@ const rankSql: Record<SnapshotSort, string | null> = {
 };
 
 /** The rows of a list, and their order. */
-type Listing = { matching: Sql; sort: SnapshotSort };
+type Listing = { matching: SnapshotSql; sort: SnapshotSort };
 
 const isDescending = (sort: SnapshotSort, isBackwards = false): boolean =>
   sort.startsWith("-") !== isBackwards;
 
-function buildAfterCursorSql(sort: SnapshotSort, { rank, takenAt, id, isBackwards }: Cursor): Sql {
+function buildAfterCursorSql(
+  sort: SnapshotSort,
+  { rank, takenAt, id, isBackwards }: HistoryCursor,
+): SnapshotSql {
   const sign = isDescending(sort, isBackwards) ? "<" : ">";
   // First an index range, then the exact condition. SQLite wouldn't use the index for a plain OR.
-  const byTime = sql(
+  const byTime = snapshotSql(
     `"takenAt" ${sign}= ? AND ("takenAt" ${sign} ? OR "id" ${sign} ?)`,
     takenAt,
     takenAt,
@@ -112,8 +126,8 @@ function buildAfterCursorSql(sort: SnapshotSort, { rank, takenAt, id, isBackward
   const ranked = rankSql[sort];
   if (ranked === null) return byTime;
   return joinSqlWithOr([
-    sql(`${ranked} ${sign} ${rank}`),
-    joinSqlWithAnd([sql(`${ranked} = ${rank}`), byTime]),
+    snapshotSql(`${ranked} ${sign} ${rank}`),
+    joinSqlWithAnd([snapshotSql(`${ranked} = ${rank}`), byTime]),
   ]);
 }
 
@@ -121,14 +135,14 @@ function buildAfterCursorSql(sort: SnapshotSort, { rank, takenAt, id, isBackward
 export function buildPageIdsSql(
   dialect: SqlDialect,
   { matching, sort }: Listing,
-  cursor: Cursor | null,
+  cursor: HistoryCursor | null,
   limit: number,
-): Sql {
+): SnapshotSql {
   const condition =
     cursor === null ? matching : joinSqlWithAnd([buildAfterCursorSql(sort, cursor), matching]);
   const direction = isDescending(sort, cursor?.isBackwards) ? "DESC" : "ASC";
   const order = [rankSql[sort] ?? [], `"takenAt"`, `"id"`].flat().map((key) => `${key} ${direction}`);
-  return sql(
+  return snapshotSql(
     `SELECT "id", CAST(${rankSql[sort] ?? 0} AS TEXT) AS "rank" ${buildFromSql(dialect, condition, sort)}
       ORDER BY ${order.join(", ")} LIMIT ${limit}`,
     ...condition.params,
@@ -139,11 +153,11 @@ export function buildPageIdsSql(
 export function buildPageCountsSql(
   dialect: SqlDialect,
   { matching, sort }: Listing,
-  first: Position | null,
-): Sql {
+  first: HistoryPosition | null,
+): SnapshotSql {
   const before = first === null ? null : buildAfterCursorSql(sort, { ...first, isBackwards: true });
   const offset = before === null ? "0" : `count(*) FILTER (WHERE ${before.text})`;
-  return sql(
+  return snapshotSql(
     `SELECT count(*) AS "total", ${offset} AS "offset" ${buildFromSql(dialect, matching, sort)}`,
     ...(before?.params ?? []),
     ...matching.params,
@@ -151,12 +165,12 @@ export function buildPageCountsSql(
 }
 
 /** Whether a snapshot has an archive. */
-export const isKeptSql = `"state" IN (${keptStates.map((state) => `'${state}'`).join(", ")})`;
+export const isKeptSql = `"state" IN (${statesWithArchive.map((state) => `'${state}'`).join(", ")})`;
 
 /** The number of visible archives, and the size of the local ones. */
-export function buildStoredTotalsSql(reach: Reach): Sql {
+export function buildStoredTotalsSql(reach: Reach): SnapshotSql {
   const { text, params } = joinSqlWithAnd(reach === null ? [] : [joinSqlWithOr(reach.map(buildScopeSql))]);
-  return sql(
+  return snapshotSql(
     `SELECT count(*) AS "count", CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,
     ...params,

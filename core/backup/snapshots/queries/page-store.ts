@@ -1,8 +1,8 @@
 import type { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { defaultSort, type listInput } from "../contract.ts";
-import { parseCursor, writeCursor } from "./page-cursor.ts";
+import { defaultSort, type snapshotListInput } from "../contract.ts";
+import { parseHistoryCursor, formatHistoryCursor } from "./page-cursor.ts";
 import {
   buildPageIdsSql,
   buildSnapshotFilterSql,
@@ -32,10 +32,10 @@ export function createPageStore(db: Database) {
   }
 
   return {
-    async page(input: z.output<typeof listInput>, reach: Reach) {
+    async listPage(input: z.output<typeof snapshotListInput>, reach: Reach) {
       const { sort = defaultSort } = input;
       const listing = { matching: buildSnapshotFilterSql(dialect, input, reach), sort };
-      const cursor = input.cursor === undefined ? null : parseCursor(input.cursor, sort);
+      const cursor = input.cursor === undefined ? null : parseHistoryCursor(input.cursor, sort);
       const idRows = await queryRows<RankedId>(buildPageIdsSql(dialect, listing, cursor, input.limit + 1));
       const rows = await loadRankedRows(idRows.slice(0, input.limit));
       if (cursor?.isBackwards) rows.reverse();
@@ -56,9 +56,12 @@ export function createPageStore(db: Database) {
         total,
         offset,
         ...stored,
-        nextCursor: last !== undefined && hasNext ? writeCursor({ ...last, isBackwards: false }, sort) : null,
+        nextCursor:
+          last !== undefined && hasNext ? formatHistoryCursor({ ...last, isBackwards: false }, sort) : null,
         previousCursor:
-          first !== undefined && offset > 0 ? writeCursor({ ...first, isBackwards: true }, sort) : null,
+          first !== undefined && offset > 0
+            ? formatHistoryCursor({ ...first, isBackwards: true }, sort)
+            : null,
       };
     },
 

@@ -7,7 +7,7 @@ import {
   prepareDeletionFixtures,
   type SnapshotChange,
 } from "#testing/fixtures/deletion-fixture.ts";
-import { createRetentionStore, type KeptSnapshot } from "./retention-store.ts";
+import { createKeptSnapshotStore, type KeptSnapshot } from "./retention-store.ts";
 
 const newFixture = prepareDeletionFixtures();
 const msAgo = (days: number): number => daysAgo(days).getTime();
@@ -15,7 +15,7 @@ const msAgo = (days: number): number => daysAgo(days).getTime();
 async function keptWith(change: SnapshotChange): Promise<KeptSnapshot[]> {
   const fixture = await newFixture();
   await fixture.addSnapshots({ s: change });
-  return createRetentionStore(fixture.db).listKeptSnapshots(dc1);
+  return createKeptSnapshotStore(fixture.db).listKeptSnapshots(dc1);
 }
 
 describe("retention", () => {

@@ -3,7 +3,7 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import { isUploadSql } from "../found-copy.ts";
 import type { SnapshotSource } from "../names.ts";
 import { isKeptSql } from "./page-sql.ts";
-import { hasArchive, newestFirst } from "./row-filters.ts";
+import { withArchiveFilter, newestSnapshotsFirst } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
 /** The data of a snapshot that retention needs. Times in ms since 1970. */
@@ -40,7 +40,7 @@ type KeptColumns = [
 ];
 
 /** What retention reads about snapshots and their pins. */
-export function createRetentionStore(db: Database) {
+export function createKeptSnapshotStore(db: Database) {
   const { prisma, dialect } = db;
   const { queryJson } = createSqlQueries(prisma);
 
@@ -81,10 +81,10 @@ export function createRetentionStore(db: Database) {
       );
     },
     /** The number and size of snapshots subject to retention, by datacenter. */
-    async keptDatacenters() {
+    async sumKeptByDatacenter() {
       const groups = await prisma.snapshot.groupBy({
         by: ["clusterId", "datacenter"],
-        where: { ...hasArchive, foundIn: null },
+        where: { ...withArchiveFilter, foundIn: null },
         _count: true,
         _sum: { archiveBytes: true },
         _min: { takenAt: true },
@@ -102,13 +102,13 @@ export function createRetentionStore(db: Database) {
       const where = { clusterId, datacenter, mode: "file", state: "verified" } as const;
       const snapshot = await prisma.snapshot.findFirst({
         where,
-        orderBy: newestFirst,
+        orderBy: newestSnapshotsFirst,
         select: { takenAt: true },
       });
       return snapshot?.takenAt ?? null;
     },
     /** @param seen the time during which Snapkeep was running, so that a wrong clock ends no pin */
-    async pinsThatEnded(now: Date, seen: Date): Promise<string[]> {
+    async listExpiredPins(now: Date, seen: Date): Promise<string[]> {
       const isOver = { OR: [{ pinnedUntilSeen: null }, { pinnedUntilSeen: { lte: seen } }] };
       const where = { pinned: true, pinnedUntil: { lte: now }, ...isOver };
       return (await prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id);

@@ -1,8 +1,8 @@
-import { keptStates } from "../contract.ts";
+import { statesWithArchive } from "../contract.ts";
 
 /** Snapshots that have an archive, on this host or as a copy. */
-export const hasArchive = { state: { in: [...keptStates] } };
-export const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
+export const withArchiveFilter = { state: { in: [...statesWithArchive] } };
+export const newestSnapshotsFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 
 /**
  * Leaves out the safety snapshots of data that a restore has replaced, or may have. They usually contain the accident,

@@ -1,12 +1,12 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { Sql } from "./page-sql.ts";
+import type { SnapshotSql } from "./page-sql.ts";
 
 /** Start and end of a period. The end isn't included. */
-export type Span = readonly [Date, Date];
+export type HistorySpan = readonly [Date, Date];
 
 /** All datacenters with rows. Jumps from one to the next in the index instead of reading all rows. */
-export const withDatacenters = `WITH RECURSIVE
+export const withDatacentersSql = `WITH RECURSIVE
     "cluster"("id") AS (
       SELECT min("clusterId") FROM "Snapshot"
       UNION ALL
@@ -16,7 +16,7 @@ export const withDatacenters = `WITH RECURSIVE
       UNION ALL
       SELECT "id", (SELECT min("datacenter") FROM "Snapshot" WHERE "clusterId" = "dc"."id" AND "datacenter" > "dc"."datacenter")
         FROM "dc" WHERE "datacenter" IS NOT NULL)`;
-export const datacentersSql = `${withDatacenters} SELECT "id" AS "clusterId", "datacenter" FROM "dc" WHERE "datacenter" IS NOT NULL`;
+export const datacentersSql = `${withDatacentersSql} SELECT "id" AS "clusterId", "datacenter" FROM "dc" WHERE "datacenter" IS NOT NULL`;
 
 /**
  * Datacenters with a good snapshot taken by Snapkeep. An upload alone doesn't mean that a datacenter should be
@@ -33,8 +33,8 @@ const attemptsOfDatacenter = `FROM "Snapshot" AS "s"
  * Each datacenter with the cluster's name at its latest attempt, which is null if it only has uploads, and whether it has
  * something to draw in a period.
  */
-export const buildNamedDatacentersSql = ([from, to]: Span): Sql => ({
-  text: `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
+export const buildNamedDatacentersSql = ([from, to]: HistorySpan): SnapshotSql => ({
+  text: `${withDatacentersSql} SELECT "id" AS "clusterId", "datacenter",
     (SELECT "s"."clusterName" ${attemptsOfDatacenter} ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "clusterName",
     (SELECT "s"."id" ${attemptsOfDatacenter} AND "s"."takenAt" >= ? AND "s"."takenAt" < ?
       AND ("s"."archiveBytes" IS NOT NULL OR "s"."state" = 'failed') LIMIT 1) AS "drawnId"
@@ -42,12 +42,12 @@ export const buildNamedDatacentersSql = ([from, to]: Span): Sql => ({
   params: [from, to],
 });
 
-export const latestSizesSql = `${withDatacenters} SELECT (SELECT "archiveBytes" FROM "Snapshot" AS "s"
+export const latestSizesSql = `${withDatacentersSql} SELECT (SELECT "archiveBytes" FROM "Snapshot" AS "s"
     WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter" AND "s"."state" IN ('verified', 'stale')
     ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "bytes" FROM "dc" WHERE "datacenter" IS NOT NULL`;
 
 /** Equal parts of a period as JSON, for `buildStateCountsSql` and `buildLatestSizesSql`. */
-export function splitSpanToJson([from, to]: Span, parts: number): string {
+export function splitSpanToJson([from, to]: HistorySpan, parts: number): string {
   const ms = (to.getTime() - from.getTime()) / parts;
   // Without its time zone, a time sorts before the same stored time.
   const formatPartStart = (part: number) => new Date(from.getTime() + part * ms).toISOString().slice(0, -1);
@@ -67,7 +67,7 @@ const buildPerPartSql = (
   selection: string,
   { clusterId, datacenter }: Datacenter,
   parts: string,
-): Sql => ({
+): SnapshotSql => ({
   text: `SELECT ${dialect.jsonText(dialect.jsonList(selection))} AS "json"
     FROM (SELECT ? AS "clusterId", ? AS "datacenter") AS "dc", ${dialect.elements("?", "part")}`,
   params: [clusterId, datacenter, parts],
@@ -75,13 +75,13 @@ const buildPerPartSql = (
 
 /** A number of snapshots, and the time of the last one. */
 type CountAndLatest = [count: number, latestAt: string | null];
-export type Counts = [good: number, stale: CountAndLatest, failed: CountAndLatest];
+export type StateCounts = [good: number, stale: CountAndLatest, failed: CountAndLatest];
 
 /**
  * The number of good, stale and failed snapshots. Each of these is a range of an index, which takes a third of the time
  * of one pass over all states.
  */
-export function buildStateCountsSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
+export function buildStateCountsSql(dialect: SqlDialect, dc: Datacenter, parts: string): SnapshotSql {
   const countAndLatest = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
   const selection = dialect.jsonArray(
     buildPartSubquery(dialect, "count(*)", `"state" = 'verified'`),
@@ -91,7 +91,7 @@ export function buildStateCountsSql(dialect: SqlDialect, dc: Datacenter, parts: 
   return buildPerPartSql(dialect, selection, dc, parts);
 }
 
-export type Size = [takenAt: string, archiveBytes: number, raftIndex: number | null];
+export type SizePoint = [takenAt: string, archiveBytes: number, raftIndex: number | null];
 const buildSizePointSql = (dialect: SqlDialect) =>
   dialect.jsonArray(dialect.jsonTime('"takenAt"'), '"archiveBytes"', '"raftIndex"');
 const hasSize = `"archiveBytes" IS NOT NULL`;
@@ -100,9 +100,9 @@ const hasSize = `"archiveBytes" IS NOT NULL`;
 export const buildSizesSql = (
   dialect: SqlDialect,
   { clusterId, datacenter }: Datacenter,
-  [from, to]: Span,
+  [from, to]: HistorySpan,
   limit: number,
-): Sql => ({
+): SnapshotSql => ({
   text: `SELECT ${dialect.jsonText(dialect.jsonList(buildSizePointSql(dialect)))} AS "json" FROM (
     SELECT "takenAt", "archiveBytes", "raftIndex" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "mode" <> 'file'
       AND "takenAt" >= ? AND "takenAt" < ? AND ${hasSize} ORDER BY "takenAt", "id" LIMIT ${limit}) AS "sized"`,
@@ -110,7 +110,7 @@ export const buildSizesSql = (
 });
 
 /** The latest snapshot with a size in each part, or null. */
-export function buildLatestSizesSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
+export function buildLatestSizesSql(dialect: SqlDialect, dc: Datacenter, parts: string): SnapshotSql {
   const newest = buildPartSubquery(
     dialect,
     buildSizePointSql(dialect),

@@ -2,18 +2,18 @@ import type { Database } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { isPartlyInReach, type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { createLatestStore } from "./latest-store.ts";
-import { newestFirst } from "./row-filters.ts";
+import { newestSnapshotsFirst } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import {
   buildLatestSizesSql,
   buildNamedDatacentersSql,
   buildSizesSql,
   buildStateCountsSql,
-  type Counts,
+  type StateCounts,
   datacentersSql,
   latestSizesSql,
-  type Size,
-  type Span,
+  type SizePoint,
+  type HistorySpan,
   splitSpanToJson,
   takenDatacentersSql,
 } from "./summary-sql.ts";
@@ -28,19 +28,19 @@ export function createSummaryStore(db: Database) {
   const { queryRows, queryJson } = createSqlQueries(prisma);
 
   async function findLatestGoodRow(dc: Datacenter, now: Date) {
-    const good = (await latest.lastVerified([dc], now)).get(toScopeKey(dc));
+    const good = (await latest.findLatestVerified([dc], now)).get(toScopeKey(dc));
     return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
   }
 
   return {
     ...latest,
     /** The visible datacenters with at least one attempt to take a snapshot. */
-    async datacenters(reach: Reach): Promise<Datacenter[]> {
+    async listDatacenters(reach: Reach): Promise<Datacenter[]> {
       const datacenters = await queryRows<Datacenter>({ text: datacentersSql, params: [] });
       return datacenters.filter((dc) => isPartlyInReach(reach, dc));
     },
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
-    async namedDatacenters(reach: Reach, period: Span) {
+    async listNamedDatacenters(reach: Reach, period: HistorySpan) {
       type NamedDatacenterRow = Datacenter & { clusterName: string | null; drawnId: string | null };
       return (await queryRows<NamedDatacenterRow>(buildNamedDatacentersSql(period))).flatMap(
         ({ clusterName, drawnId, ...dc }) =>
@@ -50,23 +50,23 @@ export function createSummaryStore(db: Database) {
       );
     },
     /** The snapshots that are being taken, and the latest attempts up to `now`. */
-    async recent(reach: Reach, now: Date) {
+    async listRecentAttempts(reach: Reach, now: Date) {
       const where = { NOT: { mode: "file" as const }, AND: [toReachFilter(reach)] };
       const running = await prisma.snapshot.findMany({ where: { ...where, state: "taking" } });
       const latest = await prisma.snapshot.findMany({
         where: { ...where, takenAt: { lte: now } },
-        orderBy: newestFirst,
+        orderBy: newestSnapshotsFirst,
         take: latestAttempts,
       });
       // The later answer wins, if a snapshot has ended in between.
       return [...new Map([...running, ...latest].map((row) => [row.id, row])).values()];
     },
     /** The size of each datacenter's latest archive. */
-    async latestSizes(): Promise<number[]> {
+    async listLatestSizes(): Promise<number[]> {
       const rows = await queryRows<{ bytes: number | bigint | null }>({ text: latestSizesSql, params: [] });
       return rows.map(({ bytes }) => Number(bytes ?? 0));
     },
-    takenDatacenters: () => queryRows<Datacenter>({ text: takenDatacentersSql, params: [] }),
+    listBackedUpDatacenters: () => queryRows<Datacenter>({ text: takenDatacentersSql, params: [] }),
     /**
      * The latest good snapshot and the latest attempt. Uploads don't count. `ahead`: a snapshot dated after `now` by a
      * wrong clock, which would hide all others.
@@ -75,7 +75,7 @@ export function createSummaryStore(db: Database) {
       const findLatestAttempt = (where: { takenAt?: { lte: Date } }) =>
         prisma.snapshot.findFirst({
           where: { ...dc, NOT: { mode: "file" }, ...where },
-          orderBy: newestFirst,
+          orderBy: newestSnapshotsFirst,
         });
       const last = await findLatestAttempt({});
       const ahead = last !== null && last.takenAt > now ? last : null;
@@ -85,19 +85,21 @@ export function createSummaryStore(db: Database) {
       return { ahead, lastAttempt, lastGood };
     },
     /** The number of good, stale and failed snapshots in each part of a period. */
-    async counts(dc: Datacenter, period: Span, parts: number): Promise<Counts[]> {
-      const [counts = []] = await queryJson<Counts[]>(
+    async countStatesByPart(dc: Datacenter, period: HistorySpan, parts: number): Promise<StateCounts[]> {
+      const [counts = []] = await queryJson<StateCounts[]>(
         buildStateCountsSql(dialect, dc, splitSpanToJson(period, parts)),
       );
       return counts;
     },
     /** The sizes in a period, oldest first. If there are more than `limit`, the latest one in each part of it. */
-    async sizes(dc: Datacenter, period: Span, limit: number) {
-      const [allSizes = []] = await queryJson<(Size | null)[]>(buildSizesSql(dialect, dc, period, limit + 1));
+    async listSizes(dc: Datacenter, period: HistorySpan, limit: number) {
+      const [allSizes = []] = await queryJson<(SizePoint | null)[]>(
+        buildSizesSql(dialect, dc, period, limit + 1),
+      );
       const [sizes = []] =
         allSizes.length <= limit
           ? [allSizes]
-          : await queryJson<(Size | null)[]>(
+          : await queryJson<(SizePoint | null)[]>(
               buildLatestSizesSql(dialect, dc, splitSpanToJson(period, limit)),
             );
       return sizes

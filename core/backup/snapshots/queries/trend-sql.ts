@@ -1,8 +1,8 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Measure, SnapshotState } from "../names.ts";
-import { isKeptSql, joinSqlWithAnd, measureSql, type Sql, sql } from "./page-sql.ts";
-import { type Span, withDatacenters } from "./summary-sql.ts";
+import { isKeptSql, joinSqlWithAnd, measureSql, type SnapshotSql, snapshotSql } from "./page-sql.ts";
+import { type HistorySpan, withDatacentersSql } from "./summary-sql.ts";
 
 const markedStates: readonly SnapshotState[] = ["failed", "stale", "corrupt"];
 const inSpan = `"takenAt" >= ? AND "takenAt" < ?`;
@@ -10,9 +10,9 @@ const isDrawn = `${inSpan} AND (${isKeptSql} OR "state" = 'failed')`;
 const ofDatacenter = `FROM "Snapshot" WHERE "clusterId" = "dc"."id" AND "datacenter" = "dc"."datacenter"`;
 
 /** Each datacenter and each incomplete label of files, with a row to draw in the period if it has one. */
-export const buildTrendScopesSql = (span: Span): Sql =>
-  sql(
-    `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
+export const buildTrendScopesSql = (span: HistorySpan): SnapshotSql =>
+  snapshotSql(
+    `${withDatacentersSql} SELECT "id" AS "clusterId", "datacenter",
       (SELECT "clusterName" ${ofDatacenter} ORDER BY "takenAt" DESC LIMIT 1) AS "clusterName",
       (SELECT "id" ${ofDatacenter} AND ${isDrawn} LIMIT 1) AS "drawnId"
       FROM "dc" WHERE "datacenter" IS NOT NULL
@@ -28,37 +28,37 @@ const buildLabelsSql = (condition: string): string =>
     FROM "Snapshot" WHERE ${condition} GROUP BY "clusterId", "datacenter"`;
 
 /** Rows that look alike in a chart. If they are too many, each part of their period keeps its first row in each order. */
-export type Series = { rows: Sql; orders: readonly string[] };
+export type TrendSeries = { rows: SnapshotSql; orders: readonly string[] };
 
 /** Each series is thinned alone, so that a few files or failures never vanish among thousands of snapshots. */
-export function buildTrendSeries({ clusterId, datacenter }: Scope, measure: Measure): Series[] {
+export function buildTrendSeries({ clusterId, datacenter }: Scope, measure: Measure): TrendSeries[] {
   const inScope = Object.entries({ clusterId, datacenter }).map(([column, name]) =>
-    name === null ? sql(`"${column}" IS NULL`) : sql(`"${column}" = ?`, name),
+    name === null ? snapshotSql(`"${column}" IS NULL`) : snapshotSql(`"${column}" = ?`, name),
   );
   const value = measureSql[measure];
   return [
     ...[`"mode" <> 'file'`, `"mode" = 'file'`].map((origin) => ({
-      rows: joinSqlWithAnd([...inScope, sql(`${origin} AND ${isKeptSql} AND ${value} IS NOT NULL`)]),
+      rows: joinSqlWithAnd([...inScope, snapshotSql(`${origin} AND ${isKeptSql} AND ${value} IS NOT NULL`)]),
       orders: [value, `${value} DESC`],
     })),
     ...markedStates.map((state) => ({
-      rows: joinSqlWithAnd([...inScope, sql(`"state" = ?`, state)]),
+      rows: joinSqlWithAnd([...inScope, snapshotSql(`"state" = ?`, state)]),
       orders: [`"takenAt" DESC`],
     })),
   ];
 }
 
-export type Edge = [id: string, takenAt: string];
+export type TrendEdge = [id: string, takenAt: string];
 
 /** The oldest or the newest rows of a series, each as a `TrendEdge`. */
 export const buildSeriesEdgeSql = (
   dialect: SqlDialect,
-  { rows }: Series,
-  span: Span,
+  { rows }: TrendSeries,
+  span: HistorySpan,
   direction: "ASC" | "DESC",
   limit: number,
-): Sql =>
-  sql(
+): SnapshotSql =>
+  snapshotSql(
     `SELECT ${dialect.jsonText(dialect.jsonArray('"id"', dialect.jsonTime('"takenAt"')))} AS "json"
       FROM "Snapshot" WHERE ${rows.text} AND ${inSpan} ORDER BY "takenAt" ${direction} LIMIT ${limit}`,
     ...rows.params,
@@ -66,13 +66,17 @@ export const buildSeriesEdgeSql = (
   );
 
 /** For each of the parts from `splitSpanToJson`, a JSON array with the first ID in each order, or nulls. */
-export function buildExtremesSql(dialect: SqlDialect, { rows, orders }: Series, parts: string): Sql {
+export function buildExtremesSql(
+  dialect: SqlDialect,
+  { rows, orders }: TrendSeries,
+  parts: string,
+): SnapshotSql {
   const [from, to] = [0, 1].map((end) => dialect.toTime(`"part"."value" ->> ${end}`));
   const firstIds = orders.map(
     (order) => `(SELECT "Snapshot"."id" FROM "Snapshot"
       WHERE ${rows.text} AND "takenAt" >= ${from} AND "takenAt" < ${to} ORDER BY ${order} LIMIT 1)`,
   );
-  return sql(
+  return snapshotSql(
     `SELECT ${dialect.jsonText(dialect.jsonArray(...firstIds))} AS "json" FROM ${dialect.elements("?", "part")}`,
     ...orders.flatMap(() => rows.params),
     parts,
@@ -80,7 +84,7 @@ export function buildExtremesSql(dialect: SqlDialect, { rows, orders }: Series, 
 }
 
 /** These snapshots, oldest first, each as a `TrendPoint` with the database's form of its time. */
-export function buildTrendPointsSql(dialect: SqlDialect, ids: readonly string[]): Sql {
+export function buildTrendPointsSql(dialect: SqlDialect, ids: readonly string[]): SnapshotSql {
   const point = dialect.jsonObject({
     id: '"id"',
     takenAt: dialect.jsonTime('"takenAt"'),
@@ -88,7 +92,7 @@ export function buildTrendPointsSql(dialect: SqlDialect, ids: readonly string[])
     isFile: dialect.jsonFlag(`"mode" = 'file'`),
     ...measureSql,
   });
-  return sql(
+  return snapshotSql(
     `SELECT ${dialect.jsonText(point)} AS "json" FROM "Snapshot" WHERE "id" IN (${dialect.texts("?")}) ORDER BY "takenAt", "id"`,
     JSON.stringify(ids),
   );

@@ -2,15 +2,15 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Measure, Trend, TrendPoint } from "../contract.ts";
 import { createSqlQueries } from "./sql-queries.ts";
-import { type Span, splitSpanToJson } from "./summary-sql.ts";
+import { type HistorySpan, splitSpanToJson } from "./summary-sql.ts";
 import {
   buildExtremesSql,
   buildSeriesEdgeSql,
   buildTrendPointsSql,
   buildTrendScopesSql,
   buildTrendSeries,
-  type Edge,
-  type Series,
+  type TrendEdge,
+  type TrendSeries,
 } from "./trend-sql.ts";
 
 /** With a high and a low in each part, a wide chart has a point every eight pixels. */
@@ -20,17 +20,20 @@ const parts = 60;
 export function createTrendStore({ prisma, dialect }: Database) {
   const { queryRows, queryJson } = createSqlQueries(prisma);
 
-  async function readThinnedIds(series: Series, span: Span): Promise<{ ids: string[]; isThinned: boolean }> {
+  async function readThinnedIds(
+    series: TrendSeries,
+    span: HistorySpan,
+  ): Promise<{ ids: string[]; isThinned: boolean }> {
     const rowsMax = parts * series.orders.length;
-    const oldest = await queryJson<Edge>(buildSeriesEdgeSql(dialect, series, span, "ASC", rowsMax + 1));
+    const oldest = await queryJson<TrendEdge>(buildSeriesEdgeSql(dialect, series, span, "ASC", rowsMax + 1));
     const [first] = oldest;
     if (first === undefined || oldest.length <= rowsMax)
       return { ids: oldest.map(([id]) => id), isThinned: false };
-    const [[lastId, lastAt] = first] = await queryJson<Edge>(
+    const [[lastId, lastAt] = first] = await queryJson<TrendEdge>(
       buildSeriesEdgeSql(dialect, series, span, "DESC", 1),
     );
     const [firstId, firstAt] = first;
-    const period: Span = [new Date(firstAt), new Date(Date.parse(lastAt) + 1)];
+    const period: HistorySpan = [new Date(firstAt), new Date(Date.parse(lastAt) + 1)];
     const extremes = await queryJson<(string | null)[]>(
       buildExtremesSql(dialect, series, splitSpanToJson(period, parts)),
     );
@@ -38,12 +41,12 @@ export function createTrendStore({ prisma, dialect }: Database) {
   }
 
   return {
-    trendScopes: (span: Span) =>
+    listTrendScopes: (span: HistorySpan) =>
       queryRows<Scope & { clusterName: string; drawnId: string | null }>(buildTrendScopesSql(span)),
 
-    async trendPoints(
+    async readTrendPoints(
       scope: Scope,
-      span: Span,
+      span: HistorySpan,
       measure: Measure,
     ): Promise<Pick<Trend, "points" | "isThinned">> {
       const thinnedSeries = await Promise.all(
@@ -57,7 +60,10 @@ export function createTrendStore({ prisma, dialect }: Database) {
       };
     },
 
-    async restoresInto({ clusterId, datacenter }: Scope, [gte, lt]: Span): Promise<Trend["restores"]> {
+    async listRestoresInto(
+      { clusterId, datacenter }: Scope,
+      [gte, lt]: HistorySpan,
+    ): Promise<Trend["restores"]> {
       if (clusterId === null || datacenter === null) return [];
       const restores = await prisma.restore.findMany({
         where: { clusterId, datacenter, firstByteSentAt: { gte, lt } },

@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import { inspectArchive } from "#core/engine/archive/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -12,8 +12,8 @@ import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "../checking/mount-check.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { toSnapshotTarget } from "../targets.ts";
-import { loadProblemColumn } from "./load-problem.ts";
-import type { Outcomes } from "./outcomes.ts";
+import { toLoadProblemColumn } from "./load-problem.ts";
+import type { SnapshotOutcomes } from "./outcomes.ts";
 
 export type CleanupReport = {
   kept: number;
@@ -27,8 +27,8 @@ export type CleanupReport = {
 type Deps = {
   store: SnapshotStore;
   archives: ArchiveStore;
-  deletion: Pick<Deletion, "removeSnapshot" | "removeStray">;
-  outcomes: Outcomes;
+  deletion: Pick<DeletionService, "removeSnapshot" | "removeUnlistedArchive">;
+  outcomes: SnapshotOutcomes;
   mountCheck: MountCheck;
   saveEnd: (end: JobEnd) => Promise<void>;
   audit: AuditService;
@@ -40,7 +40,7 @@ type Deps = {
  * Finishes the work of a killed process, and deletions that have failed. A complete archive on the disk is verified
  * again and kept, whatever its row says. What fails here is tried again every minute.
  */
-export function createCleanup(deps: Deps) {
+export function createSnapshotCleanup(deps: Deps) {
   const { store, mountCheck, log } = deps;
   const failure = "unfinished snapshot could not be cleaned up";
   /**
@@ -52,7 +52,7 @@ export function createCleanup(deps: Deps) {
   async function finishAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
     const report = { kept: 0, failed: 0, removed: 0, partials: 0, left: rows.length };
     // Without the archive folder, nothing can be marked as failed, missing or deleted.
-    if (rows.length === 0 || !(await mountCheck.isThere())) return report;
+    if (rows.length === 0 || !(await mountCheck.isMounted())) return report;
     for (const row of rows) {
       try {
         report[await finishRow(deps, row)] += 1;
@@ -67,7 +67,7 @@ export function createCleanup(deps: Deps) {
   }
 
   async function runRound(): Promise<void> {
-    const rows = await store.unfinished();
+    const rows = await store.listUnfinished();
     const dueRows = rows.filter(({ id }) => abandonedIds.has(id));
     abandonedIds = new Set(
       [...dueRows, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id),
@@ -79,12 +79,12 @@ export function createCleanup(deps: Deps) {
     ...createRounds(runRound, { name: "snapshot cleanup", everyMs: minuteMs, log, failure }),
     runRound,
     /** Runs once at the start, before any other operation. It also removes partials. */
-    async afterCrash(): Promise<CleanupReport> {
-      const rows = await store.unfinished();
+    async cleanUpAfterCrash(): Promise<CleanupReport> {
+      const rows = await store.listUnfinished();
       abandonedIds = new Set(rows.map(({ id }) => id));
       const report = await finishAll(rows);
-      if (!(await mountCheck.isThere())) return report;
-      return { ...report, partials: await deps.archives.removePartials(await store.remoteOnlyIds()) };
+      if (!(await mountCheck.isMounted())) return report;
+      return { ...report, partials: await deps.archives.removePartials(await store.listRemoteOnlyIds()) };
     },
   };
 }
@@ -103,11 +103,11 @@ async function keepIfComplete(deps: Deps, row: SnapshotRecord): Promise<boolean>
   if ((await deps.archives.stat(row.id)) === null) return false;
   const { report, inspection } = await inspectArchive(await deps.archives.open(row.id));
   if (!report.ok) {
-    await deps.deletion.removeStray(row.id);
+    await deps.deletion.removeUnlistedArchive(row.id);
     return false;
   }
   const { leader, consulVersion, durationMs } = row;
-  const facts = { leader, consulVersion, durationMs, ...loadProblemColumn(inspection, consulVersion) };
+  const facts = { leader, consulVersion, durationMs, ...toLoadProblemColumn(inspection, consulVersion) };
   await deps.saveEnd(deps.outcomes.endAsStored(row, { report, facts, subject: toAuditSubject(row) }));
   return true;
 }
@@ -130,7 +130,7 @@ async function markInterrupted(deps: Deps, row: SnapshotRecord): Promise<void> {
 async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   await deps.deletion.removeSnapshot(row.id);
   // The row has the correlation ID of its creation. That of the deletion is in the audit log.
-  const openIntents = (await deps.audit.openIntents()).filter(
+  const openIntents = (await deps.audit.listOpenIntents()).filter(
     (act) => act.action === "snapshot.delete" && act.target.id === row.id,
   );
   const { takenAt, fileName } = row;

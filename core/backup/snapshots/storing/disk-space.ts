@@ -16,24 +16,24 @@ const lowBytes = 1e9;
 export function createDiskSpace({
   archives,
   mountCheck,
-  latestSizes,
+  listLatestSizes,
   log,
 }: {
   archives: ArchiveStore;
   mountCheck: MountCheck;
   /** The size of each datacenter's latest archive. */
-  latestSizes: () => Promise<number[]>;
+  listLatestSizes: () => Promise<number[]>;
   log: Logger;
 }) {
-  const readLargestLatestSize = async () => Math.max(0, ...(await latestSizes()));
+  const readLargestLatestSize = async () => Math.max(0, ...(await listLatestSizes()));
 
   return {
     /**
      * How many bytes must be freed for the next archive, or 0.
      * @param hasFailed whether an archive didn't fit, because quotas don't show in the free space.
      */
-    async missingBytes(hasFailed: boolean): Promise<number> {
-      if (!(await mountCheck.isThere())) return 0;
+    async readBytesToFree(hasFailed: boolean): Promise<number> {
+      if (!(await mountCheck.isMounted())) return 0;
       const freeBytes = await archives.readFreeBytes();
       const largest = await readLargestLatestSize();
       const isFull = freeBytes !== null && freeBytes <= largest;
@@ -42,14 +42,14 @@ export function createDiskSpace({
       return hasFailed ? 2 * largest : 0;
     },
     /** How many bytes must be freed for ten more archives of each datacenter, or 0. */
-    async missingReserve(): Promise<number> {
-      const freeBytes = (await mountCheck.isThere()) ? await archives.readFreeBytes() : null;
-      const nextRound = (await latestSizes()).reduce((sum, size) => sum + size, 0);
+    async readMissingReserveBytes(): Promise<number> {
+      const freeBytes = (await mountCheck.isMounted()) ? await archives.readFreeBytes() : null;
+      const nextRound = (await listLatestSizes()).reduce((sum, size) => sum + size, 0);
       return freeBytes === null ? 0 : Math.max(0, nextRound * roundsAhead - freeBytes);
     },
     /** Refuses an upload before its first byte: it would fill the disk, and make snapshots fail in the meantime. */
     async assertFits(bytes: number): Promise<void> {
-      const freeBytes = (await mountCheck.isThere()) ? await archives.readFreeBytes() : null;
+      const freeBytes = (await mountCheck.isMounted()) ? await archives.readFreeBytes() : null;
       if (freeBytes === null || bytes <= freeBytes) return;
       throw new AppError({
         code: "storage_full",
@@ -57,8 +57,8 @@ export function createDiskSpace({
       });
     },
     /** @param sizes the latest archives, as an estimate for the next ones. */
-    async state(sizes: readonly number[]): Promise<SnapshotSummary["store"]> {
-      if (!(await mountCheck.isThere())) return { state: "missing", freeBytes: null };
+    async readState(sizes: readonly number[]): Promise<SnapshotSummary["store"]> {
+      if (!(await mountCheck.isMounted())) return { state: "missing", freeBytes: null };
       const freeBytes = await archives.readFreeBytes();
       if (freeBytes === null) return { state: "ok", freeBytes };
       const nextRound = sizes.reduce((sum, size) => sum + size, 0);
@@ -66,9 +66,9 @@ export function createDiskSpace({
       return { state: freeBytes < Math.max(lowBytes, nextRound * roundsAhead) ? "low" : "ok", freeBytes };
     },
     /** Why no archive can be stored now, in words for all users, or null. */
-    async fault(): Promise<string | null> {
+    async readFault(): Promise<string | null> {
       try {
-        if (!(await mountCheck.isThere())) return "The archive folder is missing.";
+        if (!(await mountCheck.isMounted())) return "The archive folder is missing.";
         const freeBytes = await archives.readFreeBytes();
         const isFull = freeBytes !== null && freeBytes <= (await readLargestLatestSize());
         return isFull ? "The archive disk is full. The next snapshot won't fit." : null;

@@ -14,7 +14,7 @@ export function startHeartbeat(
   let lastWrite: Promise<unknown> = Promise.resolve();
   let saved = { phase: "asking", bytesDone: 0 };
   const saveProgress = () => {
-    const { phase, bytesDone } = progress.now();
+    const { phase, bytesDone } = progress.getStatus();
     // Each write blocks this process until the disk has it, and many snapshots can be waiting for Consul.
     if (phase === saved.phase && bytesDone === saved.bytesDone) return;
     saved = { phase, bytesDone };

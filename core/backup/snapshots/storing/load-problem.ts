@@ -9,7 +9,7 @@ const storedProblem = defineStoredJson("why Consul may not load a snapshot", loa
  * A text about records that the Consul that wrote them can't load again. It can be saved, because that version never
  * changes.
  */
-export function loadProblemColumn(
+export function toLoadProblemColumn(
   inspection: Inspection | null,
   consulVersion: string | null,
 ): { loadProblemJson: string | null } {

@@ -14,7 +14,7 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
  * Builds the end of a snapshot, an upload or an import: the row's final state and the audit entry. Nothing is written
  * until the caller passes it to `job.end` or `saveEnd`.
  */
-export type Outcomes = ReturnType<typeof createOutcomes>;
+export type SnapshotOutcomes = ReturnType<typeof createSnapshotOutcomes>;
 
 /** Facts that aren't in the archive. */
 export type AnswerFacts = {
@@ -38,12 +38,12 @@ export type AnswerFacts = {
 
 type NewSnapshot = Parameters<SnapshotStore["create"]>[0];
 
-export const oldestPlausible = Date.UTC(2014, 0, 1);
+export const oldestPlausibleMs = Date.UTC(2014, 0, 1);
 
 /** A complete archive in the store. */
 type VerifiedArchive = { report: VerifyReport; facts: AnswerFacts; subject: AuditSubject };
 
-export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: Clock }) {
+export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore; clock: Clock }) {
   async function readSizeChange(
     row: Pick<SnapshotRecord, "clusterId" | "datacenter">,
     takenAt: Date,
@@ -52,7 +52,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
   ): Promise<bigint | null> {
     // Uploads without a cluster can't be compared with each other.
     if (row.datacenter === null || row.clusterId === null) return null;
-    const previous = await store.previous(row.clusterId, row.datacenter, takenAt, tx);
+    const previous = await store.findPrevious(row.clusterId, row.datacenter, takenAt, tx);
     return previous?.archiveBytes === null || previous === null ? null : bytes - previous.archiveBytes;
   }
 
@@ -74,7 +74,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
     await store.update(
       row.id,
       {
-        state: classifyFreshness(row),
+        state: classifyStaleness(row),
         phase: "done",
         takenAt,
         metaJson: report.metaJson,
@@ -106,7 +106,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
       return {
         subject: addDatacenterToSubject(row, archive),
         outcome: "ok",
-        text: classifyFreshness(row) === "stale" ? `stale, ${size}` : size,
+        text: classifyStaleness(row) === "stale" ? `stale, ${size}` : size,
         row: (tx) => makeAvailable(row, archive, tx),
       };
     },
@@ -155,7 +155,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
  * Uses both headers, because a server that lost its leader still sends `KnownLeader: true`, and only the last contact
  * is reliable. A stale response without that time counts as too old.
  */
-export function classifyFreshness(row: SnapshotRecord): "verified" | "stale" {
+export function classifyStaleness(row: SnapshotRecord): "verified" | "stale" {
   if (row.mode === "file") return "verified";
   if (row.knownLeader === false || row.behindIndex !== null) return "stale";
   if (row.mode !== "stale") return "verified";
@@ -165,7 +165,7 @@ export function classifyFreshness(row: SnapshotRecord): "verified" | "stale" {
 
 function keepPlausibleTime(time: Date | null, nowMs: number): Date | null {
   if (time === null) return null;
-  return time.getTime() > oldestPlausible && time.getTime() < nowMs + dayMs ? time : null;
+  return time.getTime() > oldestPlausibleMs && time.getTime() < nowMs + dayMs ? time : null;
 }
 
 /** The datacenter of an upload or import may only be known once its archive has been read. */

@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
 import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
@@ -101,7 +101,7 @@ export async function storeArchive(options: {
     await contents.abort();
     await archive.abort();
     const failure: unknown = signal.aborted && signal.reason instanceof Error ? signal.reason : error;
-    throw await deliverIfPossible(failure, verifierFeed.unwritten());
+    throw await deliverIfPossible(failure, verifierFeed.getUnwritten());
   }
 }
 
@@ -124,7 +124,7 @@ function createVerifierFeed(
     return {
       write: (chunk: Buffer) => bytes.write(chunk),
       end: async () => bytes.end(),
-      unwritten: (): Buffer[] => [],
+      getUnwritten: (): Buffer[] => [],
     };
   let failure: { reason: unknown } | null = null;
   result.catch((reason: unknown) => {
@@ -155,7 +155,7 @@ function createVerifierFeed(
       await growing.finish();
     },
     /** Data that isn't in the file yet. */
-    unwritten: () => unwritten.map(({ chunk }) => chunk),
+    getUnwritten: () => unwritten.map(({ chunk }) => chunk),
   };
 }
 
@@ -179,7 +179,7 @@ function withContents(
 
 /** Makes an archive visible. If that fails, removes it, because its row will say that nothing was stored. */
 export async function commitOrRemove(
-  { removeStray }: Pick<Deletion, "removeStray">,
+  { removeUnlistedArchive }: Pick<DeletionService, "removeUnlistedArchive">,
   id: string,
   writer: ArchiveWriter,
 ): Promise<void> {
@@ -187,7 +187,7 @@ export async function commitOrRemove(
     await writer.commit();
   } catch (error) {
     await writer.abort();
-    await removeStray(id);
+    await removeUnlistedArchive(id);
     throw error;
   }
 }

@@ -1,9 +1,9 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Job } from "#core/platform/jobs/index.ts";
+import type { RunningJob } from "#core/platform/jobs/index.ts";
 import type { TakePhase } from "../contract.ts";
 
 /** The current progress of a new snapshot or an upload. Its row is only updated once a second. */
-export type Progress = {
+export type TransferStatus = {
   phase: TakePhase;
   bytesDone: number;
   bytesExpected: number | null;
@@ -14,8 +14,8 @@ export type Progress = {
 /** The transfer rate is the average of this period: long enough to be steady, and short enough to show a stall. */
 const rateWindowMs = 4_000;
 
-export type TransferProgress = ReturnType<typeof createTransferProgress>;
-export type TransferJob = Job<TransferProgress>;
+export type TransferTracker = ReturnType<typeof createTransferProgress>;
+export type TransferJob = RunningJob<TransferTracker>;
 
 export function createTransferProgress(clock: Clock, bytesExpected: number | null) {
   const samples: { atMs: number; bytes: number }[] = [];
@@ -31,7 +31,7 @@ export function createTransferProgress(clock: Clock, bytesExpected: number | nul
   }
 
   return {
-    enter(next: TakePhase): void {
+    setPhase(next: TakePhase): void {
       phase = next;
     },
     markFirstByte(afterMs: number): void {
@@ -46,7 +46,7 @@ export function createTransferProgress(clock: Clock, bytesExpected: number | nul
       samples.push({ atMs: nowMs, bytes: bytesDone });
       while ((samples[0]?.atMs ?? nowMs) < nowMs - rateWindowMs) samples.shift();
     },
-    now: (): Progress => ({
+    getStatus: (): TransferStatus => ({
       phase,
       bytesDone,
       bytesExpected,

@@ -14,7 +14,7 @@ export async function markIfBehind(
   { meta }: VerifyReport,
 ): Promise<SnapshotRecord> {
   if (row.mode !== "stale" || meta === null) return row;
-  const previousId = (await store.lastGood([dc], row.takenAt)).get(toScopeKey(dc))?.id;
+  const previousId = (await store.findLatestGood([dc], row.takenAt)).get(toScopeKey(dc))?.id;
   const previous = previousId === undefined ? null : await store.find(previousId);
   if (previous?.raftIndex == null || meta.index >= previous.raftIndex) return row;
   // A busy follower can report 0 ms, as a leader does. But a leader's index only falls if the servers were replaced.

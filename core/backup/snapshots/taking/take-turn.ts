@@ -29,10 +29,10 @@ export async function takeInTurn<T>(
     rank: () => (isUnreachable(dc) ? ranks.unreachable : usualRank),
   };
   if (turns.isFree(job.system)) return turns.run(job, (turn) => work(row, turn));
-  progress.enter("waiting");
+  progress.setPhase("waiting");
   await store.updateIf(row.id, ["taking"], { phase: "waiting" });
   return turns.run(job, async (turn) => {
-    progress.enter("asking");
+    progress.setPhase("asking");
     // The snapshot is dated when it leaves the queue, because Consul returns the state of that moment.
     const now = new Date(clock.nowMs());
     const seenAt = new Date(clock.seenMs());

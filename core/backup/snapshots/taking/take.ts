@@ -1,4 +1,4 @@
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -9,7 +9,7 @@ import type { TakeInput } from "../contract.ts";
 import type { Delivery } from "../downloading/delivery.ts";
 import type { SnapshotRecord } from "../store.ts";
 import { startHeartbeat } from "../storing/heartbeat.ts";
-import type { Outcomes } from "../storing/outcomes.ts";
+import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
 import { readClusterFacts, toAnswerColumns, toAnswerFacts } from "./answer-facts.ts";
@@ -21,9 +21,9 @@ import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
 
 export type TakeDeps = FetchDeps &
   TurnDeps & {
-    deletion: Pick<Deletion, "removeStray">;
+    deletion: Pick<DeletionService, "removeUnlistedArchive">;
     archives: ArchiveStore;
-    outcomes: Outcomes;
+    outcomes: SnapshotOutcomes;
     log: Logger;
     /** A follower that has a leader has given a snapshot with a lower index than the previous good one. */
     onBehind: (dc: Datacenter) => Promise<void>;
@@ -109,7 +109,7 @@ async function fetchAndStore(
     delivery,
     onOutline,
     onBytes: progress.addBytes,
-    onAllRead: () => progress.enter("verifying"),
+    onAllRead: () => progress.setPhase("verifying"),
     onAnswer: async (client, answer) => {
       progress.markFirstByte(answer.firstByteMs);
       // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
@@ -117,7 +117,7 @@ async function fetchAndStore(
       clusterFacts = readClusterFacts(deps, client, input, answer.address);
     },
   });
-  progress.enter("storing");
+  progress.setPhase("storing");
   const facts = toAnswerFacts(await clusterFacts, { inspection, transfer }, elapsedMs());
   // Before the commit, because a restart after a crash judges a complete archive by its row.
   rowWithHeaders = await markIfBehind(deps.store, rowWithHeaders, input, report).catch(
@@ -141,11 +141,11 @@ async function storeTemporary(
   { signal, progress }: TransferJob,
 ): Promise<JobEnd> {
   const { answer, report, durationMs } = temporary;
-  progress.enter("storing");
+  progress.setPhase("storing");
   const rowWithHeaders = await deps.store.update(row.id, { ...toAnswerColumns(answer), phase: "storing" });
   const clusterFacts = await readClusterFacts(
     deps,
-    await deps.clusters.client(input.clusterId),
+    await deps.clusters.getClient(input.clusterId),
     input,
     answer.address,
   );

@@ -14,7 +14,7 @@ it("a temporary snapshot whose file couldn't be renamed can be taken again", asy
   const { client, ...target } = consul.connection();
   const deps = {
     clock,
-    clusters: { ...clusters, client: async () => client },
+    clusters: { ...clusters, getClient: async () => client },
     timeouts: { firstByteMs: minuteMs, idleMs: minuteMs },
     assertOwnServers: async () => undefined,
     fingerprintKey: testChainKey,

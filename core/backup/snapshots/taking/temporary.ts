@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { ArchiveStore, ArchiveWriter, RemovableStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { OnOutline } from "../storing/store-archive.ts";
-import { type FetchDeps, type Fetched, fetchSnapshot } from "./fetch.ts";
+import { type FetchDeps, type FetchedSnapshot, fetchSnapshot } from "./fetch.ts";
 
 export type TemporaryOptions = {
   id: string;
@@ -17,7 +17,7 @@ export type TemporaryOptions = {
   onOutline?: OnOutline | undefined;
 };
 
-export type TemporarySnapshot = Omit<Fetched, "writer"> & {
+export type TemporarySnapshot = Omit<FetchedSnapshot, "writer"> & {
   takenAtMs: number;
   /** By the monotonic clock. */
   startedMs: number;

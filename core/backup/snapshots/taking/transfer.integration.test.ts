@@ -6,7 +6,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { isNearLimit } from "../contract.ts";
+import { isNearTransferLimit } from "../contract.ts";
 
 const { version } = await findConsul({ fetch: true });
 const hasLimits = isAtLeast(version, 2, 0);
@@ -38,18 +38,18 @@ const onSnapshot = { path: "/v1/snapshot" };
 it.skipIf(hasLimits)("a Consul before 1.22.5 has no time limit, so there is no warning", async () => {
   const row = await snapkeep.take();
   expect(row).toMatchObject({ state: "verified", transfer: null });
-  expect(isNearLimit(row)).toBe(false);
+  expect(isNearTransferLimit(row)).toBe(false);
 });
 
 describe.skipIf(!hasLimits)("write_timeout of Consul 2.0 and later", () => {
   it("is stored with every snapshot, and those that needed more than half of it are marked", async () => {
     const quick = await snapkeep.take();
     expect(quick).toMatchObject({ state: "verified", transfer: { limitMs } });
-    expect(isNearLimit(quick)).toBe(false);
+    expect(isNearTransferLimit(quick)).toBe(false);
     await proxy.use({ kind: "delay-first-byte", delayMs: limitMs / 2 + 100 }, onSnapshot);
     const slow = await snapkeep.take();
     expect(slow).toMatchObject({ state: "verified", transfer: { limitMs } });
-    expect(isNearLimit(slow)).toBe(true);
+    expect(isNearTransferLimit(slow)).toBe(true);
   });
 
   it("interrupts a slow stream, which is reported with the name of the limit and a solution", async () => {

@@ -12,6 +12,6 @@ export async function findPreviousAccessorId(
 ): Promise<string | null> {
   if (clusterId === null || datacenter === null) return null;
   const dc = { clusterId, datacenter };
-  const previous = (await store.lastGood([dc], takenAt)).get(toScopeKey(dc));
+  const previous = (await store.findLatestGood([dc], takenAt)).get(toScopeKey(dc));
   return (previous && (await store.find(previous.id))?.tokenAccessorId) ?? null;
 }

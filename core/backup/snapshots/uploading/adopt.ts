@@ -6,8 +6,8 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { asLocal } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
-import { loadProblemColumn } from "../storing/load-problem.ts";
-import type { Outcomes } from "../storing/outcomes.ts";
+import { toLoadProblemColumn } from "../storing/load-problem.ts";
+import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
 import { findPreviousAccessorId } from "./accessor-before.ts";
 import { parseTimeFromFileName } from "./name-time.ts";
@@ -50,7 +50,7 @@ export type Adoption =
 export function createAdopter(deps: {
   store: SnapshotStore;
   archives: ArchiveStore;
-  outcomes: Outcomes;
+  outcomes: SnapshotOutcomes;
   saveEnd: (end: JobEnd) => Promise<void>;
   clock: SeenClock;
   fingerprintKey: string;
@@ -66,7 +66,7 @@ export function createAdopter(deps: {
     sha256: string,
   ): Promise<{ id: string } | null> {
     const namedRow = ownCopy === null ? null : await store.find(ownCopy.snapshotId);
-    return namedRow?.archiveSha256 === sha256 ? namedRow : store.goodBySha256(sha256);
+    return namedRow?.archiveSha256 === sha256 ? namedRow : store.findGoodBySha256(sha256);
   }
 
   return async (foreignArchive: ForeignArchive): Promise<Adoption> => {
@@ -94,7 +94,7 @@ export function createAdopter(deps: {
     const facts = {
       leader: null,
       consulVersion,
-      ...loadProblemColumn(inspection, consulVersion),
+      ...toLoadProblemColumn(inspection, consulVersion),
       datacenter,
       tokenAccessorId:
         own &&

@@ -1,8 +1,8 @@
 import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatArchiveFolderRequestLine, isFoundCopy } from "../found-copy.ts";
-import { parseTimeFromRaftId, toMeta } from "../history/rows.ts";
-import type { Assignment, SnapshotRecord, SnapshotStore } from "../store.ts";
+import { parseTimeFromRaftId, parseStoredSnapshotMeta } from "../history/rows.ts";
+import type { ClusterAssignment, SnapshotRecord, SnapshotStore } from "../store.ts";
 import { findPreviousAccessorId } from "./accessor-before.ts";
 
 export type AssignOptions = {
@@ -28,8 +28,8 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
   const findDatacenter = createDatacenterFinder(store, clusters);
 
   /** Finds the datacenter of a file from the archive folder, if that is certain. */
-  async function findOriginalAssignment(archive: Archive): Promise<Assignment | null> {
-    const meta = toMeta(archive.metaJson ?? "");
+  async function findOriginalAssignment(archive: Archive): Promise<ClusterAssignment | null> {
+    const meta = parseStoredSnapshotMeta(archive.metaJson ?? "");
     const dc = await findDatacenter(extractServers(meta), archive.datacenter);
     if (dc === null) return null;
     const tokenAccessorId = await findPreviousAccessorId(
@@ -43,19 +43,24 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
     return { ...dc, tokenAccessorId, requestLine };
   }
 
-  function toNamedClusterAssignment({ datacenter }: Archive, { cluster }: AssignOptions): Assignment | null {
+  function toNamedClusterAssignment(
+    { datacenter }: Archive,
+    { cluster }: AssignOptions,
+  ): ClusterAssignment | null {
     if (cluster === null || cluster.clusterId === null) return null;
     return { clusterId: cluster.clusterId, clusterName: cluster.clusterName, datacenter };
   }
 
-  async function holdEarlierIfAssigned(assignment: Assignment | null): Promise<Assignment | null> {
+  async function holdEarlierIfAssigned(
+    assignment: ClusterAssignment | null,
+  ): Promise<ClusterAssignment | null> {
     if (assignment !== null) await holdEarlier();
     return assignment;
   }
 
   return {
     /** The changes to the row of an archive that is new to the history. */
-    async forNew(archive: Archive, options: AssignOptions): Promise<Assignment | null> {
+    async assignNewArchive(archive: Archive, options: AssignOptions): Promise<ClusterAssignment | null> {
       if (!options.isInStore) return null;
       return holdEarlierIfAssigned(
         options.cluster === null
@@ -64,7 +69,10 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
       );
     },
     /** The same for a snapshot in the history. Its archive is in the archive folder, wherever the imported file is. */
-    async forKnown(row: SnapshotRecord, options: AssignOptions): Promise<Assignment | null> {
+    async assignKnownSnapshot(
+      row: SnapshotRecord,
+      options: AssignOptions,
+    ): Promise<ClusterAssignment | null> {
       if (row.clusterId !== null) return null;
       const originalAssignment = options.isInStore ? await findOriginalAssignment(row) : null;
       return holdEarlierIfAssigned(originalAssignment ?? toNamedClusterAssignment(row, options));
@@ -73,7 +81,7 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
 }
 
 type ClusterList = { list: () => Promise<readonly { id: string; name: string }[]> };
-type Matches = Awaited<ReturnType<SnapshotStore["datacentersWith"]>>;
+type Matches = Awaited<ReturnType<SnapshotStore["listDatacentersWithServers"]>>;
 
 /**
  * Finds the datacenter of an archive that a restored database doesn't know: the only one whose snapshots have one of its
@@ -89,7 +97,7 @@ function createDatacenterFinder(store: SnapshotStore, clusters: ClusterList) {
     nameInArchive: string | null,
   ): Promise<(Datacenter & { clusterName: string }) | null> => {
     const key = JSON.stringify(servers);
-    const matches = matchesByServers.get(key) ?? (await store.datacentersWith(servers));
+    const matches = matchesByServers.get(key) ?? (await store.listDatacentersWithServers(servers));
     matchesByServers.set(key, matches);
     const [match] = matches;
     if (matches.length > 1 || !match?.datacenter) return null;

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveFinding } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
@@ -14,8 +14,8 @@ import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { createMountCheck } from "../checking/mount-check.ts";
 import { isRemoteOnly } from "../names.ts";
 import { createSnapshotStore, type SnapshotRecord } from "../store.ts";
-import { loadProblemColumn } from "../storing/load-problem.ts";
-import { createOutcomes } from "../storing/outcomes.ts";
+import { toLoadProblemColumn } from "../storing/load-problem.ts";
+import { createSnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
 import { type AssignDeps, type AssignOptions, createAssigner } from "./assign.ts";
 import { findArchiveDatacenter } from "./upload.ts";
@@ -34,7 +34,7 @@ export type ImportOptions = AssignOptions & {
   readonly onBytes: (bytes: number) => void;
 };
 
-export type Imported =
+export type ImportResult =
   | {
       readonly kind: "imported";
       readonly id: string;
@@ -53,7 +53,7 @@ export type Imported =
 type Deps = AssignDeps & {
   db: Database;
   archives: ArchiveStore;
-  deletion: Pick<Deletion, "removeStray">;
+  deletion: Pick<DeletionService, "removeUnlistedArchive">;
   audit: AuditService;
   clock: SeenClock;
   fingerprintKey: string;
@@ -77,7 +77,7 @@ function parseSnapshotId(name: string): string | null {
 export function createImporter(deps: Deps) {
   const { db, archives, audit, clock, fingerprintKey, log } = deps;
   const store = createSnapshotStore(db);
-  const outcomes = createOutcomes({ store, clock });
+  const outcomes = createSnapshotOutcomes({ store, clock });
   const mountCheck = createMountCheck({ archives, clock, log, store, mayBeNew: false });
   const saveEnd = createSaveEnd({ db, audit });
   const assigner = createAssigner(store, deps);
@@ -88,7 +88,7 @@ export function createImporter(deps: Deps) {
     const namedRow = id === null ? null : await store.find(id);
     const isItsArchive =
       namedRow?.archiveSha256 === sha256 && namedRow.foundIn !== null && !isRemoteOnly(namedRow);
-    return isItsArchive ? namedRow : store.ownBySha256(sha256);
+    return isItsArchive ? namedRow : store.findOwnBySha256(sha256);
   }
 
   /** Uses the ID in the file name if it is free. */
@@ -107,7 +107,7 @@ export function createImporter(deps: Deps) {
   async function openWriter(id: string, isInPlace: boolean, { file, name, isScratch }: ImportOptions) {
     if (isInPlace) return { how: "left" as const, writer: noArchive };
     // No row has this ID, so an existing file comes from an interrupted import.
-    await deps.deletion.removeStray(id);
+    await deps.deletion.removeUnlistedArchive(id);
     // A script can write its next snapshot into the same file, which would replace a linked archive. Snapkeep never does.
     const linked = isScratch || parseSnapshotId(name) !== null ? await archives.link(id, file) : null;
     if (linked !== null)
@@ -120,9 +120,9 @@ export function createImporter(deps: Deps) {
     row: SnapshotRecord,
     options: ImportOptions,
     subject: Omit<AuditSubject, "target">,
-  ): Promise<Imported> {
+  ): Promise<ImportResult> {
     const { id } = row;
-    const assignment = await assigner.forKnown(row, options);
+    const assignment = await assigner.assignKnownSnapshot(row, options);
     if (assignment === null) return { kind: "known", id, hasCluster: row.clusterId !== null };
     const { clusterId, clusterName, datacenter } = assignment;
     const assignedTo = datacenter === null ? clusterName : `${clusterName}/${datacenter}`;
@@ -141,7 +141,7 @@ export function createImporter(deps: Deps) {
      * @param subject the audit entry; this function fills in its target.
      * @throws AppError `storage_full`, … , or an error of the file. Nothing is stored then.
      */
-    async importFile(options: ImportOptions, subject: Omit<AuditSubject, "target">): Promise<Imported> {
+    async importFile(options: ImportOptions, subject: Omit<AuditSubject, "target">): Promise<ImportResult> {
       const { file, onBytes } = options;
       const open = () => createReadStream(file, { highWaterMark: readBytes });
       const sha256 = await hashStream(open());
@@ -153,7 +153,7 @@ export function createImporter(deps: Deps) {
         });
       if (duplicate !== null) return importKnown(duplicate, options, subject);
       // A server that uses another folder would never find the archive.
-      if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
+      if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertMounted();
       const { id, isInPlace } = await chooseId(options, sha256);
       const { how, writer: archiveWriter } = await openWriter(id, isInPlace, options);
       const startedMs = clock.monotonicMs();
@@ -178,13 +178,13 @@ export function createImporter(deps: Deps) {
       }
       await writer.commit();
       const plainRow = toImportedRow(options, id, clock, findArchiveDatacenter(inspection?.datacenters));
-      const assignment = await assigner.forNew({ ...plainRow, metaJson: report.metaJson }, options);
+      const assignment = await assigner.assignNewArchive({ ...plainRow, metaJson: report.metaJson }, options);
       const row = { ...plainRow, ...assignment };
       const consulVersion = inspection?.serverVersions.names[0] ?? null;
       const facts = {
         leader: null,
         consulVersion,
-        ...loadProblemColumn(inspection, consulVersion),
+        ...toLoadProblemColumn(inspection, consulVersion),
         datacenter: row.datacenter,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       };
@@ -197,7 +197,7 @@ export function createImporter(deps: Deps) {
      * Removes incomplete files of interrupted imports. Only call it while no server runs, because its new snapshots
      * look the same.
      */
-    sweep: async () => archives.removePartials(await store.remoteOnlyIds()),
+    removePartials: async () => archives.removePartials(await store.listRemoteOnlyIds()),
   };
 }
 

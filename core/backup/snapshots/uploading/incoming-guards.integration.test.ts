@@ -214,6 +214,6 @@ it("a file that changes during its import isn't stored", async () => {
 it("the cleanup of imports keeps the index of a snapshot that only has copies", async () => {
   const fixture = await newFixture();
   await adopt(fixture);
-  await importerOf(fixture).sweep();
+  await importerOf(fixture).removePartials();
   expect(await fixture.local.stat(id, "contents")).not.toBeNull();
 });

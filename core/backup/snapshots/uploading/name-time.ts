@@ -1,5 +1,5 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import { oldestPlausible } from "../storing/outcomes.ts";
+import { oldestPlausibleMs } from "../storing/outcomes.ts";
 
 /** A Unix time in seconds, milliseconds, microseconds or nanoseconds, as backup programs use it in names. */
 const unixTime = /(?<!\d)(\d{10})(?:\d{3}|\d{6}|\d{9})?(?!\d)/;
@@ -12,6 +12,6 @@ export function parseTimeFromFileName(name: string, nowMs: number): Date | null 
   const [, seconds] = unixTime.exec(file) ?? [];
   const [, year, month, day, hour = "00", minute = "00", second = "00"] = dayAndTime.exec(file) ?? [];
   const times = [Number(seconds) * 1_000, Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`)];
-  const timeMs = times.find((time) => time > oldestPlausible && time < nowMs + dayMs);
+  const timeMs = times.find((time) => time > oldestPlausibleMs && time < nowMs + dayMs);
   return timeMs === undefined ? null : new Date(timeMs);
 }

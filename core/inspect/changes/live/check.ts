@@ -19,7 +19,7 @@ import { type NameListings, fetchNameListings } from "./read-names.ts";
 export type DeletionCheckDeps = IndexDeps & {
   store: LossStore;
   search: LossSearch;
-  clusters: Pick<ClusterService, "client" | "get">;
+  clusters: Pick<ClusterService, "getClient" | "get">;
   clock: SeenClock;
 };
 export type CheckedDatacenter = Datacenter & Pick<DatacenterHealth, "state">;
@@ -115,7 +115,7 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
       before: memory.listings,
       signal,
       turn,
-      client: await clusters.client(dc.clusterId),
+      client: await clusters.getClient(dc.clusterId),
       needsNames: occasion === "watched" || !memory.judged,
       asksLeader: occasion === "restored",
     });

@@ -54,7 +54,7 @@ it.each<[string, string | null, LossChange, "none" | "second-person"]>([
   await addLoss(change);
   const bob = { id: "bob", grants: [...user("bob").grants], disabledAt: null, mustChangePassword: false };
   const approvals = fixture.createApprovals({
-    users: async () => [bob],
+    listUsers: async () => [bob],
     getRequiredPermission: () => "schedule.manage",
     perform: async () => null,
   });

@@ -10,7 +10,7 @@ import { sumPartCounts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
 import { describeIntendedMark } from "./words.ts";
 
-type Deps = { store: LossStore; approvals: Pick<ApprovalService, "hold">; clock: SeenClock };
+type Deps = { store: LossStore; approvals: Pick<ApprovalService, "holdForApproval">; clock: SeenClock };
 type Input = z.output<typeof markIntendedInput>;
 
 export const createMarkOperations = (deps: Deps) => ({
@@ -42,7 +42,7 @@ export function buildMarkIntendedOperation({ store, approvals, clock }: Deps, na
       throw createConflictError("The records are back. There is nothing to confirm.");
     if (input.count !== undefined && sumPartCounts(parts) > input.count)
       throw createConflictError(`The loss has grown to ${formatLossCounts(parts)}. Review it again.`);
-    const approvalRequestId = await approvals.hold(context, {
+    const approvalRequestId = await approvals.holdForApproval(context, {
       operation: name,
       input,
       clusterId,

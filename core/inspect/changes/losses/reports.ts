@@ -2,7 +2,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { TimeCursor } from "#core/kernel/time-pages.ts";
-import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
+import type { ClusterView, LargeLossFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { DeletionCheck, DatacenterLosses, Loss } from "../contract.ts";
 import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
@@ -116,7 +116,7 @@ export function createLossReports({
   };
 }
 
-function toLargeFacts(loss: ShownLoss): Datacenter & { removal: RemovalFacts } {
+function toLargeFacts(loss: ShownLoss): Datacenter & { removal: LargeLossFacts } {
   const lastFull = toRestorableSnapshot(loss);
   return {
     clusterId: loss.clusterId,

@@ -1,5 +1,5 @@
 import { formatAndList, formatCount } from "#core/kernel/words.ts";
-import type { Effect } from "#core/platform/approvals/index.ts";
+import type { ChangeEffect } from "#core/platform/approvals/index.ts";
 import { formatLossCounts } from "../names.ts";
 import type { LostCount } from "../rule/counts.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
@@ -40,7 +40,7 @@ export function describeMissingRecords(loss: StoredLoss): string {
 }
 
 /** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
-export function describeIntendedMark(loss: StoredLoss): Effect {
+export function describeIntendedMark(loss: StoredLoss): ChangeEffect {
   const types = loss.lostCounts.map(({ name }) => name).sort();
   return {
     text: `mark the loss of ${describeMissingRecords(loss)} as intended`,

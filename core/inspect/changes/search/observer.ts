@@ -100,7 +100,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
 
 type PrimaryDeps = {
   store: Pick<LossStore, "findLatestTakenUntil">;
-  clusters: Pick<ClusterService, "client">;
+  clusters: Pick<ClusterService, "getClient">;
   datacenters: () => readonly (Datacenter & Pick<DatacenterHealth, "state">)[];
   clock: SeenClock;
 };
@@ -113,7 +113,7 @@ function createPrimaryFinder({ store, clusters, datacenters, clock }: PrimaryDep
     const cachedAnswer = answers.get(toScopeKey(dc));
     if (cachedAnswer !== undefined && clock.monotonicMs() < cachedAnswer.untilMs) return cachedAnswer.primary;
     try {
-      const primary = await readPrimary(await clusters.client(dc.clusterId), dc.datacenter);
+      const primary = await readPrimary(await clusters.getClient(dc.clusterId), dc.datacenter);
       answers.set(toScopeKey(dc), { primary, untilMs: clock.monotonicMs() + hourMs });
       return primary;
     } catch {

@@ -24,7 +24,7 @@ const quickSnapshotMs = 5_000;
 export function createSecondLooks(deps: {
   store: LossStore;
   clusters: Pick<ClusterService, "exists" | "get">;
-  snapshots: Pick<SnapshotService, "ended" | "newestAttempt" | "countRunning">;
+  snapshots: Pick<SnapshotService, "waitUntilEnded" | "findLatestAttempt" | "countRunning">;
   take: (dc: Datacenter) => Promise<{ id: string }>;
   searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
@@ -94,7 +94,7 @@ export function createSecondLooks(deps: {
       await sendAnyway();
       throw error;
     });
-    const lastAttempt = await snapshots.newestAttempt(loss);
+    const lastAttempt = await snapshots.findLatestAttempt(loss);
     if (lastAttempt !== null && lastAttempt.takenAt >= due && lastAttempt.state !== "verified")
       await sendAnyway();
   }
@@ -107,10 +107,13 @@ export function createSecondLooks(deps: {
     // After the clock was set back, no snapshot would ever be late enough.
     if (since === null || since.getTime() > clock.nowMs()) return;
     if ((await snapshots.countRunning(clusterId, datacenter)) > 0) return;
-    const lastAttempt = await snapshots.newestAttempt(dc);
+    const lastAttempt = await snapshots.findLatestAttempt(dc);
     if (lastAttempt !== null && lastAttempt.takenAt >= since) return;
     const { id } = await deps.take(dc);
-    const ended = await Promise.race([snapshots.ended(id), sleep(quickSnapshotMs, null, { ref: false })]);
+    const ended = await Promise.race([
+      snapshots.waitUntilEnded(id),
+      sleep(quickSnapshotMs, null, { ref: false }),
+    ]);
     if (ended !== null) await deps.searchLosses(dc);
   }
 

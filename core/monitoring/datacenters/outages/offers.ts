@@ -1,4 +1,4 @@
-import type { LossHolds } from "#core/backup/retention/index.ts";
+import type { LossHoldFinder } from "#core/backup/retention/index.ts";
 import { lossKeptMs } from "#core/inspect/changes/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -8,7 +8,7 @@ import { pickNewerStaleSnapshot } from "./standing.ts";
 import { isOutageOpen, type Outage, type OutageStore } from "./store.ts";
 
 export type OfferDeps = { store: OutageStore; clock: SeenClock };
-type ReadHolds = (scope?: Scope) => Promise<LossHolds>;
+type ReadHolds = (scope?: Scope) => Promise<LossHoldFinder>;
 
 const offeredForMs = 3 * dayMs;
 

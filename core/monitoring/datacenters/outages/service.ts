@@ -24,8 +24,8 @@ import { detectGoingBack } from "./went-back.ts";
 
 export type OutageService = ReturnType<typeof createOutageService>;
 type Deps = {
-  health: Pick<HealthMonitor, "lastReadings">;
-  clusters: Pick<ClusterService, "client">;
+  health: Pick<HealthMonitor, "listLastReadings">;
+  clusters: Pick<ClusterService, "getClient">;
   log: Logger;
 } & TrackerDeps &
   AccidentDeps;
@@ -52,7 +52,7 @@ export function createOutageService(deps: Deps) {
 
   async function readAndCacheQuorum(health: Health): Promise<void> {
     const quorum = await readQuorum(
-      await clusters.client(health.clusterId),
+      await clusters.getClient(health.clusterId),
       health.datacenter,
       clock.nowMs(),
     );
@@ -68,10 +68,10 @@ export function createOutageService(deps: Deps) {
   async function runRound(): Promise<void> {
     await tracker.update();
     // A server that comes back has been restarted.
-    for (const health of deps.health.lastReadings())
+    for (const health of deps.health.listLastReadings())
       if (health.state === "unreachable") quorums.delete(toScopeKey(health));
     const due = deps.health
-      .lastReadings()
+      .listLastReadings()
       .filter((health) => health.state === "no_leader" && getCachedQuorum(health, askEveryMs) === null);
     // Neither the next round nor a stop waits for servers that don't respond.
     for (const health of due)

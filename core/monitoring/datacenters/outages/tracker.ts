@@ -18,7 +18,7 @@ import {
 import { isOutageOpen, type Outage } from "./store.ts";
 
 export type OutageHealthReading = Pick<
-  ReturnType<HealthMonitor["lastReadings"]>[number],
+  ReturnType<HealthMonitor["listLastReadings"]>[number],
   | keyof Datacenter
   | "state"
   | "sinceMs"
@@ -30,7 +30,7 @@ export type OutageHealthReading = Pick<
   | "consulVersion"
 >;
 export type TrackerDeps = ProofDeps & {
-  health: { lastReadings: () => readonly OutageHealthReading[] };
+  health: { listLastReadings: () => readonly OutageHealthReading[] };
   clusters: Pick<ClusterService, "exists">;
 };
 
@@ -130,7 +130,7 @@ export function createOutageTracker(deps: TrackerDeps) {
   ): Promise<void> {
     if (await isWentBackExplained(deps, dc, snapshot, later)) return;
     // The outage ends first, because only it knows the fork.
-    const reading = health.lastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
+    const reading = health.listLastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
     doubtfulDatacenters.delete(toScopeKey(dc));
     for (const outage of await store.listStartedBetween(dc, snapshot.takenAt, later.takenAt))
       if (reading !== undefined && isOutageOpen(outage)) await endOutage(outage, reading);
@@ -155,7 +155,7 @@ export function createOutageTracker(deps: TrackerDeps) {
   }
 
   async function update(): Promise<void> {
-    const readings = health.lastReadings();
+    const readings = health.listLastReadings();
     for (const reading of readings) await judgeLeader(reading);
     await followOutages(readings);
   }

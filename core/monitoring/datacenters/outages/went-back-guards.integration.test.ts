@@ -36,7 +36,7 @@ async function judgeInTurn(
   const countsOf = async (id: string) => countRecords(await indexOf(id));
   const findToRestore = createSnapshotToRestoreFinder({
     store: createChoiceStore(scene.db),
-    snapshots: { get: () => expect.unreachable(), lastSuggested: () => expect.unreachable() },
+    snapshots: { get: () => expect.unreachable(), findLatestSuggested: () => expect.unreachable() },
     readRecordCounts: countsOf,
     listLargeLosses: async () => [],
   });

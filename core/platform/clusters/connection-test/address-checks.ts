@@ -12,8 +12,8 @@ import type { ConnectionCheck } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
 import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";
 import { createRoutingCheck } from "../servers/misrouting.ts";
-import { createConnectionWarning, pass } from "./check.ts";
-import type { InTime } from "./deadline.ts";
+import { createConnectionWarning, createConnectionPass } from "./check.ts";
+import type { DeadlineWaiter } from "./deadline.ts";
 
 /** The datacenters that an address lists, or its failure. */
 export type Probe = { address: string; result: Promise<string[] | AppError> };
@@ -22,7 +22,7 @@ type Reached = { address: string; datacenters: string[] };
 /** Once an address has responded, how long those before it can still take. */
 const graceMs = 2_000;
 
-export const probeAddresses = (client: ConsulClient, awaitInTime: InTime): Probe[] =>
+export const probeAddresses = (client: ConsulClient, awaitInTime: DeadlineWaiter): Probe[] =>
   [...new Set(client.addresses)].map((address) => ({
     address,
     result: awaitInTime(readDatacenters(client, { address })),
@@ -54,8 +54,8 @@ export function checkOtherAddresses(
   {
     reachedAddress,
     datacenter,
-    inTime: awaitInTime,
-  }: { reachedAddress: string; datacenter: string; inTime: InTime },
+    awaitInTime: awaitInTime,
+  }: { reachedAddress: string; datacenter: string; awaitInTime: DeadlineWaiter },
 ): Promise<ConnectionCheck>[] {
   const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
   if (otherProbes.length === 0) return [];
@@ -95,7 +95,7 @@ export function checkOtherAddresses(
           `${address} leads to other servers than ${reachedAddress}`,
           `In ${datacenter}, they have no server in common. ${advice}`,
         )
-      : pass("address", "Also connected", address);
+      : createConnectionPass("address", "Also connected", address);
   });
 }
 
@@ -103,7 +103,7 @@ export function checkOtherAddresses(
 export async function checkWrites(
   client: ConsulClient,
   { address, result }: Probe,
-  awaitInTime: InTime,
+  awaitInTime: DeadlineWaiter,
 ): Promise<ConnectionCheck[]> {
   const datacenters = await result;
   if (isAppError(datacenters)) return [];

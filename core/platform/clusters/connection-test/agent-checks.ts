@@ -3,17 +3,18 @@ import type { RaftServers } from "#core/kernel/consul-servers.ts";
 import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toServersFromAutopilot } from "../servers/answering.ts";
-import { createConnectionBlocker, createConnectionWarning, pass } from "./check.ts";
+import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
 
 const clockSlackMs = 30_000;
 
 /** Finds the cluster that has one of these servers, and returns its name. */
-export type ClusterOf = (servers: RaftServers) => string | null;
+export type ClusterNameFinder = (servers: RaftServers) => string | null;
 
 export function checkVersion(agent: { version: string } | AppError, tlsText: string): ConnectionCheck {
-  if (!isAppError(agent)) return pass("reached", "Connected", `${tlsText}, Consul ${agent.version}`);
+  if (!isAppError(agent))
+    return createConnectionPass("reached", "Connected", `${tlsText}, Consul ${agent.version}`);
   return agent.code === "consul_denied"
-    ? pass("reached", "Connected", `${tlsText}, version unknown (the token lacks agent:read)`)
+    ? createConnectionPass("reached", "Connected", `${tlsText}, version unknown (the token lacks agent:read)`)
     : createConnectionWarning("reached", "Connected, but could not check the version", agent.userMessage);
 }
 
@@ -25,7 +26,7 @@ export async function checkClock(client: ConsulClient, nowMs: () => number): Pro
   if (consulMs === null) return [];
   const aheadMs = nowMs() - consulMs;
   if (Math.abs(aheadMs) < clockSlackMs)
-    return [pass("clock", "Clocks are in sync", "less than 30 seconds apart")];
+    return [createConnectionPass("clock", "Clocks are in sync", "less than 30 seconds apart")];
   const direction = aheadMs > 0 ? "ahead of" : "behind";
   const offsetText = `The Snapkeep host's clock is ${Math.round(Math.abs(aheadMs) / 1_000)} s ${direction} Consul's.`;
   return [
@@ -46,7 +47,7 @@ export async function checkLeader(client: ConsulClient, datacenter: string): Pro
         "No cluster leader",
         "Until a leader is elected, only stale snapshots are possible.",
       );
-    return pass("leader", "Leader found", leader);
+    return createConnectionPass("leader", "Leader found", leader);
   } catch (error) {
     const { code, userMessage } = toAppError(error);
     return createConnectionWarning(
@@ -60,7 +61,7 @@ export async function checkLeader(client: ConsulClient, datacenter: string): Pro
 export async function checkServers(
   client: ConsulClient,
   datacenter: string,
-  findClusterName: ClusterOf,
+  findClusterName: ClusterNameFinder,
 ): Promise<ConnectionCheck[]> {
   try {
     const health = await readAutopilot(client, datacenter);
@@ -70,7 +71,9 @@ export async function checkServers(
     const text = `${healthy} of ${health.Servers.length} servers healthy`;
     const connectedName = findClusterName(toServersFromAutopilot(health));
     return [
-      health.Healthy ? pass("servers", "Servers", text) : createConnectionWarning("servers", "Servers", text),
+      health.Healthy
+        ? createConnectionPass("servers", "Servers", text)
+        : createConnectionWarning("servers", "Servers", text),
       ...(connectedName === null ? [] : [createAlreadyConnectedBlocker(connectedName)]),
     ];
   } catch (error) {

@@ -1,6 +1,10 @@
 import type { ConnectionCheck } from "../contract.ts";
 
-export const pass = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
+export const createConnectionPass = (
+  name: ConnectionCheck["name"],
+  title: string,
+  detail: string,
+): ConnectionCheck => ({
   name,
   result: "pass",
   title,

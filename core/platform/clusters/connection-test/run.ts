@@ -10,8 +10,14 @@ import {
   findFirstReachable,
   probeAddresses,
 } from "./address-checks.ts";
-import { type ClusterOf, checkClock, checkLeader, checkServers, checkVersion } from "./agent-checks.ts";
-import { createConnectionBlocker, createConnectionWarning, pass } from "./check.ts";
+import {
+  type ClusterNameFinder,
+  checkClock,
+  checkLeader,
+  checkServers,
+  checkVersion,
+} from "./agent-checks.ts";
+import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
 import { createDeadline } from "./deadline.ts";
 import { checkOtherDatacenters, checkToken } from "./token-checks.ts";
 
@@ -30,7 +36,7 @@ type TestOptions = {
   addresses: readonly string[];
   describeTls: (address: string) => string;
   nowMs: () => number;
-  findClusterName: ClusterOf;
+  findClusterName: ClusterNameFinder;
 };
 type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
 
@@ -38,7 +44,7 @@ type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
  * Tests a cluster's connection and describes the results. Doesn't throw for errors of Consul: each failed request is a
  * line of the report.
  */
-export async function testConnection(options: TestOptions): Promise<ConnectionReport> {
+export async function runConnectionTest(options: TestOptions): Promise<ConnectionReport> {
   const startedAt = performance.now();
   const { checks, ...facts } = await runChecks(options);
   const warning = findServiceAddressWarning(options.addresses);
@@ -89,13 +95,13 @@ async function runChecks({
     ...checkOtherAddresses(prober, probes, {
       reachedAddress: address,
       datacenter: ownDatacenter,
-      inTime: awaitInTime,
+      awaitInTime: awaitInTime,
     }),
     ...probes.map((probe) => checkWrites(prober, probe, awaitInTime)),
     awaitChecksOrWarn("datacenters", checkRouting(client, reached)),
     awaitChecksOrWarn("leader", checkLeader(client, ownDatacenter)),
     awaitChecksOrWarn("servers", checkServers(client, ownDatacenter, findClusterName)),
-    pass("datacenters", "Datacenters found", datacenters.join(", ")),
+    createConnectionPass("datacenters", "Datacenters found", datacenters.join(", ")),
     awaitChecksOrWarn("clock", checkClock(client, nowMs)),
     tokenChecks,
     // The token's check only passes without ACLs, and a blocked token has to be replaced anyway.

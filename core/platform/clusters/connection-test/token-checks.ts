@@ -12,8 +12,8 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import type { ConnectionCheck } from "../contract.ts";
-import { createConnectionBlocker, createConnectionWarning, pass } from "./check.ts";
-import type { InTime } from "./deadline.ts";
+import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
+import type { DeadlineWaiter } from "./deadline.ts";
 
 /** An agent accepts 200 connections from one host, and the saved cluster can be using 160. */
 const requestsAtOnce = 24;
@@ -22,7 +22,7 @@ const requestsAtOnce = 24;
 export async function checkToken(client: ConsulClient, hasToken: boolean): Promise<ConnectionCheck> {
   try {
     if ((await readTokenSelf(client)) === null)
-      return pass(
+      return createConnectionPass(
         "token",
         "ACLs are off",
         "Anyone who can connect to this address can take and restore snapshots.",
@@ -74,7 +74,7 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
 export async function checkOtherDatacenters(
   client: ConsulClient,
   datacenters: readonly string[],
-  awaitInTime: InTime,
+  awaitInTime: DeadlineWaiter,
 ): Promise<ConnectionCheck[]> {
   const requests: Promise<unknown>[] = [];
   const results = await Promise.all(

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { toServers } from "#testing/data/servers.ts";
-import { chooseAside, keepDistrustedAddresses } from "./aside.ts";
-import { toSides } from "./sides.ts";
+import { chooseDistrustedAddresses, keepDistrustedAddresses } from "./aside.ts";
+import { groupAddressesByServers } from "./sides.ts";
 
 it.each<[string, first: string, second: string, known: string, before: string[], after: string[]]>([
   ["addresses with a common server agree", "a@1 b@2", "b@2 c@3", "a@1", [], []],
@@ -21,7 +21,7 @@ it.each<[string, first: string, second: string, known: string, before: string[],
     address,
     servers: toServers(text),
   }));
-  expect(chooseAside(answers, toServers(known), before)).toEqual(after);
+  expect(chooseDistrustedAddresses(answers, toServers(known), before)).toEqual(after);
 });
 
 it.each<[string, addresses: string[], after: string[]]>([
@@ -42,5 +42,7 @@ it.each<[string, second: string, third: string, sides: string[]]>([
   const servers = Object.entries({ first: "a@1", second, third }).map(
     ([address, text]) => [address, toServers(text)] as const,
   );
-  expect(toSides(cluster, new Map(servers)).map(({ addresses }) => addresses.join(" "))).toEqual(sides);
+  expect(
+    groupAddressesByServers(cluster, new Map(servers)).map(({ addresses }) => addresses.join(" ")),
+  ).toEqual(sides);
 });

@@ -9,7 +9,7 @@ type AddressAnswer = { address: string; servers: RaftServers };
  * and sets aside those that disagree with it. A single answer disagrees with nothing, so a rebuilt cluster stays in use.
  * @param answers the most trusted address first
  */
-export function chooseAside(
+export function chooseDistrustedAddresses(
   answers: readonly AddressAnswer[],
   knownServers: RaftServers,
   distrustedBefore: readonly string[],

@@ -16,10 +16,10 @@ it.each([
   ["only raft addresses", "a@1", "@9", "x@9", false],
 ])("%s", async (_, checked, answering, ofProduction, isRefused) => {
   // The health check has already seen the answering servers.
-  const knownServers = async () => [
+  const listKnownServers = async () => [
     { ...staging, servers: toServers(answering) },
     { ...staging, clusterId: "c-2", servers: toServers(ofProduction) },
   ];
   const target = { ...staging, servers: toServers(checked) };
-  expect(await areOtherThanChecked({ knownServers }, target, toServers(answering))).toBe(isRefused);
+  expect(await areOtherThanChecked({ listKnownServers }, target, toServers(answering))).toBe(isRefused);
 });

@@ -30,13 +30,13 @@ export class OtherServersError extends AppError {
  * either the same servers after a move, or a clone. Snapkeep only recognizes a clone that is connected, too.
  */
 export async function areOtherThanChecked(
-  health: { knownServers: () => Promise<readonly KnownServers[]> },
+  health: { listKnownServers: () => Promise<readonly KnownServers[]> },
   checked: Datacenter & { servers: RaftServers },
   answering: RaftServers,
 ): Promise<boolean> {
   if (areDisjointServerIds(toServerIds(checked.servers), toServerIds(answering))) return true;
   if (!areKnownToShareNoServer(checked.servers, answering)) return false;
-  const connected = await health.knownServers();
+  const connected = await health.listKnownServers();
   return connected.some(
     (dc) => toScopeKey(dc) !== toScopeKey(checked) && haveSameServer(dc.servers, answering),
   );

@@ -8,9 +8,9 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";
-import { chooseAside } from "./aside.ts";
+import { chooseDistrustedAddresses } from "./aside.ts";
 import { type KnownServersDeps, readKnownServers } from "./known.ts";
-import { toSides } from "./sides.ts";
+import { groupAddressesByServers } from "./sides.ts";
 
 const compareEveryMs = 2 * minuteMs;
 
@@ -43,7 +43,7 @@ export function createAddressComparisons(
   async function loadKnownServers(cluster: ClusterView, datacenter: string): Promise<RaftServers> {
     const [dc] = await readKnownServers(
       deps,
-      knownDatacenters.inCluster(cluster.id).filter((candidate) => candidate.datacenter === datacenter),
+      knownDatacenters.listInCluster(cluster.id).filter((candidate) => candidate.datacenter === datacenter),
     );
     return dc?.servers ?? [];
   }
@@ -79,7 +79,7 @@ export function createAddressComparisons(
     const knownServers = trail?.movedAddress
       ? trail.formerServers
       : await loadKnownServers(cluster, datacenter);
-    const client = await clusters.client(cluster.id);
+    const client = await clusters.getClient(cluster.id);
     const answers = await Promise.all(
       client.addresses.map((address) => readAddressServers(client, dc, address)),
     );
@@ -96,7 +96,7 @@ export function createAddressComparisons(
       ),
     );
     const { asideAddresses: asideBefore = [] } = await clusters.get(cluster.id);
-    const distrusted = chooseAside(answers, knownServers, asideBefore);
+    const distrusted = chooseDistrustedAddresses(answers, knownServers, asideBefore);
     if (distrusted.join() !== asideBefore.join()) await clusters.setAside(cluster, distrusted);
     return distrusted;
   }
@@ -108,7 +108,7 @@ export function createAddressComparisons(
       const previous = findCurrentComparison(cluster);
       if (cluster.addresses.length < 2 || (previous && startedMs - previous.startedMs < compareEveryMs))
         return;
-      const datacenters = knownDatacenters.inCluster(cluster.id);
+      const datacenters = knownDatacenters.listInCluster(cluster.id);
       const dc = datacenters.find(({ state }) => state === "ok") ?? datacenters[0];
       if (dc === undefined || stopping.aborted) return;
       const comparison = { updatedAt: cluster.updatedAt, startedMs, hasEnded: false };
@@ -122,7 +122,7 @@ export function createAddressComparisons(
     },
 
     getAddressSides: (cluster: ClusterView): AddressSide[] =>
-      toSides(cluster, lastServers.get(cluster.id) ?? new Map()),
+      groupAddressesByServers(cluster, lastServers.get(cluster.id) ?? new Map()),
 
     hasCompared: (cluster: ClusterView): boolean =>
       cluster.addresses.length < 2 || findCurrentComparison(cluster)?.hasEnded === true,
@@ -132,7 +132,7 @@ export function createAddressComparisons(
      * comparison would set aside the right address.
      * @returns the addresses that are set aside now
      */
-    async asideAfterSeeing(
+    async compareIfUnexpected(
       cluster: ClusterView,
       datacenter: string,
       servers: RaftServers,
@@ -143,7 +143,7 @@ export function createAddressComparisons(
     },
 
     /** The same without waiting. @returns true during the comparison. Ask again after `onCompared`. */
-    async holdsBack(
+    async compareInBackground(
       cluster: ClusterView,
       datacenter: string,
       servers: RaftServers,

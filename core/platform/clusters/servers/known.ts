@@ -7,7 +7,7 @@ export type KnownServers = Datacenter & { clusterName: string; servers: RaftServ
 export type KnownServersDeps = {
   clusters: ClusterService;
   /** The servers in the latest verified snapshot of each datacenter, by `toScopeKey`. */
-  snapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, RaftServers>>;
+  readSnapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, RaftServers>>;
 };
 
 /**
@@ -15,11 +15,11 @@ export type KnownServersDeps = {
  * servers, and the latest snapshot lists them instead. This doesn't ask Consul.
  */
 export async function readKnownServers(
-  { clusters, snapshotServers }: KnownServersDeps,
+  { clusters, readSnapshotServers }: KnownServersDeps,
   datacenters: readonly (Datacenter & Pick<KnownDatacenter, "raftServers">)[],
 ): Promise<KnownServers[]> {
   const clusterNames = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
-  const inSnapshots = await snapshotServers(
+  const inSnapshots = await readSnapshotServers(
     datacenters.filter(({ raftServers }) => raftServers.length === 0),
   );
   return datacenters.flatMap(({ clusterId, datacenter, raftServers }) => {

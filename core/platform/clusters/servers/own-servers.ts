@@ -32,7 +32,7 @@ export function createOwnServers(
 ) {
   return {
     /** A round doesn't wait for the comparison of unexpected servers. Their reading is null until `onCompared`. */
-    healthReader(cluster: ClusterView, client: ConsulClient, round?: Round) {
+    createHealthReader(cluster: ClusterView, client: ConsulClient, round?: Round) {
       const routingChecks = new Map<string, ReturnType<typeof createRoutingCheck>>();
       function getOrCreateRoutingCheck(address: string) {
         const check =
@@ -54,8 +54,9 @@ export function createOwnServers(
         // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
         const leaderBefore = knownDatacenters.get(toScopeKey({ clusterId: cluster.id, datacenter }))?.leader;
         if (reading.raftServers === undefined && reading.leader === leaderBefore) return reading;
-        if (round === undefined) await comparisons.asideAfterSeeing(cluster, datacenter, servers);
-        else if (await comparisons.holdsBack(cluster, datacenter, servers, round.onCompared)) return null;
+        if (round === undefined) await comparisons.compareIfUnexpected(cluster, datacenter, servers);
+        else if (await comparisons.compareInBackground(cluster, datacenter, servers, round.onCompared))
+          return null;
         // A snapshot can also set an address aside, after it has named its leader and before another lists the servers.
         const isOutdated = addressesBefore.some(
           (address) => !client.listAddressesInOrder().includes(address),
@@ -71,12 +72,12 @@ export function createOwnServers(
     async assertOwn({ clusterId, datacenter }: Datacenter, answerer: Answerer): Promise<void> {
       // A snapshot can outlast its cluster.
       if (!(await clusters.exists(clusterId))) return;
-      const client = await clusters.client(clusterId);
+      const client = await clusters.getClient(clusterId);
       const { servers, address = getLastUsedAddress(client, datacenter), archivedNames } = answerer;
       // An archive that only names this datacenter needs no further request.
       if (archivedNames?.join() !== datacenter)
         await assertForwarded({ client, address, datacenter }, servers);
-      const distrusted = await comparisons.asideAfterSeeing(
+      const distrusted = await comparisons.compareIfUnexpected(
         await clusters.get(clusterId),
         datacenter,
         servers,

@@ -5,7 +5,7 @@ import type { AddressSide, ClusterView } from "../contract.ts";
  * Groups the addresses of a cluster by their servers, starting with those in use. Empty if no address is set aside.
  * @param lastServers what each address last named together with a leader
  */
-export function toSides(
+export function groupAddressesByServers(
   { addresses, asideAddresses = [] }: Pick<ClusterView, "addresses" | "asideAddresses">,
   lastServers: ReadonlyMap<string, RaftServers>,
 ): AddressSide[] {

@@ -80,7 +80,7 @@ export function createSavedAuthMethods(deps: {
      */
     async save(row: RestoreRecord, token: string | undefined): Promise<string[]> {
       if (!(await mayLoseAuthMethods(row))) return [];
-      const client = await clusters.client(row.clusterId ?? "");
+      const client = await clusters.getClient(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const names = await listAuthMethods(client, where);
       if (names.length === 0) return [];
@@ -105,7 +105,10 @@ export function createSavedAuthMethods(deps: {
 
     /** Separate from `readSaved`, because it asks Consul, and the page of a restore must open without it. */
     async checkRoute({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
-      const route = createAuthRoute(await clusters.client(clusterId ?? ""), { datacenter, token: undefined });
+      const route = createAuthRoute(await clusters.getClient(clusterId ?? ""), {
+        datacenter,
+        token: undefined,
+      });
       return { warning: await checkRouteWarning(route, datacenter) };
     },
 

@@ -21,7 +21,7 @@ export type FindSnapshotToRestore = (
 
 type Deps = {
   store: ChoiceStore;
-  snapshots: Pick<SnapshotService, "get" | "lastSuggested">;
+  snapshots: Pick<SnapshotService, "get" | "findLatestSuggested">;
   /** From the summary or the index of a snapshot. null: it has neither. */
   readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>;
   /** The large losses that are open, and all that were marked as intended. */
@@ -76,7 +76,7 @@ export function createSnapshotToRestoreFinder({
   }
 
   return async function findToRestore(dc, stale) {
-    const row = stale ?? (await snapshots.lastSuggested([dc])).get(toScopeKey(dc));
+    const row = stale ?? (await snapshots.findLatestSuggested([dc])).get(toScopeKey(dc));
     if (row === undefined) return null;
     const atMs = Date.parse(row.takenAt);
     const losses = await listLargeLosses(dc);

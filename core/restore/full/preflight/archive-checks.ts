@@ -1,5 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { verifyStored } from "#core/backup/snapshots/index.ts";
+import { verifyStoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   loadIndexOutline,
   type ArchiveOutline,
@@ -30,7 +30,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   async function compareWithLive(target: PreflightTarget, isSecondary: boolean, context: PreflightContext) {
     const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
-    const index = await contents.loadIndex(await snapshots.stored(snapshotId));
+    const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
     let live: ArchiveOutline | undefined;
     let servers: RaftServers = [];
     let onOutlined: () => void;
@@ -149,7 +149,10 @@ export function createArchiveChecks(deps: PreflightDeps) {
       }
       failure = comparisons.getFailure(comparison.id);
     }
-    const report = await verifyStored(await snapshots.stored(target.snapshotId), context.signal);
+    const report = await verifyStoredArchive(
+      await snapshots.findStoredArchive(target.snapshotId),
+      context.signal,
+    );
     if (!report.ok) await snapshots.recheckArchive(target.snapshotId);
     const lines = report.ok
       ? [

@@ -31,7 +31,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
   const { checkArchiveAndImpact } = createArchiveChecks(deps);
 
   async function loadSnapshotFacts(snapshotId: string): Promise<SnapshotFacts> {
-    return readSnapshotFacts(await contents.loadIndex(await snapshots.stored(snapshotId)), clock.nowMs());
+    return readSnapshotFacts(
+      await contents.loadIndex(await snapshots.findStoredArchive(snapshotId)),
+      clock.nowMs(),
+    );
   }
 
   /** The checks of the target's current state. */
@@ -45,12 +48,12 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const lines = checkTargetHealth(targetHealth, createLabelerForClusters(await clusters.list())(target));
     const primary =
       targetHealth.state === "ok"
-        ? await readReportedPrimary(await clusters.client(clusterId), datacenter)
+        ? await readReportedPrimary(await clusters.getClient(clusterId), datacenter)
         : null;
     if (targetHealth.state === "ok") {
       const facts = knownFacts ?? (await loadSnapshotFacts(snapshotId));
       lines.push(...(await checkTokenInUse(target, token, { ...facts, ...targetHealth, primary })));
-      lines.push(...(await checkWriteRestriction(await clusters.client(clusterId), datacenter, token)));
+      lines.push(...(await checkWriteRestriction(await clusters.getClient(clusterId), datacenter, token)));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
     lines.push(
@@ -76,7 +79,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
     const lastSnapshot = await snapshots.readLastSizeAndDuration(target.clusterId, target.datacenter);
     return checkRestoreDiskSpace({
-      freeBytes: await snapshots.freeBytes(),
+      freeBytes: await snapshots.readFreeBytes(),
       liveBytes: liveBytes ?? lastSnapshot.bytes ?? (mustBeKnown ? null : chosenBytes),
       chosenBytes,
     });
@@ -85,7 +88,9 @@ export function createPreflightChecks(deps: PreflightDeps) {
   /** An archive that only exists as copies isn't downloaded for this. */
   async function isEmptySnapshot(id: string): Promise<boolean> {
     if (isRemoteOnly(await snapshots.get(id))) return false;
-    return isEmptyDatacenter(await loadIndexOutline(await contents.loadIndex(await snapshots.stored(id))));
+    return isEmptyDatacenter(
+      await loadIndexOutline(await contents.loadIndex(await snapshots.findStoredArchive(id))),
+    );
   }
 
   /** The time of the snapshot that Snapkeep would restore instead, if that is newer. */
@@ -126,7 +131,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       lines,
       primary,
     } = await checkTargetState(target, context.token, { known: facts });
-    const question = { ...target, client: await clusters.client(target.clusterId), token: context.token };
+    const question = { ...target, client: await clusters.getClient(target.clusterId), token: context.token };
     const servers = targetHealth.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
@@ -194,11 +199,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
     ): Promise<PreflightCheckResult[]> {
       const { current: targetHealth, lines } = await checkTargetState(target, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
-      const index = await contents.loadIndex(await snapshots.stored(target.snapshotId));
+      const index = await contents.loadIndex(await snapshots.findStoredArchive(target.snapshotId));
       const faults = getLoadFaults(index);
       const serverBuild = faults.some(needsEnterprise)
         ? await readServerBuild({
-            client: await clusters.client(target.clusterId),
+            client: await clusters.getClient(target.clusterId),
             datacenter: target.datacenter,
             token,
           })

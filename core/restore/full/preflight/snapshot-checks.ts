@@ -30,8 +30,8 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     { token, signal }: PreflightContext,
   ) {
     const { clusterId, datacenter } = target;
-    const client = await clusters.client(clusterId);
-    const index = await contents.loadIndex(await snapshots.stored(snapshot.id));
+    const client = await clusters.getClient(clusterId);
+    const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshot.id));
     const versions = {
       snapshotVersion: resolveSnapshotVersion(snapshot, facts),
       targetVersion: current.consulVersion,
@@ -42,7 +42,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
       origin: withSourceServers(await findOrigin(deps, snapshot, target), {
         inSnapshot: extractServers(snapshot.meta),
         inTarget: servers,
-        datacenters: deps.health.lastKnown(),
+        datacenters: deps.health.listLastStates(),
       }),
       label: {
         ...snapshot,

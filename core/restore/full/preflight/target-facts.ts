@@ -35,7 +35,7 @@ export function createTargetFactsReader(deps: TargetFactsDeps) {
     { lines, archiveBytes }: { lines: readonly PreflightCheckView[]; archiveBytes: number | null },
   ): Promise<PreflightView["target"]> {
     const { restoreApproval, name } = await clusters.get(clusterId);
-    const { datacenters } = await health.datacenters();
+    const { datacenters } = await health.listDatacenters();
     const lastCheck = datacenters.find(
       (check) => check.clusterId === clusterId && check.datacenter === datacenter,
     );

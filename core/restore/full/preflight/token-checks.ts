@@ -19,8 +19,8 @@ export function createTokenChecks(deps: PreflightDeps) {
     facts: SnapshotFacts & Pick<DatacenterHealth, "consulVersion"> & { primary: ReportedPrimary },
   ) {
     const { datacenter, clusterId, snapshotId } = target;
-    const client = await clusters.client(clusterId);
-    const index = await contents.loadIndex(await snapshots.stored(snapshotId));
+    const client = await clusters.getClient(clusterId);
+    const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
     const snapshotVersion = resolveSnapshotVersion(await snapshots.get(snapshotId), facts);
     const hasToken = token !== undefined || (await clusters.get(clusterId)).hasToken;
     const accessorId = (await snapshots.openArchive(snapshotId).catch(nullIfExpected))?.tokenAccessorId;
@@ -39,7 +39,7 @@ export function createTokenChecks(deps: PreflightDeps) {
      * stored.
      */
     async checkToken(snapshotId: string, token: string): Promise<TokenCheck> {
-      const index = await contents.loadIndex(await snapshots.stored(snapshotId));
+      const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
       const accessorId = await findTokenBySecret(index, computeFingerprint(Buffer.from(token)));
       if (accessorId === null) {
         const text = "This token isn't in the snapshot and won't work after the restore.";

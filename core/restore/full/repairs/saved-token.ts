@@ -30,7 +30,7 @@ export function createSavedToken(deps: RepairsDeps) {
     checkedAt,
   }: RestoreRecord): Promise<boolean> {
     if (clusterId === null || state !== "succeeded" || checkedAt === null) return false;
-    const [latest] = (await snapshots.lastGood([{ clusterId, datacenter }])).values();
+    const [latest] = (await snapshots.findLatestGood([{ clusterId, datacenter }])).values();
     if (latest === undefined) return false;
     const archive = await snapshots.openArchive(latest.id).catch(nullIfExpected);
     return archive?.tokenAccessorId != null && archive.takenAt > checkedAt;
@@ -60,7 +60,7 @@ export function createSavedToken(deps: RepairsDeps) {
   ): Promise<string> {
     if (obstacle !== null) throw createConflictError(obstacle);
     const { datacenter } = row;
-    const client = await clusters.client(row.clusterId ?? "");
+    const client = await clusters.getClient(row.clusterId ?? "");
     const rejected = await isTokenRejectedByConsul({ client, datacenter, token: undefined });
     if (rejected === null)
       throw createConflictError(

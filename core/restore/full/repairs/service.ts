@@ -54,7 +54,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
     { clusterId, datacenter }: RestoreRecord,
     token?: string,
   ): Promise<DatacenterAccess> {
-    return { client: await clusters.client(clusterId ?? ""), datacenter, token };
+    return { client: await clusters.getClient(clusterId ?? ""), datacenter, token };
   }
 
   async function readReplacedNodes(row: RestoreRecord): Promise<ReplacedNode[]> {
@@ -138,7 +138,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
 
   async function readRepairBasis(row: RestoreRecord) {
     // Without the snapshot, nodes can still be repaired. Only its sessions are unknown.
-    const archive = await snapshots.stored(row.snapshotId).catch(nullIfExpected);
+    const archive = await snapshots.findStoredArchive(row.snapshotId).catch(nullIfExpected);
     const archived =
       archive === null
         ? { nodes: new Map(), sessions: new Map() }

@@ -115,7 +115,7 @@ export function createConclusion(deps: RestoreRunDeps) {
       const onFirstResult = (examination: RestoreComparison) => saveDoubt(restoring, examination);
       // The stored snapshots are read while Consul writes the new one.
       const [result, lateImpact, removedCounts] = await waitForAll([
-        verifyRestoredData(question, { clock, signal, say: steps.log, onFirstResult }),
+        verifyRestoredData(question, { clock, signal, printStep: steps.log, onFirstResult }),
         readLateImpact(deps, row, job.progress.safetyOutline),
         countRecordsRemovedByRestore(deps, restoring),
       ]);
@@ -125,7 +125,7 @@ export function createConclusion(deps: RestoreRunDeps) {
         await steps.log("Consul rejected the first token, so Snapkeep used another one.");
       return { result, outcome };
     });
-    const tokenDeps = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
+    const tokenDeps = { store, steps, client: () => clusters.getClient(row.clusterId ?? "") };
     const isPrevious = !("problem" in result) && result.tokenAt === tokens.length;
     const previousToken = isPrevious ? await readPreviousTokenOnce() : null;
     await recordTokenStep(tokenDeps, { row, secrets, tokens, previousToken }, result).catch(
@@ -143,7 +143,7 @@ export function createConclusion(deps: RestoreRunDeps) {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
     return {
-      readPrimary: async () => readPrimary(await clusters.client(row.clusterId ?? ""), row.datacenter),
+      readPrimary: async () => readPrimary(await clusters.getClient(row.clusterId ?? ""), row.datacenter),
       sent: createSnapshotSide(deps, row.snapshotId),
       before: row.safetySnapshotId === null ? null : createSnapshotSide(deps, row.safetySnapshotId),
       liveIndex: row.liveIndex === null ? null : Number(row.liveIndex),
@@ -191,7 +191,7 @@ export function createConclusion(deps: RestoreRunDeps) {
   }
 
   async function readSample(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {
-    const client = await clusters.client(row.clusterId ?? "");
+    const client = await clusters.getClient(row.clusterId ?? "");
     return fetchDatacenterSample(client, row.datacenter, token, clock.nowMs(), count);
   }
 

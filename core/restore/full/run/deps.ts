@@ -7,7 +7,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { Job } from "#core/platform/jobs/index.ts";
+import type { RunningJob } from "#core/platform/jobs/index.ts";
 import type { RestoreDetail, RestorePhase, RestoreRow } from "../contract.ts";
 import type { PreflightService } from "../preflights.ts";
 import type { RestoreRepairs } from "../repairs/service.ts";
@@ -72,7 +72,7 @@ export type RestoreProgress = {
 export type RunningRestore = {
   /** The row at the start of this part of the restore. */
   row: RestoreRecord;
-  job: Job<RestoreProgress>;
+  job: RunningJob<RestoreProgress>;
   secrets: RestoreSecrets;
   subject: AuditSubject;
   steps: RestoreStepRecorder;

@@ -44,7 +44,7 @@ async function storeAndLog(
 ): Promise<void> {
   const { row, secrets, steps } = restoring;
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
-  const lastAttempt = (await deps.snapshots.lastAttempts([dc])).get(toScopeKey(dc));
+  const lastAttempt = (await deps.snapshots.findLatestAttempts([dc])).get(toScopeKey(dc));
   // A snapshot with another token says nothing about the saved one. The health check reports if Consul rejects that.
   if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
   const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);
@@ -82,5 +82,5 @@ async function storeSnapshot(
     return snapshots.prepareTake(input, { ...by, ...from, source }, tx);
   });
   start(subject);
-  return snapshots.ended(id);
+  return snapshots.waitUntilEnded(id);
 }

@@ -19,7 +19,7 @@ export async function readLateImpact(
   safetyOutline: ArchiveOutline | undefined,
 ): Promise<LateImpact | undefined> {
   if (safetySnapshotId === null) return undefined;
-  const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.stored(id));
+  const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.findStoredArchive(id));
   try {
     const safety = safetyOutline ?? (await loadIndexOutline(await loadSnapshotIndex(safetySnapshotId)));
     return await findLateImpact(safety, await loadSnapshotIndex(snapshotId), clock.nowMs());

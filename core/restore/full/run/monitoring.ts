@@ -26,7 +26,7 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSampl
       return "The cluster was removed from Snapkeep.";
     if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
     // Without a leader, Consul holds the request for its servers back, and the outage would be recorded late.
-    const client = await clusters.client(row.clusterId ?? "");
+    const client = await clusters.getClient(row.clusterId ?? "");
     const leader = await readLeader(client, row.datacenter).catch(nullIfExpected);
     return leader !== null && (await areOtherServersAnswering(deps, row, token)) ? otherServersText : null;
   }

@@ -53,8 +53,8 @@ export async function countRecordsRemovedByRestore(
   if (row.safetySnapshotId === null) return {};
   try {
     const sides = [
-      await snapshots.stored(row.safetySnapshotId),
-      await snapshots.stored(row.snapshotId),
+      await snapshots.findStoredArchive(row.safetySnapshotId),
+      await snapshots.findStoredArchive(row.snapshotId),
     ] as const;
     const { safetyOutline } = job.progress;
     const wasEmpty = safetyOutline !== undefined && isEmptyDatacenter(safetyOutline);

@@ -27,7 +27,7 @@ export async function takeRestoreSafetySnapshot(deps: SafetyDeps, restoring: Run
   await deps.store.update(row.id, { phase: "safety" });
   await steps.run("safety", `Taking a consistent snapshot of ${row.datacenter}`, async (setText) => {
     const id = await startSafetySnapshot(deps, restoring);
-    const safetySnapshot = await deps.snapshots.ended(id);
+    const safetySnapshot = await deps.snapshots.waitUntilEnded(id);
     job.progress.safetyId = null;
     job.signal.throwIfAborted();
     if (safetySnapshot.state !== "verified") {

@@ -21,7 +21,7 @@ export function createSnapshotSide(
   return {
     open: async () => (await snapshots.openArchive(id)).open(),
     async listExpiringRecords(endsBeforeMs) {
-      const index = await contents.loadIndex(await snapshots.stored(id));
+      const index = await contents.loadIndex(await snapshots.findStoredArchive(id));
       const recordIds: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
         for await (const record of readIndexRecords(index, kind))

@@ -43,7 +43,7 @@ export async function buildPartialRestoreEnd(
   const keyNames = hasWritten
     ? await readKeyNamesText(files, { id: row.id, facts, isUndo }).catch(() => "")
     : "";
-  const findApproval = await audit.approvals.ofPartialRestores(
+  const findApproval = await audit.approvals.loadForPartialRestores(
     hasSentData && facts.origin?.source ? [row.id] : [],
   );
   const requested = { ...row, byName: findApproval(row.id)?.requestedBy ?? row.byName };

@@ -21,12 +21,12 @@ export async function checkLatestSnapshot(
   const { snapshots, contents, files } = deps;
   const { clusterId, datacenter, appliedAt, undoneAt } = plan;
   if (clusterId === null || appliedAt === null || undoneAt !== null) return { outdated: null };
-  const snapshotId = await snapshots.newestVerified(clusterId, datacenter);
+  const snapshotId = await snapshots.findLatestGoodId(clusterId, datacenter);
   if (snapshotId === null || snapshotId === plan.snapshotId) return { outdated: null };
   const { takenAt, raftIndex } = await snapshots.get(snapshotId);
   if (Date.parse(takenAt) > appliedAt.getTime()) return { outdated: null };
 
-  const archive = await snapshots.storedUnchecked(snapshotId).catch(nullIfExpected);
+  const archive = await snapshots.findStoredArchiveUnchecked(snapshotId).catch(nullIfExpected);
   const index = archive && (await contents.openExisting(archive));
   let lacksKeys = false;
   for (const item of await listWrittenItems(files, plan.id)) {

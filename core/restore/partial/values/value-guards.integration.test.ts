@@ -75,7 +75,7 @@ function run(name: "get" | "value" | "reveal", item = plain) {
   const unused = () => expect.unreachable();
   const operations = createPartialRestoreOperations({
     ...services,
-    approvals: { hold: unused, listPlanRequests: async () => [] },
+    approvals: { holdForApproval: unused, listPlanRequests: async () => [] },
     findLoss: unused,
   });
   const execute = createExecute({

@@ -22,7 +22,7 @@ export async function createPlanClient(
     datacenter: row.datacenter,
     servers: parseStoredPlanFacts(row).servers,
   };
-  const client = await clusters.client(checked.clusterId);
+  const client = await clusters.getClient(checked.clusterId);
   async function assertAddress(address?: string): Promise<void> {
     const answering = await readAnsweringServers({ client, datacenter: row.datacenter, token, address });
     if (await areOtherThanChecked(health, checked, answering))

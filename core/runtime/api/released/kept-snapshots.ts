@@ -16,7 +16,7 @@ export const createReleasedRetentionOperations = (
     run: async (context, input) => ({
       ...(await today.run(context, input)),
       // Its number covers all clusters.
-      oldDatabase: context.reach === null ? await oldDatabase.view() : null,
+      oldDatabase: context.reach === null ? await oldDatabase.readView() : null,
     }),
   }),
   "copies.accept": defineOperation({

@@ -22,6 +22,6 @@ export const createChartsOperations = ({ snapshots }: Pick<Services, "snapshots"
     audit: "none",
     auditAction: "snapshot.summary",
     target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
-    run: ({ reach }, input) => snapshots.charts(reach, input),
+    run: ({ reach }, input) => snapshots.readCharts(reach, input),
   }),
 });

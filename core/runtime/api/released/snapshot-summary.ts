@@ -9,7 +9,7 @@ import type { Services } from "../../services.ts";
 type Deps = Pick<Services, "losses" | "proxy" | "snapshots">;
 
 async function readSummary(deps: Deps, reach: Reach): Promise<SnapshotSummary> {
-  const summary = await deps.snapshots.summary(reach);
+  const summary = await deps.snapshots.readSummary(reach);
   for (const row of summary.datacenters) {
     const { clusterId, datacenter, lastGood } = row;
     if (clusterId === null || lastGood === null) continue;

@@ -19,7 +19,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import { useContentsUrl } from "#app/(console)/_contents/index.ts";
 import { Tray } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isNearLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { isNearTransferLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
 import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
@@ -101,7 +101,7 @@ function useHasNotes(row: SnapshotDetail | undefined): boolean {
   const dc = data?.datacenters.find(
     (candidate) => candidate.clusterId === row?.clusterId && candidate.datacenter === row.datacenter,
   );
-  return row !== undefined && (isRemoteOnly(row) || isNearLimit(row) || dc?.removal != null);
+  return row !== undefined && (isRemoteOnly(row) || isNearTransferLimit(row) || dc?.removal != null);
 }
 
 function Body({ row }: { row: SnapshotDetail }) {

@@ -20,7 +20,7 @@ import { describeSnapshotSource, formatSnapshotDatacenter } from "#app/_ui/text/
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
-import { isMissing, isRemoteOnly, measureOf } from "#core/backup/snapshots/names.ts";
+import { isMissing, isRemoteOnly, snapshotMeasures } from "#core/backup/snapshots/names.ts";
 import { formatStalenessBadge } from "../../_lib/contact-words.ts";
 import { modeWords } from "../../_lib/vocabulary.ts";
 import { DrillMark } from "../drill-mark.tsx";
@@ -58,7 +58,7 @@ export function renderHistoryCell(key: ColumnKey, row: SnapshotRow, hasDay: bool
     case "size":
       return row.archiveBytes === null ? null : formatBytes(row.archiveBytes);
     case "duration":
-      return measureOf.duration(row) === null ? null : formatDuration(row.durationMs);
+      return snapshotMeasures.duration(row) === null ? null : formatDuration(row.durationMs);
     case "change":
       return <ChangeCell row={row} />;
     case "records":
@@ -129,7 +129,7 @@ export function renderSnapshotLeader({
 export function renderSnapshotStaleness(
   row: Pick<SnapshotRow, "behindIndex" | "knownLeader" | "lastContactMs">,
 ): ReactNode {
-  if (measureOf.staleness(row) === null) return null;
+  if (snapshotMeasures.staleness(row) === null) return null;
   if (isContactLoud(row)) return <StateBadge state="stale" word={formatStalenessBadge(row)} />;
   return <span className="t2">{formatDuration(row.lastContactMs)}</span>;
 }
