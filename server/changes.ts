@@ -53,7 +53,7 @@ export function sendChanges(
     isCheckQueued = false;
     if (res.destroyed) return;
     const caller = await runtime
-      .callerOf(toWebHeaders(req), context.address, context.requestId)
+      .identifyCaller(toWebHeaders(req), context.address, context.requestId)
       .catch((error: unknown) => {
         if (toAppError(error).code !== "unauthenticated")
           runtime.log.warn(
@@ -72,7 +72,7 @@ export function sendChanges(
     "X-Accel-Buffering": "no",
   });
   const withinMs = Number(new URL(req.url ?? "", "http://any").searchParams.get("within") ?? 0);
-  res.write(`data: ${["beat", ...runtime.events.within(withinMs)].join(" ")}\n\n`);
+  res.write(`data: ${["beat", ...runtime.events.listRecentTopics(withinMs)].join(" ")}\n\n`);
   const unsubscribe = runtime.events.follow({
     onChange(topics) {
       for (const topic of topics) changedTopics.add(topic);

@@ -115,7 +115,7 @@ async function authenticateCaller(
     authorization: `Bearer ${token}`,
     "user-agent": req.headers["user-agent"] ?? "",
   });
-  const caller = await runtime.callerOf(headers, context.address, context.requestId);
+  const caller = await runtime.identifyCaller(headers, context.address, context.requestId);
   if (caller === null) throw createUnauthenticatedError("This API token was rejected.");
   return caller;
 }

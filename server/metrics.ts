@@ -25,7 +25,7 @@ export async function sendMetrics(
   res: ServerResponse,
   context: RequestContext,
 ): Promise<void> {
-  const caller = await runtime.callerOf(toWebHeaders(req), context.address, context.requestId);
+  const caller = await runtime.identifyCaller(toWebHeaders(req), context.address, context.requestId);
   if (caller === null)
     throw new AppError({ code: "unauthenticated", userMessage: "An API token is required." });
   const { text, contentType } = await runtime.metrics(caller, responseCounts);

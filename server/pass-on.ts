@@ -1,7 +1,7 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import https from "node:https";
 import { loadSecureContext } from "#core/kernel/trust.ts";
-import { tunnelMarks } from "#core/runtime/index.ts";
+import { tunnelAddressSuffixes } from "#core/runtime/index.ts";
 import { forwardedHeader, type InstanceSigner } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
@@ -33,8 +33,9 @@ export type PeerInstance = { address: URL; agent: Agent };
  */
 export function createPeer(address: string, sign: InstanceSigner, onPlain: () => void): PeerInstance {
   const url = new URL(address);
-  if (url.hash === tunnelMarks.required) return { address: url, agent: createTunnelAgent(sign, connectMs) };
-  if (url.hash === tunnelMarks.preferred)
+  if (url.hash === tunnelAddressSuffixes.required)
+    return { address: url, agent: createTunnelAgent(sign, connectMs) };
+  if (url.hash === tunnelAddressSuffixes.preferred)
     return { address: url, agent: createTunnelAgent(sign, connectMs, onPlain) };
   if (url.protocol !== "https:") return { address: url, agent: new http.Agent({ keepAlive: true }) };
   return { address: url, agent: new https.Agent({ keepAlive: true, secureContext: loadSecureContext() }) };

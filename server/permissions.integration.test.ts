@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Role, roles } from "#core/platform/access/contract.ts";
-import type { Endpoint } from "#core/runtime/api/endpoints.ts";
+import type { ApiEndpoint } from "#core/runtime/api/endpoints.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationTable } from "#testing/data/operation-table.ts";
@@ -53,7 +53,7 @@ afterAll(async () => {
 });
 
 /** Requests an object of that cluster from this endpoint. */
-async function ask({ method, path, operation, bytes }: Endpoint, role: Role, side: "own" | "foreign") {
+async function ask({ method, path, operation, bytes }: ApiEndpoint, role: Role, side: "own" | "foreign") {
   const rest: Record<string, unknown> = { ...inputsFor(worlds[side])[operation] };
   const filled = path.replaceAll(/\{(\w+)\}/g, (_all, name: string) => {
     const value = String(rest[name]);
@@ -76,10 +76,10 @@ async function ask({ method, path, operation, bytes }: Endpoint, role: Role, sid
 }
 
 const byName = endpoints.map(
-  (endpoint) => [`${endpoint.method} ${endpoint.path}`, endpoint] as [string, Endpoint],
+  (endpoint) => [`${endpoint.method} ${endpoint.path}`, endpoint] as [string, ApiEndpoint],
 );
 /** One role with the permission and one without, different for each endpoint. The matrix in core/runtime covers all. */
-function sample(endpoint: Endpoint): { may: Role[]; mayNot: Role[] } {
+function sample(endpoint: ApiEndpoint): { may: Role[]; mayNot: Role[] } {
   const turn = endpoints.indexOf(endpoint);
   const one = (wanted: boolean) => {
     const fitting = roles.filter((role) => mayRole(role, endpoint.operation) === wanted);
@@ -88,7 +88,7 @@ function sample(endpoint: Endpoint): { may: Role[]; mayNot: Role[] } {
   };
   return { may: one(true), mayNot: one(false) };
 }
-const scopeOf = ({ operation }: Endpoint) => operationTable[operation][3];
+const scopeOf = ({ operation }: ApiEndpoint) => operationTable[operation][3];
 
 it("there are endpoints to test", () => {
   expect(byName.length).toBeGreaterThan(40);

@@ -143,7 +143,7 @@ describe("an export", () => {
         },
         server.user,
       );
-      const caller = await snapkeep.runtime.callerOf(
+      const caller = await snapkeep.runtime.identifyCaller(
         new Headers({ authorization: `Bearer ${noteSecret(text)}` }),
         "10.2.0.1",
       );

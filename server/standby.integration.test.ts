@@ -11,7 +11,7 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
-import { tunnelMarks } from "#core/runtime/index.ts";
+import { tunnelAddressSuffixes } from "#core/runtime/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
@@ -73,7 +73,7 @@ beforeEach(async () => {
   standby = createStandby({ ...proxies, signature: () => sign, log });
   server = createConfiguredServer(standby.listener);
   origin = await listen(server);
-  standby.follow({ active: `${active}${tunnelMarks.preferred}`, fault: null });
+  standby.follow({ active: `${active}${tunnelAddressSuffixes.preferred}`, fault: null });
 });
 afterEach(() => {
   server.closeAllConnections();
@@ -160,8 +160,8 @@ it.each([
 });
 
 it.each([
-  ["is encrypted", tunnelMarks.required, false],
-  ["is encrypted without the setting, too", tunnelMarks.preferred, false],
+  ["is encrypted", tunnelAddressSuffixes.required, false],
+  ["is encrypted without the setting, too", tunnelAddressSuffixes.preferred, false],
   ["is plain HTTP for an earlier version, which has no tunnel", "", true],
 ])("what is passed on %s", async (_, mark, isReadable) => {
   let seen = "";
@@ -187,7 +187,7 @@ it.each([
   let requests = 0;
   const other = createConfiguredServer((_req, res) => void res.end(String(++requests)));
   prepare(other);
-  standby.follow({ active: `${await listen(other)}${tunnelMarks.required}`, fault: null });
+  standby.follow({ active: `${await listen(other)}${tunnelAddressSuffixes.required}`, fault: null });
   expect([(await ask(`${origin}/page`))[0], (await ask(`${origin}/readyz`))[0], requests]).toEqual([
     503, 503, 0,
   ]);
@@ -203,7 +203,7 @@ it.each([
     req.pipe(request(`${active}${url}`, { method, headers, agent: false }, (answer) => answer.pipe(res)));
   });
   mesh.on("connect", (_req, socket) => socket.end(refusal));
-  standby.follow({ active: `${await listen(mesh)}${tunnelMarks.preferred}`, fault: null });
+  standby.follow({ active: `${await listen(mesh)}${tunnelAddressSuffixes.preferred}`, fault: null });
   expect(await Promise.all([ask(`${origin}/page`), ask(`${origin}/readyz`)])).toEqual([
     [200, "/page for 127.0.0.9"],
     [200, "standing by\n"],
@@ -216,7 +216,7 @@ it.each([
 it("never changes to plain HTTP after a tunnel has worked", async () => {
   const other = createConfiguredServer((_req, res) => void res.setHeader("Connection", "close").end());
   acceptTunnels(other, () => sign);
-  standby.follow({ active: `${await listen(other)}${tunnelMarks.preferred}`, fault: null });
+  standby.follow({ active: `${await listen(other)}${tunnelAddressSuffixes.preferred}`, fault: null });
   expect((await ask(`${origin}/page`))[0]).toBe(200);
   other.removeAllListeners("connect");
   expect((await ask(`${origin}/page`))[0]).toBe(503);

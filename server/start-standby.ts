@@ -1,7 +1,7 @@
 import type { Server } from "node:http";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { becomeActive, createInstanceSignature, type Lease } from "#core/runtime/index.ts";
+import { becomeActive, createStandbySignerLoader, type Lease } from "#core/runtime/index.ts";
 import { createConfiguredServer } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { createStandby, type Standby } from "./standby.ts";
@@ -27,7 +27,7 @@ export async function startStandby(options: {
   migrationsFolder: string;
 }): Promise<StartedStandby> {
   const { env, log } = options;
-  const signature = createInstanceSignature(env);
+  const signature = createStandbySignerLoader(env);
   const standby = createStandby({
     trustedHops: env.SNAPKEEP_TRUSTED_PROXIES,
     proxyAddresses: env.SNAPKEEP_PROXY_ADDRESSES,

@@ -7,6 +7,6 @@ import { getRuntime } from "./runtime.ts";
 /** The caller of the API: a program with a token, or a user with a session cookie. */
 export const requestCaller = cache(
   async (address: string, requestId: string): Promise<TicketOwner | null> => {
-    return getRuntime().callerOf(new Headers(await headers()), address, requestId);
+    return getRuntime().identifyCaller(new Headers(await headers()), address, requestId);
   },
 );

@@ -12,12 +12,12 @@ import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { watchUnreadableValues } from "#core/monitoring/alerts/index.ts";
-import { openToOthers, prepareDataFolder } from "./database/data-folder.ts";
-import { openRecords } from "./database/open-records.ts";
+import { checkDataFolderPermissions, prepareDataFolder } from "./database/data-folder.ts";
+import { openServerDatabase } from "./database/open-records.ts";
 import { checkSettings } from "./doctor/check-settings.ts";
 import { createEvents } from "./events.ts";
 import { loadServerKeyring } from "./keyring/master-key.ts";
-import { createRecords } from "./services/records.ts";
+import { createPlatformServices } from "./services/records.ts";
 
 /** Tests can change when background work happens. */
 export type TestIntervals = {
@@ -65,15 +65,15 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   prepareFetch(env, env.SNAPKEEP_OIDC_ISSUER);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);
-  const permissionWarning = openToOthers(dataFolder);
+  const permissionWarning = checkDataFolderPermissions(dataFolder);
   if (permissionWarning !== null) log.warn(permissionWarning);
   const events = createEvents();
-  const database = await openRecords({
+  const database = await openServerDatabase({
     env,
     dataFolder,
     migrationsFolder,
     log,
-    onWritten: events.written,
+    onWritten: events.publishTableWrites,
     lease,
   });
   opened.push(database.close);
@@ -92,7 +92,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   const seenTime = await createSeenTime({ db, clock: wallClock, log });
   const { clock } = seenTime;
   const box = await loadServerKeyring({ env, dataFolder, db, log });
-  const platform = createRecords({
+  const platform = createPlatformServices({
     env,
     db,
     box,

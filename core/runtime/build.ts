@@ -7,14 +7,14 @@ import { createApprovalService } from "#core/platform/approvals/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createConsulApi } from "./api/consul-api.ts";
 import { buildApiEndpoints } from "./api/endpoints.ts";
-import { createMatchEndpoint } from "./api/match-endpoint.ts";
+import { createEndpointMatcher } from "./api/match-endpoint.ts";
 import { createMetrics } from "./api/metrics.ts";
 import { createOpenApi } from "./api/open-api.ts";
 import { createReadiness } from "./api/readiness.ts";
 import { createStreams } from "./api/streams.ts";
-import { createChainWatch } from "./background/chain-watch.ts";
+import { createAuditChainWorker } from "./background/chain-watch.ts";
 import { endInterruptedWork } from "./background/end-interrupted.ts";
-import { createOpenIntents } from "./background/open-intents.ts";
+import { createAuditIntentCloser } from "./background/open-intents.ts";
 import { createScheduler } from "./background/scheduler.ts";
 import { createWorkers } from "./background/workers.ts";
 import { openBase, type RuntimeOptions } from "./base.ts";
@@ -28,11 +28,11 @@ import { executeAllOrNone } from "./execution/all-or-none.ts";
 import { createExecute } from "./execution/execute.ts";
 import { createFailureLog } from "./execution/failure-log.ts";
 import { restrictForRehearsal } from "./execution/rehearsal.ts";
-import { createRepeatedRefusals } from "./execution/repeated-refusals.ts";
-import { removeDeletedElsewhere } from "./instances/deleted-elsewhere.ts";
+import { createRefusalSummarizer } from "./execution/repeated-refusals.ts";
+import { cleanUpArchivesDeletedElsewhere } from "./instances/deleted-elsewhere.ts";
 import { createInstanceSigner } from "./instances/instance-signature.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
-import { noteProviderChange } from "./provider-change.ts";
+import { handleIdentityProviderChange } from "./provider-change.ts";
 import { createServices } from "./services.ts";
 import { applySettingsFile } from "./settings-file/apply.ts";
 import { readSavedConfigs } from "./settings-file/empty-files.ts";
@@ -79,15 +79,15 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const endpoints = buildApiEndpoints(operations);
   const logFailure = createFailureLog(log);
   const limits = createConcurrencyLimiter();
-  const repeats = createRepeatedRefusals({ audit, clock, log });
+  const repeats = createRefusalSummarizer({ audit, clock, log });
   const executing = { db, audit, log, logFailure, limits, repeats };
   const run = createExecute(executing);
   const execute: ExecuteByName = (name, caller, input, request) =>
     run(operations[name], caller, input, request);
 
   const reserve = createDiskReserve({ dataFolder, log }, options.reserveBytesMax);
-  const openIntents = createOpenIntents({ audit, tickets, log });
-  const chainWatch = createChainWatch({ audit, log, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
+  const openIntents = createAuditIntentCloser({ audit, tickets, log });
+  const chainWatch = createAuditChainWorker({ audit, log, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
   const databaseOrigin = await checkDatabaseOrigin({
     env,
     db,
@@ -101,7 +101,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   if (base.mayBeNew) await findUnrecordedCopies({ drivers, snapshots, log, clock, store: copyStore });
   await upgradeLosses({ clusters, clock, store: lossStore });
   await endInterruptedWork(services, openIntents);
-  if (options.lease !== undefined) await removeDeletedElsewhere({ deletion, env, log });
+  if (options.lease !== undefined) await cleanUpArchivesDeletedElsewhere({ deletion, env, log });
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     clusters,
@@ -117,7 +117,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
         ),
       ),
   });
-  await noteProviderChange({ access, db, env, log }, execute);
+  await handleIdentityProviderChange({ access, db, env, log }, execute);
   await scheduler.cleanUpAfterCrash();
   const workers = createWorkers({ ...services, scheduler, reserve, openIntents, chainWatch, repeats });
   workers.start();
@@ -160,13 +160,13 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     logFailure,
     operations,
     sessions,
-    callerOf: createCallerIdentifier({ tokens, audit, clock, sessions, commands }),
+    identifyCaller: createCallerIdentifier({ tokens, audit, clock, sessions, commands }),
     /** For commands on this host. */
     commandToken: commands.token,
     events,
     limits,
     endpoints,
-    matchEndpoint: createMatchEndpoint(endpoints),
+    matchEndpoint: createEndpointMatcher(endpoints),
     openApi: createOpenApi({ version, baseUrl, operations, endpoints }),
     streams: createStreams({ tickets, snapshots, comparisons, audit, contents, clock }),
     consulApi: createConsulApi({ clusters, health, snapshots, tokens, audit, baseUrl, execute }),

@@ -1,7 +1,7 @@
 import type { TableName } from "#core/engine/db/index.ts";
 
 /** The topics of changes, which are the first part of the browser's query keys. */
-export type Topic =
+export type ChangeTopic =
   | "approvals"
   | "copies"
   | "alerts"
@@ -21,7 +21,7 @@ export type Topic =
   | "verdicts";
 
 /** A snapshot's row shows its last drill, its last restore and its cluster's objective, too. */
-const topicsByTable: Record<TableName | "AuditAppend", readonly Topic[]> = {
+const topicsByTable: Record<TableName | "AuditAppend", readonly ChangeTopic[]> = {
   Account: [],
   ApiToken: ["tokens"],
   // The view through which entries are appended.
@@ -68,7 +68,7 @@ const topicsByTable: Record<TableName | "AuditAppend", readonly Topic[]> = {
 };
 
 /** Verdicts, facts and timelines depend on these topics. */
-const verdictTopics: readonly Topic[] = [
+const verdictTopics: readonly ChangeTopic[] = [
   "alerts",
   "clusters",
   "copies",
@@ -81,16 +81,16 @@ const verdictTopics: readonly Topic[] = [
   "snapshots",
 ];
 
-type Follower = { onChange: (topics: readonly Topic[]) => void; end: () => void };
+type Follower = { onChange: (topics: readonly ChangeTopic[]) => void; end: () => void };
 
 /** Tells open pages which data has changed, so that they needn't poll. Sends only topics, never data. */
 export function createEvents() {
   const followers = new Set<Follower>();
-  const publishedAtMs = new Map<Topic, number>();
+  const publishedAtMs = new Map<ChangeTopic, number>();
   let ownListener: Follower["onChange"] = () => undefined;
-  const tell = (changed: readonly Topic[]) => {
+  const publish = (changed: readonly ChangeTopic[]) => {
     if (changed.length === 0) return;
-    const topics: readonly Topic[] = changed.some((topic) => verdictTopics.includes(topic))
+    const topics: readonly ChangeTopic[] = changed.some((topic) => verdictTopics.includes(topic))
       ? [...changed, "verdicts"]
       : changed;
     for (const topic of topics) publishedAtMs.set(topic, performance.now());
@@ -98,11 +98,11 @@ export function createEvents() {
     for (const follower of followers) follower.onChange(topics);
   };
   return {
-    tell,
-    written: (tables: ReadonlySet<string>) =>
-      tell([...new Set([...tables].flatMap((table) => topicsByTable[table as TableName] ?? []))]),
+    publish,
+    publishTableWrites: (tables: ReadonlySet<string>) =>
+      publish([...new Set([...tables].flatMap((table) => topicsByTable[table as TableName] ?? []))]),
     /** The changes of the last milliseconds, which a page rendered at that time may not include. */
-    within: (ms: number): Topic[] =>
+    listRecentTopics: (ms: number): ChangeTopic[] =>
       [...publishedAtMs].filter(([, atMs]) => atMs >= performance.now() - ms).map(([topic]) => topic),
     isFollowed: () => followers.size > 0,
     /** For Snapkeep's own listener. */

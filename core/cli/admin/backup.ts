@@ -140,7 +140,7 @@ async function backUp(options: BackupOptions, format: "text" | "json", io: Comma
     );
   try {
     const contents = `database and ${pluralize(written.archives, "archive")}`;
-    await withDatabase((local) => local.noteBackup(contents), { mayMigrate: false });
+    await withDatabase((local) => local.writeBackupAuditEntry(contents), { mayMigrate: false });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // The backup succeeded, which matters more: the database may already be damaged.

@@ -1,5 +1,5 @@
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
-import { checkUp } from "#core/runtime/index.ts";
+import { checkInstallation } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { doctorCommand } from "../commands/host.ts";
@@ -16,7 +16,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = parseFormatFlag(values, doctorCommand.flags);
   requirePositionals(positionals, 0, 0, "no names");
   let exitCode: ExitCode = exitCodes.fine;
-  for await (const finding of checkUp({
+  for await (const finding of checkInstallation({
     env: readEnvOrThrowUsage(readCommandEnv),
     migrationsFolder: findMigrationsFolder(),
   })) {

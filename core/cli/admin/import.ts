@@ -51,7 +51,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
   const cluster = await resolveCluster(local, options.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
   const unassigned: string[] = [];
-  await local.importing(async (store) => {
+  await local.runImportSession(async (store) => {
     for (const folderFile of files) {
       const { file } = folderFile;
       const isInStore = await isSameFolder(path.dirname(file), local.archivesFolder);

@@ -2,7 +2,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { moveRecords } from "#core/runtime/index.ts";
+import { moveDatabaseToPostgresql } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { recordsCommand } from "../commands/host.ts";
@@ -21,7 +21,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     throw new UsageError("Enter the database: --to postgresql://user:password@host/database");
   try {
     const options = { env: readEnvOrThrowUsage(readEnv), to, log: createLogger("silent") };
-    const { counts, file, addressFile } = await moveRecords({
+    const { counts, file, addressFile } = await moveDatabaseToPostgresql({
       ...options,
       migrationsFolder: findMigrationsFolder(),
     });

@@ -6,7 +6,7 @@ import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { type LocalRuntime, openLocal } from "#core/runtime/index.ts";
+import { type LocalRuntime, openLocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
 /** A build has the migrations next to the program. In a checkout, it runs from dist/ or core/cli/admin/. */
@@ -30,7 +30,7 @@ export async function withDatabase<T>(
   { mayMigrate = true, env }: { mayMigrate?: boolean; env?: Env } = {},
 ): Promise<T> {
   try {
-    const local = await openLocal({
+    const local = await openLocalRuntime({
       env: env ?? readCommandEnv(),
       log: createLogger("silent"),
       migrationsFolder: findMigrationsFolder(),

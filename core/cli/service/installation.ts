@@ -1,7 +1,7 @@
 import path from "node:path";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { readSettings } from "#core/runtime/index.ts";
+import { readSettingsFile } from "#core/runtime/index.ts";
 import { withDatabase } from "../admin/with-records.ts";
 import { hasInstallation } from "./settings.ts";
 
@@ -21,7 +21,7 @@ export async function listServiceFolders(env: Env): Promise<ServiceFolders> {
   const others = anchor === undefined ? [] : [path.dirname(anchor)];
   const faults: string[] = [];
   try {
-    const destinations = settings === undefined ? [] : readSettings(settings).settings.destinations;
+    const destinations = settings === undefined ? [] : readSettingsFile(settings).settings.destinations;
     others.push(
       ...destinations
         .map(({ config }) => config)

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { withLines } from "#core/runtime/api/released/value-lines.ts";
+import { addLineDiff } from "#core/runtime/api/released/value-lines.ts";
 import { memberOf } from "#testing/data/archive-reader.ts";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
@@ -95,11 +95,13 @@ it.each([
   ["formatted", "open", expect.stringContaining("Only the formatting")],
 ])("both values of the key %s are %s, and a missing diff has its reason", async (name, state, without) => {
   const side = { value: { state } };
-  expect(withLines(await services.comparisons.readValueDifference(id, keyId(name), "exact"))).toMatchObject({
-    before: side,
-    after: side,
-    without,
-  });
+  expect(addLineDiff(await services.comparisons.readValueDifference(id, keyId(name), "exact"))).toMatchObject(
+    {
+      before: side,
+      after: side,
+      without,
+    },
+  );
 });
 
 it.each<[string, RegExp, () => Promise<unknown>]>([

@@ -131,12 +131,12 @@ it("a user without required two-factor authentication can only enroll, and API t
     "ok",
   ]);
   // The way of streams, metrics and the JSON API.
-  expect(await verdict(snapkeep.runtime.callerOf(cookies, "127.0.0.1"))).toBe(refused);
+  expect(await verdict(snapkeep.runtime.identifyCaller(cookies, "127.0.0.1"))).toBe(refused);
   expect(await confirm(cookies, { with: "password", text: password })).toBe("ok");
   expect(await read(cookies)).toBe(refused);
 
   pass(60);
-  const program = await snapkeep.runtime.callerOf(
+  const program = await snapkeep.runtime.identifyCaller(
     new Headers({ authorization: `Bearer ${created.text}` }),
     "::1",
   );

@@ -7,7 +7,7 @@ import type { Scope } from "#core/kernel/scope.ts";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { createApprovalOperations, createApprovalStore } from "#core/platform/approvals/index.ts";
 import { createExecute } from "#core/runtime/execution/execute.ts";
-import { createOpenApprovals } from "#core/runtime/services/open-approvals.ts";
+import { createOpenApprovalLister } from "#core/runtime/services/open-approvals.ts";
 import {
   type ApprovalFixture,
   at,
@@ -153,8 +153,9 @@ describe("a request", () => {
       store: createApprovalStore(fixture.db),
       findPlan: fixture.services.partialRestores.findRequestedPlan,
     };
-    return (await createOpenApprovals({ ...deps, clock: { nowMs: () => at(nowMs).getTime() } }).list(at(0)))
-      .length;
+    return (
+      await createOpenApprovalLister({ ...deps, clock: { nowMs: () => at(nowMs).getTime() } }).list(at(0))
+    ).length;
   };
 
   it("waits, and is the user's own also if their API token made it", async () => {

@@ -15,7 +15,7 @@ import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { ExecuteByName } from "../operations.ts";
 
 /** The values in the address of a request; null: not given. */
-export type Addressed = { cluster: string | null; datacenter: string | null };
+export type RequestedDatacenterNames = { cluster: string | null; datacenter: string | null };
 type AgentRequest = Pick<AgentQuestion, "path" | "query">;
 
 /** The functions that `server/` needs to respond to clients of Consul's own API. */
@@ -85,7 +85,7 @@ export function createConsulApi(deps: {
 
   async function resolveAddressedDatacenter(
     caller: TicketOwner,
-    { cluster, datacenter }: Addressed,
+    { cluster, datacenter }: RequestedDatacenterNames,
   ): Promise<Datacenter> {
     const clusterId = await resolveClusterId(caller, cluster);
     return { clusterId, datacenter: await resolveDatacenter(caller, clusterId, datacenter) };
@@ -114,7 +114,7 @@ export function createConsulApi(deps: {
     /** Asks Consul about its servers, or for the datacenters that the caller can save. */
     async agent(
       caller: TicketOwner,
-      { path, query, ...where }: Addressed & AgentRequest,
+      { path, query, ...where }: RequestedDatacenterNames & AgentRequest,
       request: RequestContext,
     ) {
       await assertRole("clusters.agent", caller, request);
@@ -141,7 +141,7 @@ export function createConsulApi(deps: {
     /** Takes a snapshot. @returns the archive, readable while it is being stored */
     async save(
       caller: TicketOwner,
-      snapshotRequest: Addressed & { isStale: boolean },
+      snapshotRequest: RequestedDatacenterNames & { isStale: boolean },
       request: RequestContext,
     ) {
       await assertRole("snapshots.save", caller, request);

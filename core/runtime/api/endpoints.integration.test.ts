@@ -5,10 +5,10 @@ import { operationNames } from "#testing/data/operation-table.ts";
 import { unboundedInputs } from "#testing/data/unbounded-inputs.ts";
 import { lostApiFields } from "#testing/released-fields.ts";
 import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { type Endpoint, withoutEndpoint } from "./endpoints.ts";
+import { type ApiEndpoint, operationsWithoutEndpoint } from "./endpoints.ts";
 
 let snapkeep: TestRuntime;
-let endpoints: readonly Endpoint[];
+let endpoints: readonly ApiEndpoint[];
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
   endpoints = snapkeep.runtime.endpoints;
@@ -34,10 +34,10 @@ describe("the JSON API", () => {
   it("has an endpoint for every operation, or a reason", () => {
     const there = new Set<string>(endpoints.map(({ operation }) => operation));
     for (const name of operationNames) {
-      const reasons = withoutEndpoint.filter(({ which }) => which.test(name));
+      const reasons = operationsWithoutEndpoint.filter(({ which }) => which.test(name));
       expect([name, there.has(name) !== reasons.length > 0]).toEqual([name, true]);
     }
-    for (const { which } of withoutEndpoint)
+    for (const { which } of operationsWithoutEndpoint)
       expect(operationNames.some((name) => which.test(name))).toBe(true);
   });
 

@@ -2,7 +2,7 @@ import type { OperationEndpoint, ApiMethod } from "#core/kernel/operation.ts";
 import type { Operations } from "../operations.ts";
 
 /** An endpoint of the JSON API. Its input and output are those of its operation. */
-export type Endpoint = Pick<NonNullable<OperationEndpoint[2]>, "bytes"> & {
+export type ApiEndpoint = Pick<NonNullable<OperationEndpoint[2]>, "bytes"> & {
   method: ApiMethod;
   path: string;
   operation: keyof Operations;
@@ -42,7 +42,7 @@ function findApiSection(operation: string): { tag: string; position: number } {
 }
 
 /** The JSON API. Exactly these endpoints are served, described in the OpenAPI document, and shown on its page. */
-export function buildApiEndpoints(operations: Operations): readonly Endpoint[] {
+export function buildApiEndpoints(operations: Operations): readonly ApiEndpoint[] {
   return Object.values(operations)
     .sort((a, b) => findApiSection(a.name).position - findApiSection(b.name).position)
     .flatMap(({ name, api }) => (api === undefined ? [] : parseApi(name, api)));
@@ -51,10 +51,10 @@ export function buildApiEndpoints(operations: Operations): readonly Endpoint[] {
 function parseApi(
   operation: keyof Operations,
   [route, summary, { alsoPost, ...more } = {}]: OperationEndpoint,
-): Endpoint[] {
+): ApiEndpoint[] {
   const [method, path] = route.split(" ") as [ApiMethod, string];
   const { tag } = findApiSection(operation);
-  const endpoint: Endpoint = { method, path, operation, status: 200, tag, summary, ...more };
+  const endpoint: ApiEndpoint = { method, path, operation, status: 200, tag, summary, ...more };
   if (alsoPost !== true) return [endpoint];
   return [
     endpoint,
@@ -63,7 +63,7 @@ function parseApi(
 }
 
 /** Groups of operations that programs can't use, each with the reason. */
-export const withoutEndpoint: readonly { readonly which: RegExp; readonly reason: string }[] = [
+export const operationsWithoutEndpoint: readonly { readonly which: RegExp; readonly reason: string }[] = [
   { which: /^people\./, reason: "Users can only be managed in the console or on the command line." },
   { which: /^account\./, reason: "API tokens have no account, two-factor authentication or sessions." },
   { which: /^tokens\.create$/, reason: "A token that could create tokens could outlive its own expiration." },

@@ -10,7 +10,12 @@ import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { formatAuditExportName, auditExportTypes } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
-import { assertStillAllowed, createTicketSubject, type Redeeming, type RedeemingDeps } from "./redeeming.ts";
+import {
+  assertStillAllowed,
+  createTicketSubject,
+  type TicketRedeemer,
+  type TicketRedeemerDeps,
+} from "./redeeming.ts";
 
 const storedExport = defineStoredJson("the filter of an export", exportInput);
 const storedFolder = defineStoredJson("the folder of a download", exportFolderInput);
@@ -26,8 +31,8 @@ type Export = {
 
 /** The streams that write a text while they send it. */
 export function createExportStreams(
-  { snapshots, contents, comparisons, audit }: RedeemingDeps & { contents: ContentsService },
-  { redeem, loadTicketScopes, runAndAuditRefusal }: Redeeming,
+  { snapshots, contents, comparisons, audit }: TicketRedeemerDeps & { contents: ContentsService },
+  { redeem, loadTicketScopes, runAndAuditRefusal }: TicketRedeemer,
 ) {
   return {
     /** The filtered audit entries in the requested format. @throws AppError `ticket_invalid`. */

@@ -1,7 +1,7 @@
-import type { Endpoint } from "./endpoints.ts";
+import type { ApiEndpoint } from "./endpoints.ts";
 
-type Match = { endpoint: Endpoint; params: Record<string, string> };
-type Pattern = { endpoint: Endpoint; parts: readonly string[] };
+type Match = { endpoint: ApiEndpoint; params: Record<string, string> };
+type Pattern = { endpoint: ApiEndpoint; parts: readonly string[] };
 
 const splitPath = (path: string): string[] => path.split("/").slice(1);
 
@@ -9,7 +9,7 @@ const splitPath = (path: string): string[] => path.split("/").slice(1);
  * Finds the endpoint of a path below `/api/v1`. Fixed parts have priority over parameters. The result is the endpoint,
  * or the allowed methods of the path (none: the path doesn't exist).
  */
-export function createMatchEndpoint(endpoints: readonly Endpoint[]) {
+export function createEndpointMatcher(endpoints: readonly ApiEndpoint[]) {
   const patterns = endpoints.map((endpoint) => ({ endpoint, parts: splitPath(endpoint.path) }));
   return (method: string, path: string) => matchRoute(patterns, method, splitPath(path));
 }

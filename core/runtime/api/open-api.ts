@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { errorTable } from "#core/kernel/errors.ts";
 import type { Operations } from "../operations.ts";
-import type { Endpoint } from "./endpoints.ts";
+import type { ApiEndpoint } from "./endpoints.ts";
 import { webhookHeaders, webhooks } from "./webhooks.ts";
 
 type Json = Record<string, unknown>;
@@ -9,7 +9,7 @@ type JsonObject = { properties?: Record<string, Json>; required?: string[] } & J
 
 type OpenApiSources = {
   operations: Operations;
-  endpoints: readonly Endpoint[];
+  endpoints: readonly ApiEndpoint[];
   version: string;
   baseUrl: string;
 };
@@ -80,7 +80,7 @@ function toWebhook({ summary, body }: { summary: string; body: z.ZodType }): Jso
 
 type AnyOperation = Operations[keyof Operations];
 
-function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
+function toOperation(endpoint: ApiEndpoint, operation: AnyOperation): Json {
   const input = toSchema(operation.input, "input");
   const pathParameterNames = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "");
   const hasJsonBody =
@@ -110,7 +110,7 @@ function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
 }
 
 /** A unique name per endpoint, also for a GET that is served as POST. */
-function toOperationId({ method }: Endpoint, { name, api }: AnyOperation): string {
+function toOperationId({ method }: ApiEndpoint, { name, api }: AnyOperation): string {
   const id = name.replace(".", "_");
   return method === "POST" && api?.[2]?.alsoPost === true ? `${id}_by_post` : id;
 }
@@ -124,7 +124,7 @@ function buildParameter(location: "path" | "query", name: string, from: JsonObje
   return { name, in: location, required, schema: from.properties?.[name] ?? {} };
 }
 
-function buildRequestBody(endpoint: Endpoint, json: JsonObject | null): Json {
+function buildRequestBody(endpoint: ApiEndpoint, json: JsonObject | null): Json {
   const bytesType = endpoint.bytes?.requestType;
   if (bytesType !== undefined)
     return {
@@ -137,7 +137,7 @@ function buildRequestBody(endpoint: Endpoint, json: JsonObject | null): Json {
   return { requestBody: { required: true, content: { "application/json": { schema: json } } } };
 }
 
-function buildSuccessResponse(endpoint: Endpoint, operation: AnyOperation): Json {
+function buildSuccessResponse(endpoint: ApiEndpoint, operation: AnyOperation): Json {
   const types = endpoint.bytes?.responseTypes;
   if (endpoint.method === "HEAD") return { description: "See the Content-Length and ETag headers." };
   if (types !== undefined) {

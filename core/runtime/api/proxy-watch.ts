@@ -39,6 +39,6 @@ export function createProxyWatch({
         log.warn({ err: error }, "the proxy in front could not be noted"),
       );
     },
-    fault: () => readUntrustedProxyProblem(db, { trustedHops, nowMs: clock.nowMs() }),
+    readProblem: () => readUntrustedProxyProblem(db, { trustedHops, nowMs: clock.nowMs() }),
   };
 }

@@ -20,7 +20,7 @@ import {
   type TicketUse,
 } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import { createRefusalRows } from "../execution/refusal-rows.ts";
+import { createRefusalEntryLimiter } from "../execution/refusal-rows.ts";
 
 const actions: Record<TicketKind, string> = {
   download: "snapshot.download",
@@ -30,19 +30,19 @@ const actions: Record<TicketKind, string> = {
   "folder-export": "secret.reveal",
 };
 
-export type RedeemingDeps = {
+export type TicketRedeemerDeps = {
   tickets: TicketService;
   snapshots: SnapshotService;
   comparisons: ComparisonService;
   audit: AuditService;
   clock: Clock;
 };
-export type Redeeming = ReturnType<typeof createRedeeming>;
+export type TicketRedeemer = ReturnType<typeof createTicketRedeemer>;
 
 /** What each stream does before its first byte: use the ticket, and record a refusal. */
-export function createRedeeming(deps: RedeemingDeps) {
+export function createTicketRedeemer(deps: TicketRedeemerDeps) {
   const { tickets, snapshots, comparisons, audit } = deps;
-  const refusalRows = createRefusalRows(deps.clock);
+  const refusalRows = createRefusalEntryLimiter(deps.clock);
 
   /**
    * The scopes of a ticket's object, for the audit log. None if the object is gone, so a rejection is still recorded.
@@ -75,7 +75,7 @@ export function createRedeeming(deps: RedeemingDeps) {
       return await tickets.redeem(kind, text, requireTicketOwnerId(caller), use);
     } catch (error) {
       if (!(error instanceof TicketRefused)) throw error;
-      const detail = refusalRows.words(request.address, error.why);
+      const detail = refusalRows.countRefusal(request.address, error.why);
       const { objectId } = error;
       const target = {
         id: objectId,

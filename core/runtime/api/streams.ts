@@ -11,14 +11,19 @@ import { formatByteSize } from "#core/kernel/words.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { createExportStreams } from "./export-streams.ts";
-import { assertStillAllowed, createRedeeming, createTicketSubject, type RedeemingDeps } from "./redeeming.ts";
+import {
+  assertStillAllowed,
+  createTicketRedeemer,
+  createTicketSubject,
+  type TicketRedeemerDeps,
+} from "./redeeming.ts";
 
 const storedUpload = defineStoredJson("the details of an upload", uploadContext);
 
 /** The functions for the streams of server/: check a ticket, transfer the data, record the outcome. */
-export function createStreams(deps: RedeemingDeps & { contents: ContentsService }) {
+export function createStreams(deps: TicketRedeemerDeps & { contents: ContentsService }) {
   const { snapshots, audit } = deps;
-  const redeemer = createRedeeming(deps);
+  const redeemer = createTicketRedeemer(deps);
   const { redeem, loadTicketScopes, writeRefusal, runAndAuditRefusal } = redeemer;
 
   return {

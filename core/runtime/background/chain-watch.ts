@@ -9,7 +9,7 @@ const everyMs = 3_600_000;
  * Checks the audit log's chain soon after the start and every hour, so that the page always has a result and the output
  * reports a broken log. Also moves old segments to archive files.
  */
-export function createChainWatch(deps: { audit: AuditService; keepDays: number | null; log: Logger }) {
+export function createAuditChainWorker(deps: { audit: AuditService; keepDays: number | null; log: Logger }) {
   const { audit, keepDays, log } = deps;
 
   async function verifyAndArchive(): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Services } from "../services.ts";
-import type { createOpenIntents } from "./open-intents.ts";
+import type { createAuditIntentCloser } from "./open-intents.ts";
 
 /**
  * Ends the work that a crashed process left: first the rows of each feature, then their entries in the audit log.
@@ -7,7 +7,7 @@ import type { createOpenIntents } from "./open-intents.ts";
  */
 export async function endInterruptedWork(
   { comparisons, drills, log, partialRestores, restores, snapshots }: Services,
-  openIntents: ReturnType<typeof createOpenIntents>,
+  openIntents: ReturnType<typeof createAuditIntentCloser>,
 ): Promise<void> {
   await comparisons.sweep();
   const snapshotsLeft = await snapshots.cleanUpAfterCrash();

@@ -10,7 +10,7 @@ const neverUsed = "The link was not used.";
  * An intent is the audit entry that is written before an action. It is open until a second entry has the outcome.
  * This writes the outcomes that no action will write: those of unused links, and of actions that a crash interrupted.
  */
-export function createOpenIntents(deps: { audit: AuditService; tickets: TicketService; log: Logger }) {
+export function createAuditIntentCloser(deps: { audit: AuditService; tickets: TicketService; log: Logger }) {
   const { audit, tickets, log } = deps;
 
   /** A ticket is the link of an upload or a download. An unused one gets its outcome a day after it has expired. */

@@ -9,16 +9,16 @@ import { createAlertChecker } from "#core/monitoring/alerts/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
 import type { RuntimeOptions } from "../base.ts";
-import { isOnlyMoved } from "../database/moved-database.ts";
-import type { Topic } from "../events.ts";
+import { checkDatabaseWasOnlyMoved } from "../database/moved-database.ts";
+import type { ChangeTopic } from "../events.ts";
 import type { ExecuteByName } from "../operations.ts";
-import { createOpenApprovals } from "../services/open-approvals.ts";
+import { createOpenApprovalLister } from "../services/open-approvals.ts";
 import type { Services } from "../services.ts";
 
 const createSystemCaller = (name: string): Caller => ({ kind: "system", name });
 
 /** Changes of these topics can affect alerts. */
-const alertTopics: readonly Topic[] = [
+const alertTopics: readonly ChangeTopic[] = [
   "approvals",
   "clusters",
   "copies",
@@ -79,7 +79,9 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     listAwaitingFirstCopy: copyStore.listAwaitingFirstCopy,
     remove: (id, request) => execute("snapshots.delete", createSystemCaller("retention"), { id }, request),
     async endHolds() {
-      if (await isOnlyMoved({ oldDatabase, copyStore, ownership, listingTimes, backups, clock }))
+      if (
+        await checkDatabaseWasOnlyMoved({ oldDatabase, copyStore, ownership, listingTimes, backups, clock })
+      )
         await execute("retention.release", createSystemCaller("move check"), {}, createSystemRequest());
     },
     unpin: (id, request) =>
@@ -148,14 +150,14 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       supervisor: services.supervisor,
       isChecked: services.isChecked,
       unreadableValues: services.unreadableValues,
-      approvalStore: createOpenApprovals({
+      approvalStore: createOpenApprovalLister({
         store: approvalStore,
         findPlan: services.partialRestores.findRequestedPlan,
         clock,
       }),
       backups: backups.listBackupStates,
       databaseUses: backups.listDatabaseUses,
-      proxyFault: services.proxy.fault,
+      proxyFault: services.proxy.readProblem,
     },
   });
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.

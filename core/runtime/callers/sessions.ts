@@ -17,7 +17,7 @@ import {
 } from "#core/platform/access/contract.ts";
 import type { AccessService, SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import { createRefusalRows } from "../execution/refusal-rows.ts";
+import { createRefusalEntryLimiter } from "../execution/refusal-rows.ts";
 
 const refusalCodes = ["unauthenticated", "forbidden", "rate_limited"];
 
@@ -27,7 +27,7 @@ const refusalCodes = ["unauthenticated", "forbidden", "rate_limited"];
  */
 export function createSessions(deps: { access: AccessService; audit: AuditService; clock: Clock }) {
   const { access, audit } = deps;
-  const refusalRows = createRefusalRows(deps.clock);
+  const refusalRows = createRefusalEntryLimiter(deps.clock);
   const createSubject = (
     action: string,
     caller: Caller | null,
@@ -71,7 +71,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       const failure = toAppError(error);
       const outcome = refusalCodes.includes(failure.code) ? "denied" : "failed";
       const target = { id: about.userId, label: about.label };
-      const words = refusalRows.words(request.address, `${about.words}${failure.userMessage}`);
+      const words = refusalRows.countRefusal(request.address, `${about.words}${failure.userMessage}`);
       if (words !== null)
         await audit.write(createSubject(about.action, null, target, request), outcome, words);
       throw failure;
@@ -153,7 +153,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       }
       const problem = describeProviderProblem(outcome.problem, name);
       const problemText = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
-      const words = refusalRows.words(request.address, problemText);
+      const words = refusalRows.countRefusal(request.address, problemText);
       if (words !== null) await audit.write(about, "denied", words);
       return { to: `/sign-in?problem=${outcome.problem}`, setCookies };
     },

@@ -8,7 +8,7 @@ import type { BackupServices } from "../services.ts";
 const leaveToServer = (): void => undefined;
 
 /** Clusters, schedules, retention and destinations for the command line. */
-export function createLocalPlans(services: BackupServices) {
+export function createLocalSettingsOperations(services: BackupServices) {
   const { clock, clusters, destinationService, health, oldDatabase, retention, schedules, snapshots } =
     services;
   const { copyStore, retentionStore } = services;

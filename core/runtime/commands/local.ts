@@ -34,20 +34,20 @@ import { createAuditOperations, verifyAuditArchiveFile } from "#core/platform/au
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { readUntrustedProxyProblem } from "../api/proxy-watch.ts";
 import { createReleasedLossOperations } from "../api/released/losses.ts";
-import { openBesideServer } from "../database/open-records.ts";
+import { openDatabaseForCommand } from "../database/open-records.ts";
 import { createEvents } from "../events.ts";
 import { createExecute } from "../execution/execute.ts";
 import { createFailureLog } from "../execution/failure-log.ts";
 import { assignOperationNames } from "../execution/named.ts";
 import { keyOfCommand } from "../keyring/master-key.ts";
 import type { Operations } from "../operations.ts";
-import { createRecords } from "../services/records.ts";
+import { createPlatformServices } from "../services/records.ts";
 import { createBackupServices } from "../services.ts";
 import { followAppliedFile } from "../settings-file/apply.ts";
-import { createTakeOver } from "../settings-file/take-over.ts";
-import { createLocalPlans } from "./local-plans.ts";
+import { createSettingsImporter } from "../settings-file/take-over.ts";
+import { createLocalSettingsOperations } from "./local-plans.ts";
 
-export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
+export type LocalRuntime = Awaited<ReturnType<typeof openLocalRuntime>>;
 
 /** @param content the bytes of an archive that is packed inside the file. */
 type ImportFile = (
@@ -62,7 +62,7 @@ type Options = { env: Env; log: Logger; migrationsFolder: string; clock?: Clock;
  * may run at the same time. A user who can open the database has full access anyway, so only invalid input is rejected.
  * @throws AppError `not_found` if there is no Snapkeep in the data folder.
  */
-export async function openLocal({
+export async function openLocalRuntime({
   env,
   log,
   migrationsFolder,
@@ -70,14 +70,19 @@ export async function openLocal({
   mayMigrate = true,
 }: Options) {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const { db, isAlone, close } = await openBesideServer({ env, dataFolder, migrationsFolder, mayMigrate });
+  const { db, isAlone, close } = await openDatabaseForCommand({
+    env,
+    dataFolder,
+    migrationsFolder,
+    mayMigrate,
+  });
   const box = await keyOfCommand({ env, dataFolder, db }).catch(async (error: unknown) => {
     await close();
     throw error;
   });
   // Only the server updates this time.
   const { clock } = await createSeenTime({ db, clock: wallClock, log });
-  const platform = createRecords({ env, db, box, clock, log, dataFolder, version });
+  const platform = createPlatformServices({ env, db, box, clock, log, dataFolder, version });
   const { archivesFolder, audit, clusters, fingerprintKey, managed } = platform;
   await audit.prepare();
   await followAppliedFile({ clusters, managed, db, box });
@@ -133,7 +138,7 @@ export async function openLocal({
     limits: createConcurrencyLimiter(),
   };
   const run = createExecute(executing);
-  const settingsOperations = createLocalPlans(services);
+  const settingsOperations = createLocalSettingsOperations(services);
   const createLocalRequest = () => ({
     requestId: newRequestId(),
     address: "local",
@@ -144,7 +149,7 @@ export async function openLocal({
 
   return {
     clusters,
-    applySettings: createTakeOver({ executing, services, caller, createLocalRequest }),
+    applySettings: createSettingsImporter({ executing, services, caller, createLocalRequest }),
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
       if (name === undefined) return;
@@ -165,7 +170,7 @@ export async function openLocal({
       input: z.input<(typeof settingsOperations)[Name]["input"]>,
     ): Promise<z.output<(typeof settingsOperations)[Name]["output"]>> =>
       run((settingsOperations as Operations)[name], caller, input, createLocalRequest()) as never,
-    untrustedProxy: () =>
+    readProxyProblem: () =>
       readUntrustedProxyProblem(db, { trustedHops: env.SNAPKEEP_TRUSTED_PROXIES, nowMs: clock.nowMs() }),
     /** The folder of the archives. */
     archivesFolder,
@@ -174,7 +179,7 @@ export async function openLocal({
      * its files. Each import is recorded in the audit log.
      * @throws AppError `conflict` during another import.
      */
-    async importing<T>(work: (importFile: ImportFile) => Promise<T>): Promise<T> {
+    async runImportSession<T>(work: (importFile: ImportFile) => Promise<T>): Promise<T> {
       const unlock = lockImport(path.join(dataFolder, "import.lock"));
       const scratch = path.join(dataFolder, "import.partial");
       try {
@@ -214,7 +219,7 @@ export async function openLocal({
       }
     },
     /** A backup contains all secrets, so its creator is recorded. */
-    noteBackup: (label: string): Promise<unknown> =>
+    writeBackupAuditEntry: (label: string): Promise<unknown> =>
       audit.write(
         {
           action: "records.backup",

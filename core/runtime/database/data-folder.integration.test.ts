@@ -6,7 +6,7 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
-import { checkUp } from "../doctor/check-up.ts";
+import { checkInstallation } from "../doctor/check-up.ts";
 
 const readMode = (file: string): number => statSync(file).mode & 0o777;
 
@@ -28,7 +28,7 @@ it("an existing data folder keeps its permissions, with a warning, and other use
   const findings = async () => {
     const env = readEnv(testEnv({ consulAddress: "" }, dataFolder));
     const texts: string[] = [];
-    for await (const { text } of checkUp({ env, migrationsFolder })) texts.push(text);
+    for await (const { text } of checkInstallation({ env, migrationsFolder })) texts.push(text);
     return texts;
   };
   expect(await findings()).toContain(words);

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { makePrivateIfOwn } from "#core/kernel/owner.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { openToOthers, removeFormerPrograms } from "./data-folder.ts";
+import { checkDataFolderPermissions, removeFormerPrograms } from "./data-folder.ts";
 
 it("leaves the programs of other instances that share the data folder", () => {
   const folder = makeTempFolder("snapkeep-programs-");
@@ -29,5 +29,5 @@ it.each([true, false])("only the owner changes a mode, or is advised to (owner: 
   onTestFinished(() => user.mockRestore());
   makePrivateIfOwn(file);
   expect(statSync(file).mode & 0o777).toBe(isOwner ? 0o600 : 0o660);
-  expect(openToOthers(folder)).toContain(isOwner ? "Run: chmod" : "Only its owner");
+  expect(checkDataFolderPermissions(folder)).toContain(isOwner ? "Run: chmod" : "Only its owner");
 });

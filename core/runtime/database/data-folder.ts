@@ -22,7 +22,7 @@ export function prepareDataFolder(folder: string): void {
  * Warns if all users of the host can read the folder; null otherwise. The permissions of an existing folder aren't
  * changed, because they may be intended. Files written by Snapkeep are protected in any case.
  */
-export function openToOthers(folder: string): string | null {
+export function checkDataFolderPermissions(folder: string): string | null {
   const stats = statSync(folder);
   const mode = stats.mode & 0o777;
   // Windows has no such permission bits.

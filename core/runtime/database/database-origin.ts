@@ -6,7 +6,7 @@ import { readPostgresqlIdentity, readSetting, writeSetting } from "#core/engine/
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
-import { counterName } from "./missing-database.ts";
+import { startCounterFileName } from "./missing-database.ts";
 import { resolveSqlitePath } from "./open-records.ts";
 
 const settingKey = "database.origin";
@@ -29,7 +29,7 @@ type Deps = Pick<Base, "dataFolder" | "db" | "env" | "images" | "isRestored" | "
  */
 export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Promise<void> }> {
   const { db, log } = deps;
-  const file = path.join(deps.dataFolder, counterName);
+  const file = path.join(deps.dataFolder, startCounterFileName);
   const stored = await readSetting(db.prisma, settingKey);
   const before = storedOrigin.readOr(stored, null);
   const [counter] = await Promise.allSettled([readFile(file, "utf8").catch(nullIfMissing)]);

@@ -6,9 +6,9 @@ import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 
 /** This file in the data folder counts starts and stops. A lower count in the database shows that it was rolled back. */
-export const counterName = "starts";
+export const startCounterFileName = "starts";
 /** Each is written after the database, so a first start that was killed never leaves one without it. */
-const traceNames = [counterName, anchorsName, `${databaseName}-wal`];
+const traceNames = [startCounterFileName, anchorsName, `${databaseName}-wal`];
 
 const resolveDataPath = (env: Env, name: string): string => path.resolve(env.SNAPKEEP_DATA, name);
 const hasDataFile = (env: Env, name: string): boolean => existsSync(resolveDataPath(env, name));
@@ -29,7 +29,7 @@ export function findNewDatabaseObstacle(env: Env): string | null {
 }
 
 /** SQLite deletes the write-ahead log beside a new database, although it has the old one's latest changes. */
-export async function moveOldLogAside(env: Env, log: Logger): Promise<void> {
+export async function moveOldWriteAheadLogAside(env: Env, log: Logger): Promise<void> {
   if (hasDataFile(env, databaseName)) return;
   const files = toSqliteSidecarPaths(databaseName).map((name) => ({
     name,

@@ -19,8 +19,8 @@ import { refusal } from "#testing/refusal.ts";
 import { askPostgres } from "#testing/servers/postgres.ts";
 import { createTestDatabase, databaseUrlOf, withRecordsFile } from "#testing/test-records.ts";
 import { loadServerKeyring } from "../keyring/master-key.ts";
-import { createRecords } from "../services/records.ts";
-import { moveRecords } from "./move-records.ts";
+import { createPlatformServices } from "../services/records.ts";
+import { moveDatabaseToPostgresql } from "./move-records.ts";
 
 const log = createLogger("silent");
 
@@ -32,7 +32,15 @@ async function install() {
   layFreshRecords(file);
   const db = await openDatabase({ file, migrationsFolder });
   const box = await loadServerKeyring({ env, dataFolder, db, log });
-  const { audit } = createRecords({ env, db, box, clock: systemClock, log, dataFolder, version: "test" });
+  const { audit } = createPlatformServices({
+    env,
+    db,
+    box,
+    clock: systemClock,
+    log,
+    dataFolder,
+    version: "test",
+  });
   await audit.prepare();
   for (const by of ["first", "second", "third"])
     await audit.write(
@@ -42,7 +50,13 @@ async function install() {
   await db.close();
   createTestDatabase(dataFolder);
   const url = databaseUrlOf(dataFolder);
-  return { dataFolder, env, file, url, move: () => moveRecords({ env, to: url, migrationsFolder, log }) };
+  return {
+    dataFolder,
+    env,
+    file,
+    url,
+    move: () => moveDatabaseToPostgresql({ env, to: url, migrationsFolder, log }),
+  };
 }
 
 type Preparation = (installation: Awaited<ReturnType<typeof install>>) => unknown;
@@ -116,6 +130,8 @@ it("a move with the wrong key doesn't upgrade the SQLite file", async () => {
   replaceKey(installation);
   const newer = folderWith({ "29990101000000_newer/migration.sql": `CREATE TABLE "Newer" ("id" TEXT);` });
   cpSync(migrationsFolder, newer, { recursive: true });
-  expect(await refusal(moveRecords({ env, to: url, migrationsFolder: newer, log }))).toMatch("another key");
+  expect(await refusal(moveDatabaseToPostgresql({ env, to: url, migrationsFolder: newer, log }))).toMatch(
+    "another key",
+  );
   expect(await withRecordsFile(dataFolder, (db) => db.pragma("table_info(Newer)"))).toEqual([]);
 });

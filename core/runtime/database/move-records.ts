@@ -16,11 +16,11 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { assertKeyMatchesMark, keyOfCommand } from "../keyring/master-key.ts";
-import { createRecords } from "../services/records.ts";
+import { createPlatformServices } from "../services/records.ts";
 import { getPostgresqlMigrationsFolder, resolveSqlitePath } from "./open-records.ts";
 import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
 
-export type Moved = {
+export type DatabaseMoveResult = {
   counts: Record<string, number>;
   /** The SQLite file, which isn't changed. */
   file: string;
@@ -33,12 +33,12 @@ export type Moved = {
  * the new one only if every row was copied and the audit log is still valid.
  * @throws AppError; the SQLite file stays in use then.
  */
-export async function moveRecords(options: {
+export async function moveDatabaseToPostgresql(options: {
   env: Env;
   to: string;
   migrationsFolder: string;
   log: Logger;
-}): Promise<Moved> {
+}): Promise<DatabaseMoveResult> {
   const { env, to, migrationsFolder, log } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const file = resolveSqlitePath(env);
@@ -54,7 +54,7 @@ export async function moveRecords(options: {
   /** The audit log of a database, ready to be verified. */
   async function openAuditLog(db: Database) {
     const box = await keyOfCommand({ env, dataFolder, db });
-    const { audit } = createRecords({ env, db, box, clock: systemClock, log, dataFolder, version });
+    const { audit } = createPlatformServices({ env, db, box, clock: systemClock, log, dataFolder, version });
     await audit.prepare();
     return audit;
   }

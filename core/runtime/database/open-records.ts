@@ -16,7 +16,7 @@ import type { Env } from "#core/kernel/env.ts";
 import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { assertKeyMatchesMark } from "../keyring/master-key.ts";
-import { findNewDatabaseObstacle, moveOldLogAside } from "./missing-database.ts";
+import { findNewDatabaseObstacle, moveOldWriteAheadLogAside } from "./missing-database.ts";
 import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
 import { newDatabaseWarning } from "./whole-database.ts";
 
@@ -29,7 +29,7 @@ type Options = {
   lease: Lease | null;
 };
 
-export type OpenRecords = {
+export type ServerDatabase = {
   db: Database;
   /** For backups of the database. null for PostgreSQL, which has its own. */
   images: DatabaseImages | null;
@@ -49,7 +49,7 @@ export const getPostgresqlMigrationsFolder = (migrationsFolder: string): string 
  * Opens the server's database: the one in SNAPKEEP_DATABASE_URL, or else the file in the data folder, which no other
  * process may use.
  */
-export async function openRecords(options: Options): Promise<OpenRecords> {
+export async function openServerDatabase(options: Options): Promise<ServerDatabase> {
   const { env, dataFolder, migrationsFolder, log, onWritten, lease } = options;
   const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
@@ -69,7 +69,7 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
   if (refusal !== null) throw createConflictError(refusal);
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
   try {
-    await moveOldLogAside(env, log);
+    await moveOldWriteAheadLogAside(env, log);
     return await openSqliteFile(resolveSqlitePath(env), {
       migrationsFolder,
       assertKey,
@@ -87,7 +87,7 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
  * Opens the same database for a command, next to a server that may be running.
  * @throws AppError `not_found` if no server ever used it.
  */
-export async function openBesideServer(
+export async function openDatabaseForCommand(
   options: Pick<Options, "env" | "dataFolder" | "migrationsFolder"> & { mayMigrate: boolean },
 ): Promise<{ db: Database; isAlone: boolean; close(): Promise<void> }> {
   const { env, dataFolder, migrationsFolder, mayMigrate } = options;
@@ -147,7 +147,7 @@ async function openSqliteFile(
     assertKey: (keyMark: string | null) => void;
     unlock: () => void;
   },
-): Promise<OpenRecords> {
+): Promise<ServerDatabase> {
   const db = await openDatabase({ file, ...options });
   const check = checkDatabase(file);
   // The server still starts, because the readable data may be exactly what is needed.

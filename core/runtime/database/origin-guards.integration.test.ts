@@ -8,7 +8,7 @@ import { ago } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import { checkDatabaseOrigin } from "./database-origin.ts";
-import { isOnlyMoved } from "./moved-database.ts";
+import { checkDatabaseWasOnlyMoved } from "./moved-database.ts";
 
 const newFixture = prepareRetentionFixtures();
 
@@ -88,5 +88,7 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
       },
     },
   };
-  expect(await isOnlyMoved(services as unknown as Parameters<typeof isOnlyMoved>[0])).toBe(isMoved);
+  expect(
+    await checkDatabaseWasOnlyMoved(services as unknown as Parameters<typeof checkDatabaseWasOnlyMoved>[0]),
+  ).toBe(isMoved);
 });

@@ -10,19 +10,19 @@ export const newDatabaseWarning =
   "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait for a missing database to be restored.";
 
 /** Why an instance must not write to the database yet, or null. A write would break the restore of a dump. */
-export function findReasonToWait(env: Env, state: PostgresqlContents["state"]): string | null {
+export function findReasonToWaitForDump(env: Env, state: PostgresqlContents["state"]): string | null {
   if (state === "whole" || env.SNAPKEEP_NEW_DATABASE === true) return null;
   if (state === "partial") return partialDumpText;
   return hasUsedPostgresql(env) ? emptyDatabaseText : null;
 }
 
-/** Returns a check that reads the database's state and applies {@link findReasonToWait}. */
-export function createWholeCheck(env: Env) {
+/** Returns a check that reads the database's state and applies {@link findReasonToWaitForDump}. */
+export function createRestoredDumpCheck(env: Env) {
   let isWaiting = false;
   return async (ask: Parameters<typeof readPostgresqlContents>[0]): Promise<string | null> => {
     const { state, isRestoring } = await readPostgresqlContents(ask);
     // With several jobs, pg_restore finishes the tables in any order.
-    const reason = findReasonToWait(env, isWaiting && isRestoring ? "partial" : state);
+    const reason = findReasonToWaitForDump(env, isWaiting && isRestoring ? "partial" : state);
     isWaiting = reason !== null;
     if (state === "whole") markPostgresqlUsed(env);
     return reason;

@@ -2,8 +2,8 @@ import { describeIgnoredParameters, examinePostgresql } from "#core/engine/db/in
 import type { Env } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createPostgresqlSource } from "../database/postgresql-marks.ts";
-import { findReasonToWait, newDatabaseWarning } from "../database/whole-database.ts";
-import type { Finding } from "./finding.ts";
+import { findReasonToWaitForDump, newDatabaseWarning } from "../database/whole-database.ts";
+import type { DoctorFinding } from "./finding.ts";
 
 const protectionTexts = {
   socket: "over a socket",
@@ -16,14 +16,14 @@ const ignoredSchemaText =
   "An earlier version ignored ?schema= and created the tables in public. Snapkeep still uses them. Remove the parameter from the URL.";
 
 /** @returns whether it has Snapkeep's data, so that further checks make sense. */
-export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Finding, boolean> {
+export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<DoctorFinding, boolean> {
   const name = "database";
   try {
     for (const text of describeIgnoredParameters(url)) yield { name, result: "warning", text };
     const { address, schema, protection, state, ignoresSchema } = await examinePostgresql(
       createPostgresqlSource(env, url),
     );
-    const reason = findReasonToWait(env, state);
+    const reason = findReasonToWaitForDump(env, state);
     if (reason !== null) {
       yield { name, result: "block", text: reason };
       return false;

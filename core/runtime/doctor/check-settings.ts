@@ -1,7 +1,7 @@
 import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readOidcSettings } from "#core/platform/access/index.ts";
-import { readSettings } from "../settings-file/form.ts";
+import { readSettingsFile } from "../settings-file/form.ts";
 
 /**
  * Validates the settings before anything is written, so that the previous version can still use the database if the
@@ -11,5 +11,5 @@ import { readSettings } from "../settings-file/form.ts";
 export function checkSettings(env: Env): void {
   readOidcSettings(env);
   followConnectionFromEnv(env);
-  if (env.SNAPKEEP_SETTINGS !== undefined) readSettings(env.SNAPKEEP_SETTINGS);
+  if (env.SNAPKEEP_SETTINGS !== undefined) readSettingsFile(env.SNAPKEEP_SETTINGS);
 }

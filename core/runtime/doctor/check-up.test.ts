@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { checkNode } from "./check-up.ts";
+import { checkNodeSupport } from "./check-up.ts";
 
 it.each([
   ["20.20.2", "warning"],
@@ -7,5 +7,5 @@ it.each([
   ["25.9.0", "warning"],
   ["26.0.0", "pass"],
 ])("doctor on Node %s: %s", (version, result) => {
-  expect(checkNode(version)).toMatchObject({ result, text: expect.stringContaining(version) });
+  expect(checkNodeSupport(version)).toMatchObject({ result, text: expect.stringContaining(version) });
 });

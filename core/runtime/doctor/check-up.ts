@@ -8,27 +8,27 @@ import { type Env, listExistingOddPaths, listUnknownVariables } from "#core/kern
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
-import { type LocalRuntime, openLocal } from "../commands/local.ts";
-import { openToOthers, prepareDataFolder } from "../database/data-folder.ts";
+import { type LocalRuntime, openLocalRuntime } from "../commands/local.ts";
+import { checkDataFolderPermissions, prepareDataFolder } from "../database/data-folder.ts";
 import { findNewDatabaseObstacle } from "../database/missing-database.ts";
 import { resolveSqlitePath } from "../database/open-records.ts";
 import { newDatabaseWarning } from "../database/whole-database.ts";
 import { formatOwnAddress } from "../services/records.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
-import type { Finding } from "./finding.ts";
+import type { DoctorFinding } from "./finding.ts";
 
 const answerMs = 15_000;
 const lowBytes = 1e9;
 
 /** Checks an installation, with or without a running server, and yields each finding immediately. */
-export async function* checkUp({
+export async function* checkInstallation({
   env,
   migrationsFolder,
 }: {
   env: Env;
   migrationsFolder: string;
-}): AsyncGenerator<Finding> {
-  yield checkNode();
+}): AsyncGenerator<DoctorFinding> {
+  yield checkNodeSupport();
   for (const name of listUnknownVariables())
     yield {
       name: "settings",
@@ -46,7 +46,7 @@ export async function* checkUp({
     prepareDataFolder(dataFolder);
     return dataFolder;
   });
-  const permissionWarning = existsSync(dataFolder) ? openToOthers(dataFolder) : null;
+  const permissionWarning = existsSync(dataFolder) ? checkDataFolderPermissions(dataFolder) : null;
   if (permissionWarning !== null) yield { name: "data folder", result: "warning", text: permissionWarning };
   if (env.isRehearsal)
     yield { name: "data folder", result: "warning", text: "This is a rehearsal. It runs no schedules." };
@@ -74,7 +74,7 @@ export async function* checkUp({
   yield await checkDiskSpace(resolveArchivesFolder(env));
   let local: LocalRuntime | null = null;
   yield await runCheck("key", async () => {
-    local = await openLocal({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });
+    local = await openLocalRuntime({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });
     return "matches the database";
   });
   if (local === null) return;
@@ -83,7 +83,7 @@ export async function* checkUp({
 }
 
 /** Node 20 and 25 no longer get fixes, but Snapkeep still supports them. scripts/doctor.mjs has the same rule. */
-export function checkNode(version = process.versions.node): Finding {
+export function checkNodeSupport(version = process.versions.node): DoctorFinding {
   const major = Number.parseInt(version, 10);
   const isOld = major < 22 || major === 23 || major === 25;
   return {
@@ -93,19 +93,19 @@ export function checkNode(version = process.versions.node): Finding {
   };
 }
 
-async function checkProxy(local: LocalRuntime, env: Env): Promise<Finding> {
+async function checkProxy(local: LocalRuntime, env: Env): Promise<DoctorFinding> {
   const count = env.SNAPKEEP_TRUSTED_PROXIES;
   const isLocal = /^(?:127\.|::1$|localhost$)/.test(env.SNAPKEEP_HOST);
   const isOpen = count > 0 && !isLocal && env.SNAPKEEP_PROXY_ADDRESSES === undefined;
   const fault = isOpen
     ? "A client that reaches this port directly can choose its address in the audit log. Set SNAPKEEP_PROXY_ADDRESSES."
-    : await local.untrustedProxy();
+    : await local.readProxyProblem();
   return fault === null
     ? { name: "proxies", result: "pass", text: count === 0 ? "none seen" : `${count} trusted` }
     : { name: "proxies", result: "warning", text: fault };
 }
 
-async function runCheck(name: string, work: () => Promise<string>): Promise<Finding> {
+async function runCheck(name: string, work: () => Promise<string>): Promise<DoctorFinding> {
   try {
     return { name, result: "pass", text: await work() };
   } catch (error) {
@@ -114,7 +114,7 @@ async function runCheck(name: string, work: () => Promise<string>): Promise<Find
   }
 }
 
-async function checkServerReadiness(env: Env): Promise<Finding> {
+async function checkServerReadiness(env: Env): Promise<DoctorFinding> {
   const address = toReachableAddress(formatOwnAddress(env));
   try {
     const answer = await fetch(`${address}/readyz`, {
@@ -130,7 +130,7 @@ async function checkServerReadiness(env: Env): Promise<Finding> {
   }
 }
 
-async function checkDiskSpace(folder: string): Promise<Finding> {
+async function checkDiskSpace(folder: string): Promise<DoctorFinding> {
   const name = "archives";
   if (!existsSync(folder))
     return { name, result: "block", text: `${folder} doesn't exist. Check whether a volume is missing.` };
@@ -142,7 +142,7 @@ async function checkDiskSpace(folder: string): Promise<Finding> {
   };
 }
 
-async function* checkClusters(local: LocalRuntime): AsyncGenerator<Finding> {
+async function* checkClusters(local: LocalRuntime): AsyncGenerator<DoctorFinding> {
   try {
     for (const { id, name } of await local.clusters.list()) {
       const { checks } = await local.clusters.testSaved(id);

@@ -1,2 +1,2 @@
 /** A line of `snapkeep doctor`. */
-export type Finding = { name: string; result: "pass" | "warning" | "block"; text: string };
+export type DoctorFinding = { name: string; result: "pass" | "warning" | "block"; text: string };

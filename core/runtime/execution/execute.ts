@@ -32,7 +32,7 @@ import {
 import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
-import type { Refusal, RepeatedRefusals } from "./repeated-refusals.ts";
+import type { RefusedRequest, RefusalSummarizer } from "./repeated-refusals.ts";
 import { runShared } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.
@@ -45,7 +45,7 @@ type Deps = {
   logFailure: LogFailure;
   limits: ConcurrencyLimiter;
   /** If unset, each refusal has its own entry. */
-  repeats?: Pick<RepeatedRefusals, "count">;
+  repeats?: Pick<RefusalSummarizer, "count">;
   /** Collects functions to run after the commit, if the operation is part of a larger transaction. */
   later?: (work: () => unknown) => void;
 };
@@ -100,7 +100,7 @@ const skipRefusalEntries = (deps: Deps): Deps => ({ ...deps, repeats: { count: (
 /** Records a request that had no effect. */
 async function writeRefusal(
   { audit, repeats }: Pick<Deps, "audit" | "repeats">,
-  refusal: Refusal,
+  refusal: RefusedRequest,
 ): Promise<void> {
   const detail = repeats === undefined ? refusal.detail : repeats.count(refusal);
   if (detail !== null) await audit.write(refusal.subject, refusal.outcome, detail);

@@ -10,14 +10,14 @@ const networksMax = 20_000;
  * Limits the entries for rejected requests per network, because unauthenticated callers could fill the audit log, which
  * can't be cleaned. The last entry says that more followed.
  */
-export function createRefusalRows(clock: Clock) {
+export function createRefusalEntryLimiter(clock: Clock) {
   const networks = new Map<string, { sinceMs: number; rows: number }>();
 
   return {
     /**
      * Counts a rejected request. @returns the text for its entry, with a remark in the last one, or null for no entry
      */
-    words(address: string, detail: string): string | null {
+    countRefusal(address: string, detail: string): string | null {
       const nowMs = clock.monotonicMs();
       const network = toClientNetwork(address);
       const previousEntry = networks.get(network);

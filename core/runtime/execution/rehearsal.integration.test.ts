@@ -15,7 +15,7 @@ import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.t
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { openLocal } from "../commands/local.ts";
+import { openLocalRuntime } from "../commands/local.ts";
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 });
 
@@ -162,7 +162,7 @@ describe("a rehearsal with production's settings", () => {
   });
 
   it("has clients that change nothing in Consul, for every caller", async () => {
-    const local = await openLocal({
+    const local = await openLocalRuntime({
       env: readEnv({ ...env, SNAPKEEP_DATA: rehearsal.dataFolder }),
       log: createLogger("silent"),
       migrationsFolder,

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { AuditedAction } from "#core/kernel/operation.ts";
-import { createRepeatedRefusals } from "./repeated-refusals.ts";
+import { createRefusalSummarizer } from "./repeated-refusals.ts";
 
 afterEach(() => void vi.useRealTimers());
 
@@ -10,7 +10,7 @@ it("a loop of refusals gets a summary every ten minutes, loses no count to a fai
   vi.useFakeTimers({ now: Date.parse("2027-03-01T12:00:00Z") });
   const summaries: unknown[] = [];
   let isFull = true;
-  const repeats = createRepeatedRefusals({
+  const repeats = createRefusalSummarizer({
     audit: {
       write: async (_, __, detail) => (isFull ? Promise.reject(new Error("full")) : summaries.push(detail)),
     },

@@ -11,11 +11,11 @@ const summaryEveryMs = 10 * minuteMs;
 /** After a pause of this length, each refusal has its own entry again. */
 const pauseMs = hourMs;
 
-export type Refusal = { subject: AuditedAction; outcome: "denied" | "failed"; detail: string };
-export type RepeatedRefusals = ReturnType<typeof createRepeatedRefusals>;
+export type RefusedRequest = { subject: AuditedAction; outcome: "denied" | "failed"; detail: string };
+export type RefusalSummarizer = ReturnType<typeof createRefusalSummarizer>;
 
 /** The refusals that wait for the next summary. */
-type PendingSummary = { count: number; fromMs: number; toMs: number; last: Refusal };
+type PendingSummary = { count: number; fromMs: number; toMs: number; last: RefusedRequest };
 type Series = { count: number; lastMs: number; pending: PendingSummary | null };
 
 const formatIsoSeconds = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, "Z");
@@ -24,7 +24,7 @@ const formatIsoSeconds = (ms: number): string => new Date(ms).toISOString().repl
  * Summarizes the refusals of a user or token that repeats an action, because a script in a loop would fill the audit
  * log, which can't be cleaned. A crash loses the count since the last summary.
  */
-export function createRepeatedRefusals(deps: {
+export function createRefusalSummarizer(deps: {
   audit: Pick<AuditService, "write">;
   clock: Clock;
   log: Logger;
@@ -58,7 +58,7 @@ export function createRepeatedRefusals(deps: {
   });
   return {
     /** Counts a refusal. @returns the text for its own entry, or null if it goes into the next summary */
-    count(refusal: Refusal): string | null {
+    count(refusal: RefusedRequest): string | null {
       const { caller, action } = refusal.subject;
       if (caller === null || caller.kind === "system") return refusal.detail;
       const key = `${requireTicketOwnerId(caller)} ${action} ${refusal.outcome}`;

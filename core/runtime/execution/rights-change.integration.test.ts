@@ -41,7 +41,7 @@ async function tryRequest(
   name: "snapshots.list" | "people.list" | "tokens.list" = "snapshots.list",
 ) {
   try {
-    const caller = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
+    const caller = await snapkeep.runtime.identifyCaller(headers, "127.0.0.1");
     await snapkeep.runtime.execute(name, caller, {}, testRequest());
     return "ok";
   } catch (error) {
@@ -51,7 +51,7 @@ async function tryRequest(
 
 /** Creates a token in this session. */
 async function makeToken(headers: Headers, role: "viewer" | "operator" | "administrator") {
-  const caller = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
+  const caller = await snapkeep.runtime.identifyCaller(headers, "127.0.0.1");
   const { text, token } = await snapkeep.execute("tokens.create", { name: "ci", grants: [{ role }] }, caller);
   return { id: token.id, headers: new Headers({ authorization: `Bearer ${noteSecret(text)}` }) };
 }
@@ -105,7 +105,7 @@ it("ended sessions are refused", async () => {
 
 it("a token can't have more permissions than its creator, can't be created with a token, and is revoked only by its creator", async () => {
   const { headers } = await addUser("ken", "operator");
-  const caller = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
+  const caller = await snapkeep.runtime.identifyCaller(headers, "127.0.0.1");
   const make = (role: "administrator" | "viewer", by = caller) =>
     snapkeep.execute("tokens.create", { name: "more", grants: [{ role }] }, by).then(
       ({ token }) => token.id,
@@ -113,11 +113,11 @@ it("a token can't have more permissions than its creator, can't be created with 
     );
   expect(await make("administrator")).toBe("forbidden");
   const own = await makeToken(headers, "viewer");
-  const asToken = await snapkeep.runtime.callerOf(own.headers, "127.0.0.1");
+  const asToken = await snapkeep.runtime.identifyCaller(own.headers, "127.0.0.1");
   expect(await make("viewer", asToken)).toBe("forbidden");
 
   const other = await addUser("rob", "operator");
-  const stranger = await snapkeep.runtime.callerOf(other.headers, "127.0.0.1");
+  const stranger = await snapkeep.runtime.identifyCaller(other.headers, "127.0.0.1");
   const revoke = (by: typeof stranger) =>
     snapkeep.execute("tokens.revoke", { id: own.id }, by).then(
       () => "ok",
@@ -152,11 +152,11 @@ describe("with a session cookie in the same request", () => {
 
 it("a ticket stops working if its user loses the role", async () => {
   const { id, headers } = await addUser("edsger", "administrator");
-  const before = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
+  const before = await snapkeep.runtime.identifyCaller(headers, "127.0.0.1");
   const upload = await snapkeep.execute("snapshots.beginUpload", { fileName: "a.snap", bytes: 3 }, before);
   const log = await snapkeep.execute("audit.export", { format: "csv" }, before);
   await snapkeep.execute("people.setGrants", { id, grants: [{ role: "viewer" }] });
-  const now = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
+  const now = await snapkeep.runtime.identifyCaller(headers, "127.0.0.1");
   if (now === null) throw new Error("The session ended.");
   const parseTicket = ({ url }: { url: string }) => url.split("/").at(-1) ?? "";
   const { streams } = snapkeep.runtime;

@@ -13,9 +13,9 @@ import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { getPostgresqlMigrationsFolder } from "../database/open-records.ts";
 import { createPostgresqlSource } from "../database/postgresql-marks.ts";
-import { createWholeCheck } from "../database/whole-database.ts";
+import { createRestoredDumpCheck } from "../database/whole-database.ts";
 import { assertKeyMatchesMark } from "../keyring/master-key.ts";
-import { removeDeletedWhileWaiting } from "./deleted-elsewhere.ts";
+import { cleanUpDeletedArchivesOnStandby } from "./deleted-elsewhere.ts";
 
 /** How often a waiting instance checks whether it could take over. */
 const checkEveryMs = 10_000;
@@ -56,14 +56,14 @@ export function becomeActive({
   const cannotTakeOver = new AbortController();
   const check = createTakeOverCheck({ env, url, migrationsFolder }, (error) => cannotTakeOver.abort(error));
   const cleanUpArchives = throttle(cleanUpEveryMs, () =>
-    removeDeletedWhileWaiting({ env, migrationsFolder, log }).catch((error: unknown) =>
+    cleanUpDeletedArchivesOnStandby({ env, migrationsFolder, log }).catch((error: unknown) =>
       log.debug({ err: error }, "deleted snapshots could not be read"),
     ),
   );
   return holdLease({
     ...createPostgresqlSource(env, url),
     address: getInstanceAddress(env),
-    obstacle: createWholeCheck(env),
+    obstacle: createRestoredDumpCheck(env),
     onLost,
     log,
     signal: signal === undefined ? cannotTakeOver.signal : AbortSignal.any([signal, cannotTakeOver.signal]),
@@ -105,7 +105,7 @@ function throttle(everyMs: number, work: () => Promise<void>): () => void {
 }
 
 /** An instance that accepts tunnels appends one of these to its address. Earlier versions ignore the suffix. */
-export const tunnelMarks = { required: "#tunnel", preferred: "#tunnel-or-plain" };
+export const tunnelAddressSuffixes = { required: "#tunnel", preferred: "#tunnel-or-plain" };
 
 /** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
 function getInstanceAddress(env: Env): string {
@@ -113,7 +113,7 @@ function getInstanceAddress(env: Env): string {
   const { SNAPKEEP_INSTANCE_ENCRYPTION: isWanted } = env;
   if (isWanted === false || !origin.startsWith("http:")) return origin;
   // Released settings have to keep working behind a service mesh, which can refuse tunnels.
-  return `${origin}${isWanted === true ? tunnelMarks.required : tunnelMarks.preferred}`;
+  return `${origin}${isWanted === true ? tunnelAddressSuffixes.required : tunnelAddressSuffixes.preferred}`;
 }
 
 function buildOwnOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {

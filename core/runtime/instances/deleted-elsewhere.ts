@@ -5,14 +5,14 @@ import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { openBesideServer } from "../database/open-records.ts";
+import { openDatabaseForCommand } from "../database/open-records.ts";
 
 // Without a shared folder, the active instance can only delete the archives of its own host.
 
 const hasOwnFolder = (env: Env): boolean => env.SNAPKEEP_NEW_ARCHIVES === true;
 
 /** Removes this host's archives of snapshots that were deleted while another host was active. */
-export async function removeDeletedElsewhere(deps: {
+export async function cleanUpArchivesDeletedElsewhere(deps: {
   env: Env;
   deletion: DeletionService;
   log: Logger;
@@ -29,7 +29,7 @@ export async function removeDeletedElsewhere(deps: {
 }
 
 /** Removes those archives during a standby, which can last for months. @throws if the database has another version. */
-export async function removeDeletedWhileWaiting(options: {
+export async function cleanUpDeletedArchivesOnStandby(options: {
   env: Env;
   migrationsFolder: string;
   log: Logger;
@@ -37,11 +37,11 @@ export async function removeDeletedWhileWaiting(options: {
   const { env, log } = options;
   if (!hasOwnFolder(env)) return;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const { db, close } = await openBesideServer({ ...options, dataFolder, mayMigrate: false });
+  const { db, close } = await openDatabaseForCommand({ ...options, dataFolder, mayMigrate: false });
   const deletion = createDeletion({
     db,
     archives: createLocalStore(resolveArchivesFolder(env)),
     clock: systemClock,
   });
-  await removeDeletedElsewhere({ env, deletion, log }).finally(close);
+  await cleanUpArchivesDeletedElsewhere({ env, deletion, log }).finally(close);
 }

@@ -17,7 +17,7 @@ const readEveryMs = 1_000;
 /**
  * Returns a function that gets the signer of a standby instance, or null until the first instance has created the key.
  */
-export function createInstanceSignature(env: Env): () => Sign | null {
+export function createStandbySignerLoader(env: Env): () => Sign | null {
   const installation = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
   let box: SecretBox | null = null;
   let readMs = 0;

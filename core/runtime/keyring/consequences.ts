@@ -17,9 +17,9 @@ import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import type { Keyring } from "./keyring.ts";
 
 /** What an administrator has to know after a rotation. It contains no secrets. */
-export type Consequences = Awaited<ReturnType<typeof readConsequences>>;
+export type RotationConsequences = Awaited<ReturnType<typeof readRotationConsequences>>;
 
-export async function readConsequences(
+export async function readRotationConsequences(
   { db, dataFolder }: { db: Database; dataFolder: string },
   box: Keyring,
 ) {

@@ -11,7 +11,7 @@ const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
  * Encrypts every stored secret with another generation. Nothing else in its row changes, so no setting counts as edited.
  * @returns how many there were, and how many stay as they are because a lost key encrypted them.
  */
-export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
+export async function reencryptStoredSecrets(from: SecretBox, to: SecretBox, tx: Tx) {
   const counts = { secrets: 0, lost: 0 };
   for (const { table, column, buildContext } of columns) {
     const rows = await tx.$queryRawUnsafe<{ id: string; encrypted: string }[]>(

@@ -13,7 +13,7 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
-import { assertCurrent, createKeyring, readKeyring, replaceKeyring } from "./keyring.ts";
+import { assertKeyringIsCurrent, createKeyring, readKeyring, replaceKeyring } from "./keyring.ts";
 import { assertKeyMatchesMark, keyOfCommand, loadServerKeyring } from "./master-key.ts";
 
 const buildKey = (name: string) => name.padEnd(40, "-");
@@ -69,7 +69,7 @@ it.each([
   ["old", /was replaced/, ownKey],
 ])("after a rotation, a process with the %s key gets %s", async (_, result, key) => {
   await rotate(ownKey, otherKey);
-  expect(await refusal(assertCurrent(db, createKeyring(key)))).toMatch(result);
+  expect(await refusal(assertKeyringIsCurrent(db, createKeyring(key)))).toMatch(result);
 });
 
 it.each<[string, RegExp, () => Promise<unknown>]>([

@@ -20,7 +20,7 @@ import { type Keyring, readKeyring } from "./keyring.ts";
 
 type Installation = { env: Env; dataFolder: string };
 
-export const newKey = (): string => randomBytes(32).toString("base64url");
+export const generateInstanceKey = (): string => randomBytes(32).toString("base64url");
 
 /**
  * The keys of the server. The instance key is created at the first start, and only a rotation replaces it. Entries of the
@@ -95,7 +95,7 @@ function readKey(
   const file = toKeyFilePath(dataFolder);
   if (!existsSync(file)) {
     if (!mayCreate) return null;
-    writeFileSync(file, `${newKey()}\n`, { mode: 0o600, flag: "wx" });
+    writeFileSync(file, `${generateInstanceKey()}\n`, { mode: 0o600, flag: "wx" });
     inheritFolderOwner(file);
   }
   makePrivateIfOwn(file);

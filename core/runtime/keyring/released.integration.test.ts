@@ -5,7 +5,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { openLocal } from "../commands/local.ts";
+import { openLocalRuntime } from "../commands/local.ts";
 import { rotateKey } from "./rotate.ts";
 
 const firstKey = "released-data-folder-0123456789abcdef";
@@ -38,8 +38,8 @@ it.each([
 
     const { counts } = await rotateKey(options({ SNAPKEEP_SECRET: oldKey, SNAPKEEP_NEW_SECRET: newKey }));
     expect(counts).toMatchObject({ secrets, lost: 0 });
-    await expect(openLocal(options({ SNAPKEEP_SECRET: oldKey }))).rejects.toThrow("another key");
-    const local = await openLocal(options({ SNAPKEEP_SECRET: newKey }));
+    await expect(openLocalRuntime(options({ SNAPKEEP_SECRET: oldKey }))).rejects.toThrow("another key");
+    const local = await openLocalRuntime(options({ SNAPKEEP_SECRET: newKey }));
     expect(await local.execute("audit.verify", {}).finally(local.close)).toMatchObject({ state: "intact" });
   },
 );

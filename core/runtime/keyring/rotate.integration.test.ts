@@ -24,8 +24,8 @@ import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/fixtures
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
-import { openLocal } from "../commands/local.ts";
-import { createInstanceSignature } from "../instances/instance-signature.ts";
+import { openLocalRuntime } from "../commands/local.ts";
+import { createStandbySignerLoader } from "../instances/instance-signature.ts";
 
 type Variables = Record<string, string>;
 const secret = (name: string): string => noteSecret(`the ${name} key of this installation # 0123456789`);
@@ -55,7 +55,7 @@ async function openFixture(env: Variables = {}): Promise<void> {
   fixture = await openKeyFixture(consul.server.httpAddress, path.join(folder, "disk"), env);
 }
 const asCommand = (env: Variables = {}) =>
-  openLocal({ env: readEnv(fixture.variables(env)), log: createLogger("silent"), migrationsFolder });
+  openLocalRuntime({ env: readEnv(fixture.variables(env)), log: createLogger("silent"), migrationsFolder });
 async function chain(env: Variables = {}): Promise<string> {
   const local = await asCommand(env);
   return (await local.execute("audit.verify", {}).finally(local.close)).state;
@@ -107,7 +107,7 @@ it("the old key decrypts nothing new, and everything still works with the new on
   const inPlanFile = opened.box.encrypt("a record", "recovery:r:record");
   const { sealedToken } = await opened.db.prisma.cluster.findFirstOrThrow({ where: { name: "prod" } });
   await opened.db.close();
-  const standby = createInstanceSignature(readEnv(fixture.variables({})))();
+  const standby = createStandbySignerLoader(readEnv(fixture.variables({})))();
   const oldSignature = standby?.("text");
   expect(await fixture.opening({}, oldKey)).toEqual(allColumns);
 
@@ -240,7 +240,7 @@ it("a running server prevents a rotation, and a command that has the old key can
   await askRecords(fixture.dataFolder, `DELETE FROM "User"`);
   const server = await startKillableServer(options);
   const late = await asCommand();
-  await late.noteBackup("before");
+  await late.writeBackupAuditEntry("before");
   await expect(fixture.rotate()).rejects.toThrow(/Snapkeep is running .* The key wasn't changed/);
   await server.kill();
   if (!isOnPostgresql) {
@@ -250,7 +250,9 @@ it("a running server prevents a rotation, and a command that has the old key can
 
   // On PostgreSQL, this waits for the lease of the killed server.
   expect((await fixture.rotate()).backupFileTimes).toHaveLength(1);
-  await expect(late.noteBackup("after").finally(late.close)).rejects.toThrow("The instance key was replaced");
+  await expect(late.writeBackupAuditEntry("after").finally(late.close)).rejects.toThrow(
+    "The instance key was replaced",
+  );
   const next = await fixture.start();
   expect((await next.execute("audit.verify", {}).finally(next.stop)).state).toBe("intact");
 });

@@ -16,15 +16,15 @@ import { version } from "#core/kernel/release.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { changeSignInKey } from "#core/platform/access/index.ts";
 import { createSystemRequest, createSystemSubject } from "#core/platform/audit/index.ts";
-import { createRecords } from "../services/records.ts";
-import { type Consequences, readConsequences } from "./consequences.ts";
-import { encryptAgain } from "./encrypt-again.ts";
+import { createPlatformServices } from "../services/records.ts";
+import { type RotationConsequences, readRotationConsequences } from "./consequences.ts";
+import { reencryptStoredSecrets } from "./encrypt-again.ts";
 import { createKeyring, deriveChainKey, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
-import { newKey, readVerifiedInstanceKey } from "./master-key.ts";
+import { generateInstanceKey, readVerifiedInstanceKey } from "./master-key.ts";
 import { runWhileStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };
-export type Rotation = Consequences & {
+export type Rotation = RotationConsequences & {
   /** null: an earlier run with the same SNAPKEEP_NEW_SECRET has done it. */
   counts: Counts | null;
   /** Why the database file may still contain secrets under the old key; null: it doesn't. */
@@ -43,10 +43,14 @@ export function rotateKey(options: { env: Env; migrationsFolder: string; log: Lo
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   return runWhileStopped({ ...options, dataFolder }, async (db) => {
     const installation = { ...options, dataFolder, db };
-    const key = env.SNAPKEEP_NEW_SECRET ?? newKey();
+    const key = env.SNAPKEEP_NEW_SECRET ?? generateInstanceKey();
     const counts = (await isAlreadyRotated(db, key)) ? null : await rotateToKey(key, installation);
     const compactFault = await compactDatabase(db);
-    return { counts, compactFault, ...(await readConsequences(installation, await readKeyring(db, key))) };
+    return {
+      counts,
+      compactFault,
+      ...(await readRotationConsequences(installation, await readKeyring(db, key))),
+    };
   });
 }
 
@@ -60,14 +64,14 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
   const old = await readVerifiedInstanceKey(installation);
   const before = await readKeyring(db, old);
   assertKeyIsUnused(key, before, env);
-  const { audit } = createRecords({ ...installation, box: before, clock: systemClock, version });
+  const { audit } = createPlatformServices({ ...installation, box: before, clock: systemClock, version });
   await audit.prepare();
   if (env.SNAPKEEP_NEW_SECRET === undefined) prepareKeyFile(dataFolder, { old, next: key });
 
-  const secret = newKey();
+  const secret = generateInstanceKey();
   const after = createKeyring(key, { newest: secret, earlier: [] });
   const counts = await db.transaction(async (tx) => {
-    const encrypted = await encryptAgain(before, after, tx);
+    const encrypted = await reencryptStoredSecrets(before, after, tx);
     const sessions = await changeSignInKey(before, after, tx);
     const detail = `${pluralize(encrypted.secrets, "secret")} encrypted again, ${pluralize(sessions, "session")} ended`;
     const lastEntry = await audit.changeKey(createRotationSubject(), detail, deriveChainKey(secret), tx);

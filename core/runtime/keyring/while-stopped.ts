@@ -9,9 +9,9 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { getPostgresqlMigrationsFolder, openBesideServer } from "../database/open-records.ts";
+import { getPostgresqlMigrationsFolder, openDatabaseForCommand } from "../database/open-records.ts";
 import { createPostgresqlSource } from "../database/postgresql-marks.ts";
-import { createWholeCheck } from "../database/whole-database.ts";
+import { createRestoredDumpCheck } from "../database/whole-database.ts";
 import { formatOwnAddress } from "../services/records.ts";
 
 type Options = { env: Env; dataFolder: string; migrationsFolder: string; log: Logger };
@@ -30,7 +30,7 @@ export function runWhileStopped<T>(options: Options, work: Work<T>): Promise<T> 
 }
 
 async function runWithInstanceLock<T>(options: Options, work: Work<T>): Promise<T> {
-  const { db, isAlone, close } = await openBesideServer({ ...options, mayMigrate: true });
+  const { db, isAlone, close } = await openDatabaseForCommand({ ...options, mayMigrate: true });
   try {
     if (!isAlone)
       throw createConflictError(
@@ -66,7 +66,7 @@ async function runWithLease<T>(options: Options & { url: string }, work: Work<T>
   const lease = await holdLease({
     ...source,
     address: formatOwnAddress(env),
-    obstacle: createWholeCheck(env),
+    obstacle: createRestoredDumpCheck(env),
     log,
     signal: refused.signal,
     onLost: (reason) =>

@@ -58,7 +58,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     findReplacingRestore: restoreStore.findLastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,
     readDeletedNames: deps.ownWrites.readDeletedNames,
-    onNews: () => events.tell(["datacenters"]),
+    onNews: () => events.publish(["datacenters"]),
     everyMs: options.liveChecksEveryMs,
   });
   const changes = createChangeService({

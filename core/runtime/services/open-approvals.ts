@@ -9,7 +9,7 @@ type Deps = {
 };
 
 /** The requests that can still be approved. The request for a partial restore outlives its plan. */
-export function createOpenApprovals({ store, findPlan, clock }: Deps): Pick<ApprovalStore, "list"> {
+export function createOpenApprovalLister({ store, findPlan, clock }: Deps): Pick<ApprovalStore, "list"> {
   async function isPlanOpen(planId: string): Promise<boolean> {
     const plan = await findPlan(planId);
     return plan !== null && plan.expiresAt.getTime() > clock.nowMs();

@@ -17,7 +17,7 @@ type WriteStores = {
 };
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
-export function createOwnWrites(
+export function createOwnWritesReader(
   { restoreStore, partialRestoreStore }: WriteStores,
   plans: PartialRestoreFiles,
 ) {

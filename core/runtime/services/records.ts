@@ -22,10 +22,15 @@ import {
   createSavedDatacenters,
 } from "#core/platform/clusters/index.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
-import { assertCurrent, chainKeysOf, deriveFingerprintKey, type Keyring } from "../keyring/keyring.ts";
+import {
+  assertKeyringIsCurrent,
+  chainKeysOf,
+  deriveFingerprintKey,
+  type Keyring,
+} from "../keyring/keyring.ts";
 import { createAuditReceivers } from "./audit-receivers.ts";
 
-export type RecordsDeps = {
+export type PlatformServicesDeps = {
   env: Env;
   db: Database;
   box: Keyring;
@@ -38,7 +43,16 @@ export type RecordsDeps = {
 };
 
 /** The services that only need the database, for the server and the command line. */
-export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
+export function createPlatformServices({
+  env,
+  db,
+  box,
+  clock,
+  log,
+  dataFolder,
+  version,
+  whenActive,
+}: PlatformServicesDeps) {
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, readNonConsulProxies(env));
   const baseUrl = env.SNAPKEEP_BASE_URL ?? toReachableAddress(formatOwnAddress(env));
   const chainKeys = chainKeysOf(box);
@@ -48,7 +62,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     clock,
     log,
     ...chainKeys,
-    assertKey: () => assertCurrent(db, box),
+    assertKey: () => assertKeyringIsCurrent(db, box),
     folder: path.join(dataFolder, "audit"),
     anchors: {
       file: env.SNAPKEEP_AUDIT_ANCHOR_FILE ?? null,

@@ -44,7 +44,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
         partialRestores: await partialRestoreStore.countWriting(clusterId, datacenter),
       }),
     }),
-    onNews: () => events.tell(["preflights"]),
+    onNews: () => events.publish(["preflights"]),
   });
   const restores = createRestoreService({
     snapshots,

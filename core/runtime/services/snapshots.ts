@@ -14,7 +14,7 @@ import { createHealthMonitor, createSavedDatacenters } from "#core/platform/clus
 import { findOtherWriter, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
-import { createOwnWrites } from "./own-writes.ts";
+import { createOwnWritesReader } from "./own-writes.ts";
 import { findRestoringDatacenters } from "./restoring-datacenters.ts";
 import { createStores, getPlansFolder } from "./stores.ts";
 
@@ -27,7 +27,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const stores = createStores(db);
   const { lossStore, outageStore, partialRestoreStore, restoreStore, scheduleStore } = stores;
   const plans = createPartialRestoreFiles(getPlansFolder(deps.dataFolder), deps.box);
-  const ownWrites = createOwnWrites({ restoreStore, partialRestoreStore }, plans);
+  const ownWrites = createOwnWritesReader({ restoreStore, partialRestoreStore }, plans);
   const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
   const isRestoring = async () => (await restoreStore.countAllBusy()) > 0;
   const health = createHealthMonitor({
@@ -43,7 +43,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     listLargeLosses: () => lossReports.listLargeLossFacts(),
     addCurrentRpos: createCurrentRpoResolver({ clock, db, log, store: scheduleStore }),
     isWatched: events.isFollowed,
-    onNews: () => events.tell(["datacenters", "preflights"]),
+    onNews: () => events.publish(["datacenters", "preflights"]),
   });
   const snapshots = createSnapshotService({
     deletion,

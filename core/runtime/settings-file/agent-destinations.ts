@@ -56,7 +56,7 @@ const azureClouds: Record<string, string> = {
 };
 
 /** Whether the agent uses this location. The documented example lists all of them, with empty values. */
-export function isInUse(kind: string, agentSettings: Record<string, string>): boolean {
+export function isAgentDestinationUsed(kind: string, agentSettings: Record<string, string>): boolean {
   const requiredKey = {
     local_storage: "path",
     aws_storage: "s3_bucket",
@@ -75,7 +75,8 @@ export function omitTemporaryCredentials({ ...settings }: Record<string, string>
   return settings;
 }
 
-export const isKnownOf = (kind: string, key: string): boolean => Object.hasOwn(knownKeys[kind] ?? {}, key);
+export const isMappedAgentSetting = (kind: string, key: string): boolean =>
+  Object.hasOwn(knownKeys[kind] ?? {}, key);
 export const findUnmappedSetting = (key: string) =>
   Object.hasOwn(otherKeys, key) ? otherKeys[key] : undefined;
 

@@ -3,10 +3,10 @@ import { AppError } from "#core/kernel/errors.ts";
 export type JsonObject = Record<string, unknown>;
 
 /** The documentation lists every key, so users leave unused ones empty. */
-export const isUnset = (value: unknown): boolean =>
+export const isAgentValueUnset = (value: unknown): boolean =>
   value === null ||
   (typeof value === "string" && value.trim() === "") ||
-  (typeof value === "object" && Object.values(value).every(isUnset));
+  (typeof value === "object" && Object.values(value).every(isAgentValueUnset));
 
 const createInvalidValueError = (key: string, wanted: string): AppError =>
   new AppError({ code: "invalid_input", userMessage: `${key} must be ${wanted}.` });

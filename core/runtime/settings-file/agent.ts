@@ -6,21 +6,21 @@ import {
   agentDestinations,
   convertAgentDestination,
   findUnmappedSetting,
-  isInUse,
-  isKnownOf,
+  isAgentDestinationUsed,
+  isMappedAgentSetting,
   omitTemporaryCredentials,
   suggestDestinationName,
 } from "./agent-destinations.ts";
 import {
-  isUnset,
+  isAgentValueUnset,
   type JsonObject,
   parseAgentCount,
   parseAgentFlag,
   parseAgentMinutes,
   parseAgentText,
 } from "./agent-values.ts";
-import type { Settings } from "./form.ts";
-import { type JsonFile, readJson } from "./read-json.ts";
+import type { DeclaredSettings } from "./form.ts";
+import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
 
 /** The result for one key of the file. No key is ignored silently. */
 export type AgentLine = {
@@ -30,10 +30,10 @@ export type AgentLine = {
 };
 
 /** `leftOut`: the keys of storage and credentials that the agent uses and Snapkeep doesn't get. */
-type AgentFile = { settings: Settings; lines: AgentLine[]; leftOut: string[] };
+type AgentFile = { settings: DeclaredSettings; lines: AgentLine[]; leftOut: string[] };
 /** An existing cluster keeps these if the file doesn't set them. */
 type KnownCluster = Pick<
-  Settings["clusters"][number],
+  DeclaredSettings["clusters"][number],
   "addresses" | "tlsServerName" | "tlsVerify" | "objectiveMinutes"
 >;
 
@@ -64,7 +64,7 @@ export function readAgentFile(file: string, name: string, knownCluster?: KnownCl
   const refuse = (why: string) => new AppError({ code: "invalid_input", userMessage: `${file} ${why}` });
   let json: JsonFile;
   try {
-    json = readJson(file);
+    json = readJsonSettingsFile(file);
   } catch (error) {
     throw refuse(`can't be read: ${error instanceof Error ? error.message : String(error)}.`);
   }
@@ -105,8 +105,8 @@ function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
     const name = `${prefix}${normalizeKey(key)}`;
     const isGroup =
       isRecord(value) && !agentDestinations.includes(normalizeKey(key)) && name !== "login.meta";
-    if (isGroup && !isUnset(value)) return flattenSettings(value, `${name}.`);
-    if (groups.includes(name) && !isUnset(value))
+    if (isGroup && !isAgentValueUnset(value)) return flattenSettings(value, `${name}.`);
+    if (groups.includes(name) && !isAgentValueUnset(value))
       throw new AppError({ code: "invalid_input", userMessage: `${name} must be an object.` });
     return [[name, value]];
   });
@@ -114,13 +114,13 @@ function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
 
 class AgentFileConverter {
   readonly lines: AgentLine[] = [];
-  readonly #cluster: Settings["clusters"][number];
+  readonly #cluster: DeclaredSettings["clusters"][number];
   /** null: something else starts the agent for each snapshot. */
   #cron: string | null = "0 * * * *";
   #mode: "consistent" | "stale" = "consistent";
   #datacenter: string | null = null;
   #last = 30;
-  readonly #destinations: Settings["destinations"] = [];
+  readonly #destinations: DeclaredSettings["destinations"] = [];
 
   constructor(name: string, knownCluster: Partial<KnownCluster> = {}) {
     const {
@@ -134,7 +134,7 @@ class AgentFileConverter {
 
   read(key: string, value: unknown): void {
     const shortKey = key.replace(/^backup_destinations\./, "");
-    if (isUnset(value)) this.#addLine(shortKey, "not needed", empty);
+    if (isAgentValueUnset(value)) this.#addLine(shortKey, "not needed", empty);
     else if (agentDestinations.includes(shortKey))
       for (const destination of Array.isArray(value) ? value : [value])
         this.#convertDestination(shortKey, destination);
@@ -159,15 +159,15 @@ class AgentFileConverter {
       });
     const agentSettings = Object.fromEntries(
       Object.entries(rawSettings)
-        .filter(([, value]) => !isUnset(value))
+        .filter(([, value]) => !isAgentValueUnset(value))
         .map(([key, value]) => [
           normalizeKey(key),
-          isKnownOf(kind, normalizeKey(key))
+          isMappedAgentSetting(kind, normalizeKey(key))
             ? parseAgentText(`${kind}.${normalizeKey(key)}`, value)
             : String(value),
         ]),
     );
-    if (!isInUse(kind, agentSettings)) {
+    if (!isAgentDestinationUsed(kind, agentSettings)) {
       this.#addLine(kind, "not needed", empty);
       return;
     }
@@ -192,7 +192,7 @@ class AgentFileConverter {
     });
     for (const key of Object.keys(agentSettings)) {
       const other = findUnmappedSetting(key);
-      if (isKnownOf(kind, key) && key in permanentSettings)
+      if (isMappedAgentSetting(kind, key) && key in permanentSettings)
         this.#addLine(`${kind}.${key}`, "taken over", `Used for destination ${name}.`);
       else if (other === undefined) this.#addLine(`${kind}.${key}`, "unknown", unknownText);
       else this.#addLine(`${kind}.${key}`, other.isNeeded ? "not supported" : "not needed", other.text);
@@ -253,7 +253,7 @@ class AgentFileConverter {
     return `Schedule ${cron.text}${isSame ? "" : ` (every ${cron.minutes} min, because the interval must divide a day evenly)`}.`;
   }
 
-  buildSettings(): Settings {
+  buildSettings(): DeclaredSettings {
     const cluster = this.#cluster.name;
     const scope = { cluster, datacenter: this.#datacenter };
     return {

@@ -8,23 +8,28 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
-import { type Entry, getSettingsEntryName } from "./doubts.ts";
-import { type SavedConfigs, withoutEmptyFiles, withSavedSecrets } from "./empty-files.ts";
-import { createInvalidSettingsError, filterEntryFileFields, readSettings, type Settings } from "./form.ts";
-import { readLastApplied, writeLastApplied } from "./last-applied.ts";
+import { type SettingsFileEntry, getSettingsEntryName } from "./doubts.ts";
+import { type SavedConfigs, omitEmptyFileFields, fillInSavedSecrets } from "./empty-files.ts";
+import {
+  createInvalidSettingsError,
+  filterEntryFileFields,
+  readSettingsFile,
+  type DeclaredSettings,
+} from "./form.ts";
+import { readLastAppliedSettingsFile, writeLastAppliedSettingsFile } from "./last-applied.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
 const storedMarks = defineStoredJson("which entries of the settings file were applied", z.array(z.string()));
 
 /** Runs the operations that apply the file, each with its audit entry. */
-export type ApplyDeps = {
+export type ApplySettingsDeps = {
   clusters: Pick<ClusterService, "list">;
   execute: <Name extends keyof Operations>(
     name: Name,
     input: z.input<Operations[Name]["input"]>,
   ) => Promise<unknown>;
 };
-type Execute = ApplyDeps["execute"];
+type Execute = ApplySettingsDeps["execute"];
 
 const marksSettingKey = "settings-file";
 
@@ -35,7 +40,7 @@ const marksSettingKey = "settings-file";
  */
 export async function applySettingsFile(
   file: string | null,
-  deps: Pick<ApplyDeps, "clusters"> & {
+  deps: Pick<ApplySettingsDeps, "clusters"> & {
     db: Database;
     managed: ManagedSettings;
     box: Keyring;
@@ -50,10 +55,10 @@ export async function applySettingsFile(
   if (file === null) {
     if (before === null) return;
     await writeSetting(db.prisma, marksSettingKey, "");
-    await writeLastApplied(db.prisma, null);
+    await writeLastAppliedSettingsFile(db.prisma, null);
     return;
   }
-  const read = readSettings(file);
+  const read = readSettingsFile(file);
   const { settings, written, text, doubts } = read;
   const emptyFields = read.fileFields.filter(({ isEmpty }) => isEmpty);
   for (const { setting } of emptyFields) deps.log.warn({ setting }, "credential file is empty");
@@ -63,7 +68,7 @@ export async function applySettingsFile(
     entries.map((entry) => signEntry(kind, entry)),
   );
   const textMark = sign(written);
-  const applied = await readLastApplied(db.prisma);
+  const applied = await readLastAppliedSettingsFile(db.prisma);
   const hasRun =
     applied === null ? hasRunBeforeUpgrade(before, marks) : translateMark(applied.textMark) === textMark;
   if (doubts.length > 0 && !hasRun) throw createInvalidSettingsError(file, doubts.join("; "));
@@ -73,24 +78,26 @@ export async function applySettingsFile(
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
   const appliedMarks = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
   // If only a file has become empty, saving the entry would do nothing but erase a secret.
-  const isEmptied = (kind: keyof Settings, at: number) =>
+  const isEmptied = (kind: keyof DeclaredSettings, at: number) =>
     applied !== null && hasRun && filterEntryFileFields(emptyFields, kind, at).length > 0;
-  const isNew = (kind: keyof Settings) => (entry: Entry, at: number, siblingEntries: readonly Entry[]) =>
-    !appliedMarks.has(signEntry(kind, entry)) &&
-    !isEmptied(kind, at) &&
-    siblingEntries.findLastIndex(
-      (otherEntry) => getSettingsEntryName(otherEntry) === getSettingsEntryName(entry),
-    ) === at;
+  const isNew =
+    (kind: keyof DeclaredSettings) =>
+    (entry: SettingsFileEntry, at: number, siblingEntries: readonly SettingsFileEntry[]) =>
+      !appliedMarks.has(signEntry(kind, entry)) &&
+      !isEmptied(kind, at) &&
+      siblingEntries.findLastIndex(
+        (otherEntry) => getSettingsEntryName(otherEntry) === getSettingsEntryName(entry),
+      ) === at;
   const saved = await clusters.list();
   const configs = emptyFields.length === 0 ? null : await deps.savedConfigs();
-  const listNewWithSecrets = <Configured extends Settings["destinations" | "channels"][number]>(
+  const listNewWithSecrets = <Configured extends DeclaredSettings["destinations" | "channels"][number]>(
     kind: keyof SavedConfigs,
     configuredEntries: Configured[],
   ) =>
     configuredEntries.flatMap((configuredEntry, at) =>
       isNew(kind)(configuredEntry, at, configuredEntries)
         ? [
-            withSavedSecrets(
+            fillInSavedSecrets(
               configuredEntry,
               filterEntryFileFields(emptyFields, kind, at),
               configs?.[kind].get(configuredEntry.name),
@@ -98,10 +105,10 @@ export async function applySettingsFile(
           ]
         : [],
     );
-  const changed: Settings = {
+  const changed: DeclaredSettings = {
     clusters: settings.clusters
       .filter(isNew("clusters"))
-      .map((cluster) => withoutEmptyFiles(cluster, read, saved)),
+      .map((cluster) => omitEmptyFileFields(cluster, read, saved)),
     schedules: settings.schedules.filter(isNew("schedules")),
     retention: settings.retention.filter(isNew("retention")),
     destinations: listNewWithSecrets("destinations", settings.destinations),
@@ -112,7 +119,7 @@ export async function applySettingsFile(
     const ids = await listConfiguredIds(settings, { clusters, execute });
     managed.markAsManaged(file, ids, doubts);
     managed.followCredentials(followCredentials(read, await readEntryIds(settings, { clusters, execute })));
-    await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
+    await writeLastAppliedSettingsFile(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
     await writeSetting(db.prisma, marksSettingKey, JSON.stringify(marks));
   });
 }
@@ -122,13 +129,13 @@ export async function applySettingsFile(
  * file isn't used: its tokens may be meant for other addresses than the saved ones.
  */
 export async function followAppliedFile(
-  deps: Pick<ApplyDeps, "clusters"> & { db: Database; managed: ManagedSettings; box: Keyring },
+  deps: Pick<ApplySettingsDeps, "clusters"> & { db: Database; managed: ManagedSettings; box: Keyring },
 ): Promise<void> {
-  const applied = await readLastApplied(deps.db.prisma);
+  const applied = await readLastAppliedSettingsFile(deps.db.prisma);
   if (applied === null) return;
   const ids = { clusters: await readClusterIdsByName(deps.clusters) };
   try {
-    const read = readSettings(applied.file);
+    const read = readSettingsFile(applied.file);
     const isApplied = deps.box.boxes.some(
       (box) => box.sign("settings-file", read.written) === applied.textMark,
     );
@@ -168,7 +175,10 @@ function parseAppliedMarks(before: string | null, text: string, marks: string[])
 }
 
 /** Creates missing settings and updates different ones. */
-export async function applySettings(settings: Settings, { clusters, execute }: ApplyDeps): Promise<void> {
+export async function applySettings(
+  settings: DeclaredSettings,
+  { clusters, execute }: ApplySettingsDeps,
+): Promise<void> {
   const clustersByName = new Map((await clusters.list()).map((cluster) => [cluster.name, cluster]));
   for (const wanted of settings.clusters) {
     const before = clustersByName.get(wanted.name);
@@ -198,10 +208,10 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
   }
 }
 
-const readClusterIdsByName = async (clusters: ApplyDeps["clusters"]) =>
+const readClusterIdsByName = async (clusters: ApplySettingsDeps["clusters"]) =>
   new Map((await clusters.list()).map(({ id, name }) => [name, id]));
 
-async function readEntryIds(settings: Settings, { clusters, execute }: ApplyDeps) {
+async function readEntryIds(settings: DeclaredSettings, { clusters, execute }: ApplySettingsDeps) {
   const readIdsIfConfigured = (kind: "channels" | "destinations") =>
     settings[kind].length === 0 ? new Map<string, string>() : readIdsByName(kind, execute);
   return {
@@ -233,7 +243,10 @@ async function readIdsByName(
   return new Map(entries.map(({ id, name }) => [name, id]));
 }
 
-async function listConfiguredIds(settings: Settings, { clusters, execute }: ApplyDeps): Promise<string[]> {
+async function listConfiguredIds(
+  settings: DeclaredSettings,
+  { clusters, execute }: ApplySettingsDeps,
+): Promise<string[]> {
   type Scoped = { id: string; clusterId: string; datacenter: string | null };
   const getClusterId = await loadClusterIdLookup(clusters);
   const { schedules } = (await execute("schedules.list", {})) as { schedules: Scoped[] };

@@ -5,8 +5,8 @@ import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { followSecret, readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
-import { withoutEmptyFiles, withSavedSecrets } from "./empty-files.ts";
-import { readSettings } from "./form.ts";
+import { omitEmptyFileFields, fillInSavedSecrets } from "./empty-files.ts";
+import { readSettingsFile } from "./form.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
 const folder = makeTempFolder("snapkeep-renewed-");
@@ -17,7 +17,7 @@ afterAll(() => removeTempFolder(folder));
 function read(settings: object, secret: string) {
   writeFileSync(file, secret);
   writeFileSync(path.join(folder, "settings.json"), JSON.stringify(settings));
-  return readSettings(path.join(folder, "settings.json"));
+  return readSettingsFile(path.join(folder, "settings.json"));
 }
 function renew(secret: string | Buffer | null): void {
   if (secret === null) rmSync(file);
@@ -76,7 +76,7 @@ it.each([
   const empty = read(withToken, "\n");
   const saved = [{ name: "a", addresses: [address] }];
   expect(
-    empty.settings.clusters.map((clusterEntry) => withoutEmptyFiles(clusterEntry, empty, saved).token),
+    empty.settings.clusters.map((clusterEntry) => omitEmptyFileFields(clusterEntry, empty, saved).token),
   ).toEqual([token]);
 });
 
@@ -105,5 +105,5 @@ it.each([
 ])("with an empty file and a new %s, the secret of a destination or channel is %j", (field, token) => {
   const entry = { config: { [field]: "new", token: "" } };
   const saved = { [field]: "old", token: "saved" };
-  expect(withSavedSecrets(entry, [{ field: "token" }], saved).config).toEqual({ [field]: "new", token });
+  expect(fillInSavedSecrets(entry, [{ field: "token" }], saved).config).toEqual({ [field]: "new", token });
 });

@@ -1,16 +1,16 @@
 import { isRecord } from "#core/kernel/is-record.ts";
 import type { JsonFile } from "./read-json.ts";
 
-export type Entry = { name: string } | { cluster: string; datacenter: string | null };
+export type SettingsFileEntry = { name: string } | { cluster: string; datacenter: string | null };
 
 /** The name or scope that an entry configures. Of two entries of a kind with the same one, the last counts. */
-export function getSettingsEntryName(entry: Entry): string {
+export function getSettingsEntryName(entry: SettingsFileEntry): string {
   if ("name" in entry) return entry.name;
   return entry.datacenter === null ? entry.cluster : `${entry.cluster}/${entry.datacenter}`;
 }
 
 export function describeRepeatedEntries(
-  settings: Record<string, readonly Entry[]>,
+  settings: Record<string, readonly SettingsFileEntry[]>,
   lines: JsonFile["lines"],
 ): string[] {
   return Object.entries(settings).flatMap(([kind, entries]) => {

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { readSettings } from "./form.ts";
+import { readSettingsFile } from "./form.ts";
 
 let folder: string;
 beforeEach(() => {
@@ -16,7 +16,7 @@ it("a secret is read from its file, but a CA file is kept as a path", () => {
   const file = path.join(folder, "settings.json");
   const config = { kind: "slack", urlFile: secret, caFile: "/etc/ssl/company.pem" };
   writeFileSync(file, JSON.stringify({ channels: [{ name: "on call", config }] }));
-  expect(readSettings(file).settings.channels[0]?.config).toEqual({
+  expect(readSettingsFile(file).settings.channels[0]?.config).toEqual({
     kind: "slack",
     url: "https://hooks.example.com/x",
     caFile: "/etc/ssl/company.pem",
@@ -27,7 +27,7 @@ function readDoubts(text: string): string[] {
   const file = path.join(folder, "settings.json");
   writeFileSync(path.join(folder, "json"), '{"SecretID":"hunter2"}');
   writeFileSync(file, text.replaceAll("FOLDER", folder));
-  return readSettings(file).doubts;
+  return readSettingsFile(file).doubts;
 }
 const prod = 'name: "prod", addresses: ["a:8500"]';
 

@@ -9,7 +9,7 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { describeRepeatedEntries, describeUnknownFields } from "./doubts.ts";
-import { readJson } from "./read-json.ts";
+import { readJsonSettingsFile } from "./read-json.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */
 const cluster = z.string().trim().min(1).max(60);
@@ -43,19 +43,19 @@ const settings = z.strictObject({
     )
     .default([]),
 });
-export type Settings = z.output<typeof settings>;
+export type DeclaredSettings = z.output<typeof settings>;
 
 /** A field whose value comes from a file. `setting` is its position, such as `clusters.0.tokenFile`. */
 export type FileField = { setting: string; field: string; file: string; isEmpty: boolean };
 
 export const filterEntryFileFields = (
   allFileFields: readonly FileField[],
-  kind: keyof Settings,
+  kind: keyof DeclaredSettings,
   index: number,
 ): FileField[] => allFileFields.filter(({ setting }) => setting.startsWith(`${kind}.${index}.`));
 
 export type SettingsFile = {
-  settings: Settings;
+  settings: DeclaredSettings;
   /** `written` is the file's own text. `text` is its JSON, with the secrets from their files. */
   written: string;
   text: string;
@@ -72,9 +72,9 @@ export const createInvalidSettingsError = (file: string, why: string): AppError 
  * secrets can be stored separately.
  * @throws AppError `invalid_input` with the file, the position and the problem.
  */
-export function readSettings(file: string): SettingsFile {
+export function readSettingsFile(file: string): SettingsFile {
   try {
-    const { value, text: written, lines, repeats } = readJson(file);
+    const { value, text: written, lines, repeats } = readJsonSettingsFile(file);
     const doubts = [...repeats];
     const fileFields: FileField[] = [];
     const rawSettings = resolveFileFields(value, { doubts, fileFields });

@@ -15,10 +15,10 @@ type LastApplied = z.infer<typeof lastApplied>;
 const storedApplied = defineStoredJson("which settings file was applied", lastApplied.nullable());
 
 /** The settings file of the server's last start. null: it had none, or was an older version. */
-export async function readLastApplied(tx: Tx): Promise<LastApplied | null> {
+export async function readLastAppliedSettingsFile(tx: Tx): Promise<LastApplied | null> {
   const stored = await readSetting(tx, key);
   return storedApplied.readOr(stored, null);
 }
 
-export const writeLastApplied = (tx: Tx, applied: LastApplied | null) =>
+export const writeLastAppliedSettingsFile = (tx: Tx, applied: LastApplied | null) =>
   writeSetting(tx, key, JSON.stringify(applied));

@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { readAgentFile } from "./agent.ts";
-import { readSettings } from "./form.ts";
+import { readSettingsFile } from "./form.ts";
 
 let folder: string;
 beforeAll(() => {
@@ -34,7 +34,7 @@ it.each([
   (_words, text, position) => {
     const file = path.join(folder, "settings.json");
     writeFileSync(file, text);
-    for (const read of [() => readSettings(file), () => readAgentFile(file, "prod")]) {
+    for (const read of [() => readSettingsFile(file), () => readAgentFile(file, "prod")]) {
       const message = catchMessage(read);
       expect(message).toContain(`not valid JSON at ${position}`);
       expect(message).not.toMatch(/hunt|ter2/);
@@ -56,7 +56,7 @@ it("an invalid value isn't repeated in the error", () => {
     { destinations: [destination] },
   ]) {
     writeFileSync(file, JSON.stringify(settings));
-    const message = catchMessage(() => readSettings(file));
+    const message = catchMessage(() => readSettingsFile(file));
     expect(message).toContain("Invalid settings in");
     expect(message).not.toContain("hunter2");
   }

@@ -21,7 +21,7 @@ const hcl = /^(?:\s*(?:#|\/\/)[^\n]*\n)*\s*[\w-]+\s*(?:"[^"\n]*"\s*)?[={]/;
  * Reads a file that can contain secrets. Allows comments and trailing commas.
  * @throws Error with the position of a syntax error, but without the text, which the parser's own message would repeat.
  */
-export function readJson(file: string): JsonFile {
+export function readJsonSettingsFile(file: string): JsonFile {
   const text = decodeText(readFileSync(file));
   try {
     return { value: JSON5.parse(text), text, ...scanKeyPositions(text) };

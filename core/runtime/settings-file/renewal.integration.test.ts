@@ -15,7 +15,7 @@ import { startRuntime, testEnv } from "#testing/runtime.ts";
 import { startAzureServer } from "#testing/servers/azure-server.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { openLocal } from "../commands/local.ts";
+import { openLocalRuntime } from "../commands/local.ts";
 
 runPeriodically("audit feed", "health");
 
@@ -51,7 +51,7 @@ it("a cluster follows its token file, and an empty one neither stops a start nor
   // Preflights and approvals depend on this time.
   expect(await cluster()).toMatchObject({ updatedAt });
   const env = readEnv(testEnv(options, dataFolder));
-  const command = await openLocal({ env, log: createLogger("silent"), migrationsFolder });
+  const command = await openLocalRuntime({ env, log: createLogger("silent"), migrationsFolder });
   expect(await command.clusters.get(clusterId).finally(command.close)).toMatchObject({ hasToken: true });
 
   await restart();

@@ -1,13 +1,13 @@
 import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { findWeakenings } from "#core/monitoring/protection/index.ts";
-import { createLocalPlans } from "../commands/local-plans.ts";
+import { createLocalSettingsOperations } from "../commands/local-plans.ts";
 import { executeAllOrNone } from "../execution/all-or-none.ts";
 import { assignOperationNames } from "../execution/named.ts";
 import type { Operations } from "../operations.ts";
 import type { BackupServices } from "../services.ts";
 import { applySettings } from "./apply.ts";
-import type { Settings } from "./form.ts";
-import { readLastApplied } from "./last-applied.ts";
+import type { DeclaredSettings } from "./form.ts";
+import { readLastAppliedSettingsFile } from "./last-applied.ts";
 
 /** A setting that an import replaces. */
 type SettingChange = { setting: string; before: unknown; after: unknown };
@@ -27,16 +27,16 @@ const rolledBack = new Error("The settings were only tried.");
  * Applies settings from the command line: all or none. A running server uses them within a minute. They are always
  * applied in a transaction first, so a dry run finds the same changes and errors as a real one.
  */
-export function createTakeOver({ executing, services, caller, createLocalRequest }: Deps) {
+export function createSettingsImporter({ executing, services, caller, createLocalRequest }: Deps) {
   const { clock, clusters, managed, readSettings } = services;
-  const operations = assignOperationNames(createLocalPlans(services)) as Operations;
+  const operations = assignOperationNames(createLocalSettingsOperations(services)) as Operations;
   /** @param isWanted decides whether the changes stay. */
   return async (
-    settings: Settings,
+    settings: DeclaredSettings,
     isWanted: (result: SettingsImportResult) => boolean,
   ): Promise<SettingsImportResult> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
-    const applied = await readLastApplied(services.db.prisma);
+    const applied = await readLastAppliedSettingsFile(services.db.prisma);
     if (applied !== null) managed.markAsManaged(applied.file, applied.ids);
     const changes: SettingChange[] = [];
     let reductions: string[] = [];

@@ -38,7 +38,10 @@ export async function createTeam({ runtime, act }: Stage) {
   const { text } = await act(admin, "tokens.create", { name: "deploy", grants: [{ role: "operator" }] });
 
   async function pipeline(): Promise<Caller> {
-    const caller = await runtime.callerOf(new Headers({ authorization: `Bearer ${text}` }), "127.0.0.1");
+    const caller = await runtime.identifyCaller(
+      new Headers({ authorization: `Bearer ${text}` }),
+      "127.0.0.1",
+    );
     if (caller === null) throw new Error("The pipeline's token was not accepted.");
     return caller;
   }

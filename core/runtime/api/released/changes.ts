@@ -9,8 +9,8 @@ import {
   parseSince,
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { removal, toRemoval } from "./removal.ts";
-import { withAnswer } from "./with-answer.ts";
+import { releasedRemoval, toRemoval } from "./removal.ts";
+import { replaceOperationOutput } from "./with-answer.ts";
 
 type Deps = { losses: Pick<LossReports, "listOpenLarge">; changeStore: ChangeStore; clock: Clock };
 
@@ -30,10 +30,10 @@ export const createReleasedChangeOperations = (
   { "changes.list": today }: ReturnType<typeof createChangeOperations>,
   { losses, changeStore, clock }: Deps,
 ) => ({
-  "changes.list": withAnswer(today, {
+  "changes.list": replaceOperationOutput(today, {
     output: changesPage.extend({
       /** The latest open large loss there. */
-      removal: removal.nullable(),
+      removal: releasedRemoval.nullable(),
       /** The whole period, oldest first. Only on the first page for a single datacenter. */
       bars: z.array(changeBar),
     }),

@@ -5,13 +5,13 @@ import type { createOutlookOperations } from "#core/backup/retention/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Services } from "../../services.ts";
-import { withAnswer } from "./with-answer.ts";
+import { replaceOperationOutput } from "./with-answer.ts";
 
 export const createReleasedRetentionOperations = (
   { "retention.outlook": today }: ReturnType<typeof createOutlookOperations>,
   { destinationService, oldDatabase }: Pick<Services, "destinationService" | "oldDatabase">,
 ) => ({
-  "retention.outlook": withAnswer(today, {
+  "retention.outlook": replaceOperationOutput(today, {
     output: today.output.extend({ oldDatabase: oldDatabaseView.nullable() }),
     run: async (context, input) => ({
       ...(await today.run(context, input)),

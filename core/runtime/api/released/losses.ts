@@ -2,21 +2,21 @@ import { z } from "zod";
 import { type Loss, datacenterLosses, loss } from "#core/inspect/changes/contract.ts";
 import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { removal, toRemoval } from "./removal.ts";
-import { withAnswer } from "./with-answer.ts";
+import { releasedRemoval, toRemoval } from "./removal.ts";
+import { replaceOperationOutput } from "./with-answer.ts";
 
 const releasedLoss = loss.extend({ isCritical: z.boolean() });
 const releasedState = datacenterLosses.extend({
   losses: z.array(releasedLoss),
   /** The latest open large loss. */
-  removal: removal.nullable(),
+  removal: releasedRemoval.nullable(),
 });
 
 export const createReleasedLossOperations = (
   { "losses.list": today }: ReturnType<typeof createLossOperations>,
   { losses }: { losses: Pick<LossReports, "listOpenLarge"> },
 ) => ({
-  "losses.list": withAnswer(today, {
+  "losses.list": replaceOperationOutput(today, {
     output: z.object({ datacenters: z.array(releasedState) }),
     async run(context, input) {
       const { datacenters } = await today.run(context, input);

@@ -13,13 +13,13 @@ import {
 } from "#core/monitoring/datacenters/index.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { Services } from "../../services.ts";
-import { withAnswer } from "./with-answer.ts";
+import { replaceOperationOutput } from "./with-answer.ts";
 
 export const createReleasedPickOperations = (
   { "datacenters.pick": today }: ReturnType<typeof createDatacenterOperations>,
   { datacenters }: Pick<Services, "datacenters">,
 ) => ({
-  "datacenters.pick": withAnswer(today, {
+  "datacenters.pick": replaceOperationOutput(today, {
     output: today.output.extend({ reverted: z.array(pickGroup) }),
     async run(_, input) {
       const { changed, existing, ...picked } = await datacenters.readPickedSnapshot(input);

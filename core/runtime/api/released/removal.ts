@@ -20,7 +20,7 @@ const removalKinds = ["keys", "nodes", "services", "acl", "config", "folder"] as
 const snapshotAt = z.object({ snapshotId: z.string(), takenAt: z.string() });
 
 /** A view of a loss of a large part of a datacenter's records. */
-export const removal = z.object({
+export const releasedRemoval = z.object({
   id: z.string(),
   clusterId: z.string(),
   clusterName: z.string(),
@@ -46,7 +46,7 @@ export const removal = z.object({
   confirmed: z.object({ byName: z.string(), at: z.string(), reason: z.string() }).nullable(),
   endedAt: z.string().nullable(),
 });
-type Removal = z.infer<typeof removal>;
+type Removal = z.infer<typeof releasedRemoval>;
 
 function toRemovalState({ endedAt, markedBy, isSeenTwice }: StoredLoss): Removal["state"] {
   if (endedAt === null) return isSeenTwice ? "open" : "suspected";

@@ -5,7 +5,7 @@ import { buildMarkIntendedOperation } from "#core/inspect/changes/index.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { Services } from "../../services.ts";
-import { removal, toRemoval } from "./removal.ts";
+import { releasedRemoval, toRemoval } from "./removal.ts";
 
 type Deps = Pick<Services, "clock" | "losses" | "lossStore"> & { approvals: ApprovalService };
 
@@ -26,7 +26,7 @@ export const createRemovalOperations = (deps: Deps) => ({
       cursor: z.string().max(200).optional(),
       limit: z.coerce.number().int().min(1).max(200).default(50),
     }),
-    output: z.object({ rows: z.array(removal), nextCursor: z.string().nullable() }),
+    output: z.object({ rows: z.array(releasedRemoval), nextCursor: z.string().nullable() }),
     permission: "snapshot.read",
     audit: "none",
     auditAction: "removal.list",

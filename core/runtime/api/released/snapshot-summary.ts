@@ -33,7 +33,7 @@ export const createSummaryOperations = (deps: Deps) => ({
     target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
     run: async (context) => ({
       ...(await readSummary(deps, context.reach)),
-      proxyFault: canReadForeignMessages(context.caller) ? await deps.proxy.fault() : null,
+      proxyFault: canReadForeignMessages(context.caller) ? await deps.proxy.readProblem() : null,
     }),
   }),
 });

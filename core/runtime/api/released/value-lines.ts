@@ -32,17 +32,17 @@ export function createReleasedValueOperations(today: ReturnType<typeof createCom
     "comparisons.value": defineOperation({
       ...value,
       output,
-      run: async (...call) => withLines(await value.run(...call)),
+      run: async (...call) => addLineDiff(await value.run(...call)),
     }),
     "comparisons.reveal": defineOperation({
       ...reveal,
       output,
-      run: async (...call) => withLines(await reveal.run(...call)),
+      run: async (...call) => addLineDiff(await reveal.run(...call)),
     }),
   };
 }
 
-export const withLines = ({ before, after }: ValueDifference): WithLines => ({
+export const addLineDiff = ({ before, after }: ValueDifference): WithLines => ({
   before,
   after,
   ...buildLineDiff(before, after),

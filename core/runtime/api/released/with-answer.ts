@@ -8,7 +8,11 @@ type Unnamed<Input extends z.ZodType, Output extends z.ZodType> = Omit<
 >;
 
 /** A feature's read with another answer. Its address, input, permission and limits stay. */
-export function withAnswer<Input extends z.ZodType, Today extends z.ZodType, Output extends z.ZodType>(
+export function replaceOperationOutput<
+  Input extends z.ZodType,
+  Today extends z.ZodType,
+  Output extends z.ZodType,
+>(
   { judge, whileWaiting, ...today }: Unnamed<Input, Today>,
   answer: Pick<Unnamed<Input, Output>, "output" | "run">,
 ): Unnamed<Input, Output> {
