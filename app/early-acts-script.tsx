@@ -24,7 +24,7 @@ addEventListener("snapkeep:awake",()=>{
 },{once:true})
 })()`;
 
-export function EarlyActsScript({ nonce }: { nonce: string | undefined }) {
+export function EarlyInputScript({ nonce }: { nonce: string | undefined }) {
   // biome-ignore lint/security/noDangerouslySetInnerHtml: the text is a constant of this file.
   return <script nonce={nonce} suppressHydrationWarning dangerouslySetInnerHTML={{ __html: script }} />;
 }

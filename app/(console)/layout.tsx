@@ -4,14 +4,14 @@ import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts
 import type { KnownClusters } from "#app/_client/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
-import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
+import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
+import { type CoverageByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
 import { loadQuery } from "#app/_server/load-query.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";
-import { readRequestNonce, requestZone } from "#app/_server/request.ts";
+import { readRequestNonce, readRequestTimeZone } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
-import { EarlyActsScript } from "#app/early-acts-script.tsx";
+import { EarlyInputScript } from "#app/early-acts-script.tsx";
 import { Providers } from "#app/providers.tsx";
 import {
   computeReach,
@@ -28,10 +28,10 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
   const nonce = await readRequestNonce();
   const knownClusters = await loadClusters();
   return (
-    <Providers nonce={nonce} nowMs={Date.now()} timeZone={await requestZone()}>
-      <EarlyActsScript nonce={nonce} />
+    <Providers nonce={nonce} nowMs={Date.now()} timeZone={await readRequestTimeZone()}>
+      <EarlyInputScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={buildViewerPermissions(viewer)}>
-        <Prefetch queries={[datacentersQuery, worstVerdictsQuery, snapshotStatusQuery, newestRestoresQuery]}>
+        <Prefetch queries={[datacentersQuery, worstStatusesQuery, snapshotStatusQuery, newestRestoresQuery]}>
           <VersionProvider version={fullVersion}>
             <Shell {...knownClusters}>{children}</Shell>
           </VersionProvider>
@@ -58,7 +58,7 @@ async function loadClusters(): Promise<KnownClusters> {
 }
 
 /** The administrator has every permission, so that list is complete. */
-function buildViewerPermissions(viewer: Viewer): RightsByPermission {
+function buildViewerPermissions(viewer: Viewer): CoverageByPermission {
   return Object.fromEntries(
     permissionsOfRole.administrator.map((permission) => {
       const reach = computeReach(viewer, permission);

@@ -1,13 +1,13 @@
 import type { Metadata } from "next";
 import { type DatacenterUrl, datacenterParams } from "#app/_client/datacenter-url.ts";
 import { latestSnapshotsQuery } from "#app/_client/snapshot-queries.ts";
-import { verdictsQuery } from "#app/_client/verdict-queries.ts";
+import { datacenterStatusesQuery } from "#app/_client/verdict-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
-import { requestZone } from "#app/_server/request.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { readRequestTimeZone } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { Overview } from "./datacenters/_components/overview.tsx";
-import { hasCards } from "./datacenters/_lib/has-cards.ts";
+import { fitsOverviewCards } from "./datacenters/_lib/has-cards.ts";
 import { findSoleDatacenter } from "./datacenters/_lib/only-datacenter.ts";
 import { loadDatacenterQueries } from "./datacenters/page-queries.ts";
 import { cardsQuery } from "./datacenters/queries.ts";
@@ -15,10 +15,14 @@ import { approvalsQuery } from "./schedules/index.ts";
 
 export const metadata: Metadata = { title: "Overview" };
 
-export default async function OverviewPage(props: Search) {
+export default async function OverviewPage(props: PageSearchProps) {
   return (
     <Prefetch
-      queries={[verdictsQuery, approvalsQuery, loadPageQueries(await readUrl(datacenterParams, props))]}
+      queries={[
+        datacenterStatusesQuery,
+        approvalsQuery,
+        loadPageQueries(await readSearchParams(datacenterParams, props)),
+      ]}
     >
       <Overview demo={getRuntime().demo} />
     </Prefetch>
@@ -26,9 +30,9 @@ export default async function OverviewPage(props: Search) {
 }
 
 async function loadPageQueries(url: DatacenterUrl) {
-  const list = await prefetchResult(verdictsQuery);
+  const list = await prefetchResult(datacenterStatusesQuery);
   if (list === undefined) return [];
   const dc = findSoleDatacenter(list);
   if (dc !== null) return loadDatacenterQueries(dc, url);
-  return hasCards(list) ? [cardsQuery(await requestZone()), latestSnapshotsQuery] : [];
+  return fitsOverviewCards(list) ? [cardsQuery(await readRequestTimeZone()), latestSnapshotsQuery] : [];
 }

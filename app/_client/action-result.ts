@@ -7,12 +7,12 @@ import { explainUpgrade } from "./upgrade.ts";
 export type ActionResult<T> = { ok: true; data: T } | { ok: false; error: PublicError };
 
 /** The data of an action, or its failure as the ApiError that useMutation and <ErrorPanel> understand. */
-export function unwrap<T>(result: ActionResult<T>): T {
+export function unwrapActionResult<T>(result: ActionResult<T>): T {
   if (result.ok) return result.data;
   throw new ApiError(result.error);
 }
 
 /** `unwrapActionResult` for a promise. For changes, use `useAction`, which includes it. */
 export async function unwrapAsync<T>(result: Promise<ActionResult<T>>): Promise<T> {
-  return unwrap(await awaitActionResponse(result).catch(explainUpgrade));
+  return unwrapActionResult(await awaitActionResponse(result).catch(explainUpgrade));
 }

@@ -1,6 +1,6 @@
 import type { PublicError } from "#core/kernel/errors.ts";
 import { backgroundHeader } from "#core/platform/access/names.ts";
-import { noteServerTime, timeHeader } from "./server-clock.ts";
+import { syncWithServerTime, timeHeader } from "./server-clock.ts";
 import { handleSessionEnd, sessionEnded } from "./session-end.ts";
 
 /** An error from the server: its message for users, and the ID of the request in the log. */
@@ -24,7 +24,7 @@ export class ApiError extends Error {
 }
 
 /** The object doesn't exist, or the user may no longer see it. */
-export const isGone = (error: unknown): boolean => error instanceof ApiError && error.status === 404;
+export const isGoneError = (error: unknown): boolean => error instanceof ApiError && error.status === 404;
 
 let answeredMs = Date.now();
 /** When Snapkeep last sent data, at first with the page. Unlike a monotonic clock, the date counts a laptop's sleep. */
@@ -70,7 +70,7 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
   const answer = (await response.json()) as T;
   answeredMs = Date.now();
   const serverMs = Number(response.headers.get(timeHeader));
-  if (serverMs > 0) noteServerTime(serverMs, askedMs);
+  if (serverMs > 0) syncWithServerTime(serverMs, askedMs);
   return answer;
 }
 

@@ -1,10 +1,18 @@
 import { expect, it } from "vitest";
-import { formatDatacenterLabel, noteClusters } from "./datacenter-label.ts";
+import { formatDatacenterLabel, rememberClustersForLabels } from "./datacenter-label.ts";
 
 it("labels a removed cluster with its last name, whether it was removed before or after the page was loaded", () => {
   const removed = [{ clusterId: "c-1", clusterName: "prod" }];
-  noteClusters({ clusters: [{ clusterId: "c-2", clusterName: "stage" }], hasOthers: false, removed });
-  noteClusters({ clusters: [{ clusterId: "c-3", clusterName: "lab" }], hasOthers: false, removed });
+  rememberClustersForLabels({
+    clusters: [{ clusterId: "c-2", clusterName: "stage" }],
+    hasOthers: false,
+    removed,
+  });
+  rememberClustersForLabels({
+    clusters: [{ clusterId: "c-3", clusterName: "lab" }],
+    hasOthers: false,
+    removed,
+  });
   const labels = ["c-1", "c-2"].map((clusterId) =>
     formatDatacenterLabel({ clusterId, clusterName: "old", datacenter: "dc1" }),
   );

@@ -21,7 +21,7 @@ export type KnownClusters = {
 };
 
 /** Call it before any label is rendered. */
-export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): void {
+export function rememberClustersForLabels({ clusters, hasOthers, removed }: KnownClusters): void {
   const store = getLabelStore();
   // A cluster that is removed while the page is open keeps its last name, too.
   store.lastNames ??= new Map(removed.map(({ clusterId, clusterName }) => [clusterId, clusterName]));

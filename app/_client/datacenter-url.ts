@@ -4,19 +4,19 @@ import { createEnumParam, fieldParam, textParam } from "./url-params.ts";
 import { withQuery } from "./with-query.ts";
 
 /** The periods of the timeline. The first is the default. */
-export const periods = ["24h", "7d", "30d"] as const;
-export type Period = (typeof periods)[number];
+export const timelinePeriods = ["24h", "7d", "30d"] as const;
+export type TimelineUrlPeriod = (typeof timelinePeriods)[number];
 
 /** The state of a datacenter's page: the period, the key whose history is shown, and the picked snapshot and row. */
 export const datacenterParams = {
-  since: createEnumParam(periods),
+  since: createEnumParam(timelinePeriods),
   only: createEnumParam(["losses"] as const),
   key: fieldParam,
   snapshot: textParam,
   row: textParam,
 };
 export type DatacenterUrl = {
-  since: Period | null;
+  since: TimelineUrlPeriod | null;
   /** The open losses instead of a period. */
   only: "losses" | null;
   key: string;
@@ -28,13 +28,18 @@ export const buildTimelineHref = (dc: Datacenter, url: Partial<DatacenterUrl>): 
   withQuery(buildDatacenterHref(dc), url);
 
 /** The parameters of `/comparisons` and `/keys`, whose contents have moved to the datacenter's page. */
-export const formerParams = {
+export const legacyUrlParams = {
   cluster: textParam,
   datacenter: textParam,
-  since: createEnumParam(periods),
+  since: createEnumParam(timelinePeriods),
   name: fieldParam,
 };
-type FormerUrl = { cluster: string | null; datacenter: string | null; since: Period | null; name: string };
+type FormerUrl = {
+  cluster: string | null;
+  datacenter: string | null;
+  since: TimelineUrlPeriod | null;
+  name: string;
+};
 
 /** Where such an address leads. Without a datacenter, that is the overview. */
 export function resolveLegacyHref({ cluster, datacenter, since, name }: FormerUrl): string {

@@ -19,5 +19,5 @@ export function readFormFields(scope: Element): FormField[] {
   });
 }
 
-export const openDialogs = (): Element[] => [...document.querySelectorAll("[role=dialog][aria-modal]")];
+export const listOpenDialogs = (): Element[] => [...document.querySelectorAll("[role=dialog][aria-modal]")];
 export const readDialogTitle = (dialog: Element): string => dialog.querySelector("h2")?.textContent ?? "";

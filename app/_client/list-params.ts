@@ -6,7 +6,10 @@ export const listParams = { cursor: textParam, snapshot: textParam };
 type ListParams = { cursor: string | null; snapshot: string | null };
 
 /** The input for the API. */
-export const toListInput = ({ cursor, snapshot }: ListParams): { snapshotId?: string; cursor?: string } => ({
+export const toPagedListInput = ({
+  cursor,
+  snapshot,
+}: ListParams): { snapshotId?: string; cursor?: string } => ({
   ...(snapshot === null ? {} : { snapshotId: snapshot }),
   ...(cursor === null ? {} : { cursor }),
 });

@@ -9,7 +9,7 @@ let offsetMs = 0;
  * slow answer doesn't change a correct clock.
  * @param askedMs when the request began, on the browser's clock
  */
-export function noteServerTime(serverMs: number, askedMs: number): void {
+export function syncWithServerTime(serverMs: number, askedMs: number): void {
   offsetMs = Math.max(serverMs - Date.now(), Math.min(offsetMs, serverMs - askedMs));
 }
 

@@ -9,7 +9,7 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import type { ChangeAnswer } from "#core/inspect/changes/contract.ts";
 import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
 import { choosePollInterval } from "./changes.ts";
-import { isInProgress } from "./snapshot-facts.ts";
+import { isSnapshotInProgress } from "./snapshot-facts.ts";
 
 const busyMs = 1_000;
 const quietMs = 5_000;
@@ -18,7 +18,7 @@ const quietMs = 5_000;
 export const snapshotListQuery = (input: SnapshotListInput) =>
   apiListQuery<SnapshotPage>("snapshots", "/snapshots", {
     input,
-    every: (page) => (page?.rows.some(isInProgress) ? busyMs : choosePollInterval(quietMs)),
+    every: (page) => (page?.rows.some(isSnapshotInProgress) ? busyMs : choosePollInterval(quietMs)),
   });
 
 export const latestSnapshotsQuery = snapshotListQuery({ limit: 5 });
@@ -27,7 +27,7 @@ export const latestSnapshotsQuery = snapshotListQuery({ limit: 5 });
 export const snapshotDetailQuery = (id: string) =>
   apiQuery<SnapshotDetail>("snapshots", apiPath`/snapshots/${id}`, {
     every: (row) => {
-      if (row !== undefined && isInProgress(row)) return 500;
+      if (row !== undefined && isSnapshotInProgress(row)) return 500;
       // Any user can start to download its archive.
       return row !== undefined && isRemoteOnly(row) ? busyMs : choosePollInterval(10_000);
     },
@@ -41,7 +41,7 @@ export const snapshotChangeQuery = (id: string) =>
 
 /** Snapshots in progress. */
 export const filterRunningSnapshots = (status: SnapshotStatus | undefined): SnapshotRow[] =>
-  status?.recent.filter(isInProgress) ?? [];
+  status?.recent.filter(isSnapshotInProgress) ?? [];
 
 /** Every page loads it. */
 export const snapshotStatusQuery = apiQuery<SnapshotStatus>("snapshots", "/snapshots/status", {

@@ -1,5 +1,5 @@
 "use client";
-import { type FormField, openDialogs, readDialogTitle, readFormFields } from "./form-fields.ts";
+import { type FormField, listOpenDialogs, readDialogTitle, readFormFields } from "./form-fields.ts";
 import { createStore } from "./store.ts";
 
 /** The next version of Snapkeep reads this, so only add to it. `value` is null for a secret. */
@@ -23,7 +23,7 @@ export const isUpgradeError = (error: unknown): error is Error & { name: typeof 
 export function explainUpgrade(error: unknown): never {
   if (isUpgradeError(error)) {
     error.message = "Snapkeep was upgraded since this page was loaded. Reload it, then try again.";
-    window.addEventListener("pagehide", keepInput);
+    window.addEventListener("pagehide", saveInputForReload);
     isPageOutdated.set(true);
   }
   throw error;
@@ -49,10 +49,10 @@ const captureFields = (scope: Element): KeptField[] =>
   });
 
 /** Saves the input in the console for the next page of this tab, without secrets. */
-export function keepInput(): void {
+export function saveInputForReload(): void {
   const page = document.getElementById("page");
   if (page === null) return;
-  const [dialog] = openDialogs();
+  const [dialog] = listOpenDialogs();
   const savedInput: KeptInput = {
     href: window.location.href,
     page: captureFields(page),

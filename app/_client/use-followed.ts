@@ -4,14 +4,14 @@ import { type QueryKey, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { streamUntilSilent } from "./until-silent.ts";
 
-export type Results = [QueryKey, unknown][];
+export type StreamedQueryResults = [QueryKey, unknown][];
 
 /** The response of an action that started a long operation. */
-export type Followed = {
+export type FollowedActionResponse = {
   id: string;
   /** The query for its state. */
   queryKey: QueryKey;
-  results: AsyncIterable<Results>;
+  results: AsyncIterable<StreamedQueryResults>;
 };
 
 /** The server reports a change up to a second later, and the page already has it. */
@@ -20,11 +20,11 @@ const lateChangeMs = 2_000;
 const silentMs = 5_000;
 
 /** Stores the results that an action streams. The query of `followedId` should be disabled. */
-export function useFollowed() {
+export function useStreamedResults() {
   const client = useQueryClient();
   const [followedId, setFollowedId] = useState<string | null>(null);
 
-  async function follow({ id, queryKey, results }: Followed): Promise<void> {
+  async function follow({ id, queryKey, results }: FollowedActionResponse): Promise<void> {
     setFollowedId(id);
     try {
       for await (const batch of streamUntilSilent(results, silentMs))

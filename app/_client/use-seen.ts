@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useState } from "react";
 
 /** Whether an element has come into view. */
-export function useSeen(element: RefObject<HTMLElement | null>): boolean {
+export function useHasBeenVisible(element: RefObject<HTMLElement | null>): boolean {
   const [isSeen, setSeen] = useState(false);
   useEffect(() => {
     const { current } = element;

@@ -25,7 +25,7 @@ function readText(name: string): string {
  * A value stored in this browser and shared by its tabs.
  * @param read converts the stored value, which can be missing or from an older release.
  */
-export function useStored<Value>(
+export function useLocalStorageValue<Value>(
   name: string,
   read: (stored: unknown) => Value,
 ): [Value, (value: Value) => void] {

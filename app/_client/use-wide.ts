@@ -14,7 +14,7 @@ function subscribe(listener: () => void): () => void {
  * Whether tables fit. The server can't know, so it and the first render assume a wide screen. On pages opened later,
  * the first render is correct, unlike with Mantine's `useMediaQuery`.
  */
-export function useWide(): boolean {
+export function useIsWideScreen(): boolean {
   return useSyncExternalStore(
     subscribe,
     () => window.matchMedia(query).matches,

@@ -9,7 +9,7 @@ const overscanPx = 240;
 /**
  * Renders only the visible rows of a scrolling list. The heights are known, so it needs no measuring and no library.
  */
-export function useWindow(area: RefObject<HTMLElement | null>, heights: readonly number[]) {
+export function useVirtualRows(area: RefObject<HTMLElement | null>, heights: readonly number[]) {
   const tops = useMemo(() => {
     const sums = new Float64Array(heights.length + 1);
     for (const [at, height] of heights.entries()) sums[at + 1] = (sums[at] ?? 0) + height;

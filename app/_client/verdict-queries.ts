@@ -4,10 +4,10 @@ import { troubledDatacentersListedMax } from "#core/monitoring/datacenters/names
 import { apiPath, apiQuery } from "./api-query.ts";
 
 /** The status and the safeguards of every datacenter, and the alerts by cause. */
-export const verdictsQuery = apiQuery<FleetOverviewData>("verdicts", "/verdicts");
+export const datacenterStatusesQuery = apiQuery<FleetOverviewData>("verdicts", "/verdicts");
 
 /** The same for the worst ones, because every page has this list in its navigation. */
-export const worstVerdictsQuery = apiQuery<FleetOverviewData>("verdicts", "/verdicts", {
+export const worstStatusesQuery = apiQuery<FleetOverviewData>("verdicts", "/verdicts", {
   input: { limit: troubledDatacentersListedMax },
 });
 

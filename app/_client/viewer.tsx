@@ -5,10 +5,10 @@ import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision, Viewer } from "#core/platform/access/contract.ts";
 
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */
-export type Right = { reach: readonly Scope[] | null; reason: string };
-export type RightsByPermission = Partial<Record<Permission, Right>>;
+export type PermissionCoverage = { reach: readonly Scope[] | null; reason: string };
+export type CoverageByPermission = Partial<Record<Permission, PermissionCoverage>>;
 
-type Value = { viewer: Viewer; rights: RightsByPermission };
+type Value = { viewer: Viewer; rights: CoverageByPermission };
 const ViewerContext = createContext<Value | null>(null);
 
 /**
@@ -28,11 +28,11 @@ export function useViewer(): Viewer {
  * @param scope if unset, one allowed scope is enough
  */
 export function useCan(permission: Permission, scope?: Scope): AccessDecision {
-  return useDecide()(permission, scope);
+  return useAccessDecider()(permission, scope);
 }
 
 /** The same as a function, for a list of actions. */
-export function useDecide(): (permission: Permission, scope?: Scope) => AccessDecision {
+export function useAccessDecider(): (permission: Permission, scope?: Scope) => AccessDecision {
   const { rights } = useValue();
   return (permission, scope) => {
     const right = rights[permission];
@@ -49,7 +49,7 @@ export function useScopePermissionCheck(permission: Permission): (scope: Scope) 
 }
 
 /** The same for any permission. */
-export function useMay(): (permission: Permission, scope?: Scope) => boolean {
+export function usePermissionCheck(): (permission: Permission, scope?: Scope) => boolean {
   const { rights } = useValue();
   return useCallback(
     (permission, scope) => {
@@ -61,12 +61,12 @@ export function useMay(): (permission: Permission, scope?: Scope) => boolean {
 }
 
 /** Explains that the role exists but doesn't include this scope. */
-function describeMissingScope({ reach }: Right, scope: Scope | undefined): string {
+function describeMissingScope({ reach }: PermissionCoverage, scope: Scope | undefined): string {
   if (reach === null || reach.length === 0 || scope === undefined) return "";
   return scope.clusterId === null ? " for all clusters" : " here";
 }
 
-function isAllowedInScope({ reach }: Right, scope: Scope | undefined): boolean {
+function isAllowedInScope({ reach }: PermissionCoverage, scope: Scope | undefined): boolean {
   if (reach === null) return true;
   return scope === undefined ? reach.length > 0 : reach.some((grant) => isRoleValidInScope(grant, scope));
 }

@@ -5,7 +5,7 @@ import { toPublicError } from "#core/kernel/errors.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
-import { currentCaller } from "./session.ts";
+import { getCurrentCaller } from "./session.ts";
 
 type Input<Name extends keyof Operations> = z.input<Operations[Name]["input"]>;
 type Output<Name extends keyof Operations> = z.output<Operations[Name]["output"]>;
@@ -14,14 +14,17 @@ type Output<Name extends keyof Operations> = z.output<Operations[Name]["output"]
 export function createServerAction<Name extends keyof Operations>(name: Name) {
   return async (input: Input<Name>): Promise<ActionResult<Output<Name>>> => {
     const context = await readRequestContext("action");
-    return asResult(context.requestId, async () => {
-      const output = await getRuntime().execute(name, await currentCaller(), input, context);
+    return runAsActionResult(context.requestId, async () => {
+      const output = await getRuntime().execute(name, await getCurrentCaller(), input, context);
       return output as Output<Name>;
     });
   };
 }
 
-export async function asResult<T>(requestId: string, work: () => Promise<T>): Promise<ActionResult<T>> {
+export async function runAsActionResult<T>(
+  requestId: string,
+  work: () => Promise<T>,
+): Promise<ActionResult<T>> {
   try {
     return { ok: true, data: await work() };
   } catch (error) {

@@ -5,7 +5,7 @@ import type { TicketOwner } from "#core/kernel/operation.ts";
 import { getRuntime } from "./runtime.ts";
 
 /** The caller of the API: a program with a token, or a user with a session cookie. */
-export const requestCaller = cache(
+export const resolveApiCaller = cache(
   async (address: string, requestId: string): Promise<TicketOwner | null> => {
     return getRuntime().identifyCaller(new Headers(await headers()), address, requestId);
   },

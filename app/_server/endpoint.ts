@@ -1,10 +1,10 @@
 import "server-only";
 import { AppError } from "#core/kernel/errors.ts";
 import { buildHttpProblem } from "#core/kernel/problem.ts";
-import { requestCaller } from "./caller.ts";
+import { resolveApiCaller } from "./caller.ts";
 import { createJsonResponse, handleApiRequest, readBody, toProblemResponse } from "./route.ts";
 import { getRuntime } from "./runtime.ts";
-import { noteActivity } from "./session.ts";
+import { recordSessionActivity } from "./session.ts";
 
 const apiPath = "/api/v1";
 
@@ -15,9 +15,9 @@ const apiPath = "/api/v1";
 export function serveEndpoint(request: Request): Promise<Response> {
   return handleApiRequest(async (context) => {
     // Before looking for the endpoint, so that unauthenticated callers can't find out which exist.
-    const caller = await requestCaller(context.address, context.requestId);
+    const caller = await resolveApiCaller(context.address, context.requestId);
     if (caller === null) throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
-    await noteActivity(caller);
+    await recordSessionActivity(caller);
     const runtime = getRuntime();
     const { pathname, searchParams } = new URL(request.url);
     const path = pathname.slice(apiPath.length);

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { QueryClient } from "@tanstack/react-query";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
-import type { Followed, Results } from "#app/_client/use-followed.ts";
+import type { FollowedActionResponse, StreamedQueryResults } from "#app/_client/use-followed.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { createServerAction } from "./action.ts";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";
@@ -27,7 +27,7 @@ export function createFollowedAction<Name extends keyof Operations, State extend
   follow: Follow<State>,
 ) {
   const start = createServerAction(name);
-  return async (input: Parameters<typeof start>[0]): Promise<ActionResult<Followed>> => {
+  return async (input: Parameters<typeof start>[0]): Promise<ActionResult<FollowedActionResponse>> => {
     const result = await start(input);
     if (!result.ok) return result;
     const { id } = result.data as { id: string };
@@ -41,7 +41,7 @@ export function createFollowedAction<Name extends keyof Operations, State extend
 async function* streamQueryResults<State extends { state: string }>(
   id: string,
   { query, next }: Follow<State>,
-): AsyncGenerator<Results> {
+): AsyncGenerator<StreamedQueryResults> {
   // Otherwise the browser requests the rest, with its current permissions.
   while (await isSameCaller()) {
     const client = new QueryClient();

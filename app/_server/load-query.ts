@@ -5,7 +5,7 @@ import { toQuery } from "#app/_client/with-query.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
-import { currentCaller } from "./session.ts";
+import { getCurrentCaller } from "./session.ts";
 
 /** A query of the browser, which may be one with "load more". */
 export type QueryToLoad = { queryKey: ApiQueryKey; initialPageParam?: unknown };
@@ -27,7 +27,7 @@ async function executeQuery({ queryKey }: { queryKey: ApiQueryKey }): Promise<un
   const { name, params } = resolveOperation(path);
   const operationInput = { ...Object.fromEntries(toQuery(input)), ...params };
   const context = { ...(await readRequestContext("route")), isAhead: true as const };
-  const output = await getRuntime().execute(name, await currentCaller(), operationInput, context);
+  const output = await getRuntime().execute(name, await getCurrentCaller(), operationInput, context);
   return JSON.parse(JSON.stringify(output));
 }
 

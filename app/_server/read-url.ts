@@ -2,12 +2,12 @@ import { readParams, type UrlParams } from "#app/_client/url-params.ts";
 import { readRequestUrl } from "./request.ts";
 
 /** The search parameters that Next.js passes to a page. */
-export type Search = { searchParams: Promise<Record<string, string | string[] | undefined>> };
+export type PageSearchProps = { searchParams: Promise<Record<string, string | string[] | undefined>> };
 
 /** Reads the address in the same way as the page does in the browser. */
-export async function readUrl<State extends object>(
+export async function readSearchParams<State extends object>(
   params: UrlParams<State>,
-  { searchParams }: Search,
+  { searchParams }: PageSearchProps,
 ): Promise<State> {
   const entries = Object.entries(await searchParams);
   const pairs = entries.flatMap(([name, value]) => [value ?? []].flat().map((text) => [name, text]));

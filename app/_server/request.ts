@@ -27,4 +27,6 @@ export async function readRequestUrl(): Promise<URL> {
 }
 
 /** The time zone in which this browser has last shown a page. */
-export const requestZone = cache(async () => normalizeTimeZone((await cookies()).get(zoneCookie)?.value));
+export const readRequestTimeZone = cache(async () =>
+  normalizeTimeZone((await cookies()).get(zoneCookie)?.value),
+);

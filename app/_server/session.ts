@@ -17,11 +17,11 @@ type SignedInUser = Awaited<ReturnType<Runtime["sessions"]["createFirstAdmin"]>>
 const readCaller = async () => getRuntime().sessions.authenticate(new Headers(await headers()));
 
 /** The user of this request, or null. Cached per request. */
-export const currentCaller = cache(readCaller);
+export const getCurrentCaller = cache(readCaller);
 
 /** For a long response: whether the session still exists, with the same roles. */
 export const isSameCaller = async (): Promise<boolean> =>
-  isDeepStrictEqual(await readCaller(), await currentCaller());
+  isDeepStrictEqual(await readCaller(), await getCurrentCaller());
 
 /** The user as shown on pages. */
 export function toViewer({ userId, name, role, grants }: Viewer): Viewer {
@@ -32,24 +32,24 @@ export const lacksTwoFactor = ({ lacks }: UserCaller): boolean =>
   lacks === "enrollment" || lacks === "two-factor";
 
 /** The address of a sign-in page that continues to `next` afterwards. */
-export const withNext = (path: string, next: string): string =>
+export const withNextParam = (path: string, next: string): string =>
   next === "/" ? path : `${path}?next=${encodeURIComponent(next)}`;
 
 /** For every page of the console: opens the setup or the missing step of the sign-in. */
 export async function requireViewer(): Promise<Viewer> {
-  const caller = await currentCaller();
+  const caller = await getCurrentCaller();
   if (caller === null) {
     if (await getRuntime().sessions.setupNeeded()) redirect("/setup");
-    redirect(withNext("/sign-in", await readRequestedPath()));
+    redirect(withNextParam("/sign-in", await readRequestedPath()));
   }
-  if (lacksTwoFactor(caller)) redirect(withNext("/sign-in/two-factor", await readRequestedPath()));
+  if (lacksTwoFactor(caller)) redirect(withNextParam("/sign-in/two-factor", await readRequestedPath()));
   // Only a whole page counts, because Next also loads parts of pages without a user.
-  if ((await headers()).get("accept")?.includes("text/html") === true) await noteActivity(caller);
+  if ((await headers()).get("accept")?.includes("text/html") === true) await recordSessionActivity(caller);
   return toViewer(caller);
 }
 
 /** Counts this request as activity of its session, unless a page made it to stay up to date. */
-export async function noteActivity(caller: TicketOwner): Promise<void> {
+export async function recordSessionActivity(caller: TicketOwner): Promise<void> {
   if (caller.kind === "person" && !(await headers()).has(backgroundHeader))
     await getRuntime().sessions.noteActivity(caller);
 }
@@ -63,7 +63,7 @@ async function readRequestedPath(): Promise<string> {
 }
 
 /** Passes the sign-in library's cookies on through Next. */
-export async function passCookies(setCookies: string[]): Promise<void> {
+export async function forwardSetCookies(setCookies: string[]): Promise<void> {
   const jar = await cookies();
   for (const line of setCookies) {
     for (const [name, cookie] of parseSetCookieHeader(line)) {
@@ -80,7 +80,7 @@ export async function passCookies(setCookies: string[]): Promise<void> {
 
 /** @throws AppError `unauthenticated`. */
 export async function requireCaller() {
-  const caller = await currentCaller();
+  const caller = await getCurrentCaller();
   if (caller !== null && !lacksTwoFactor(caller)) return caller;
   throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
 }

@@ -2,10 +2,10 @@
 
 import { headers } from "next/headers";
 import type { ActionResult } from "#app/_client/action-result.ts";
-import { asResult } from "#app/_server/action.ts";
+import { runAsActionResult } from "#app/_server/action.ts";
 import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { passCookies, toViewer } from "#app/_server/session.ts";
+import { forwardSetCookies, toViewer } from "#app/_server/session.ts";
 import { recommendedPolicy, type SetupInput, type Viewer } from "#core/platform/access/contract.ts";
 
 /** @param withPolicy also turns on the recommended sign-in policy. */
@@ -14,13 +14,13 @@ export async function createFirstAdmin(
   withPolicy: boolean,
 ): Promise<ActionResult<Viewer>> {
   const context = await readRequestContext("action");
-  return asResult(context.requestId, async () => {
+  return runAsActionResult(context.requestId, async () => {
     const { caller, setCookies } = await getRuntime().sessions.createFirstAdmin(
       input,
       new Headers(await headers()),
       context,
     );
-    await passCookies(setCookies);
+    await forwardSetCookies(setCookies);
     if (withPolicy === true)
       await getRuntime().execute("people.setSignInPolicy", caller, recommendedPolicy, context);
     return toViewer(caller);

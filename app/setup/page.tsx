@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { currentCaller, lacksTwoFactor, toViewer, withNext } from "#app/_server/session.ts";
+import { getCurrentCaller, lacksTwoFactor, toViewer, withNextParam } from "#app/_server/session.ts";
 import { AuthFrame, Brand } from "#app/_ui/layout/auth-frame.tsx";
 import { TlsState } from "#app/_ui/status/tls-state.tsx";
 import { FirstRun } from "./_components/first-run.tsx";
@@ -10,8 +10,8 @@ import { FirstRun } from "./_components/first-run.tsx";
 export const metadata: Metadata = { title: "Setup" };
 
 export default async function SetupPage() {
-  const caller = await currentCaller();
-  if (caller !== null && lacksTwoFactor(caller)) redirect(withNext("/sign-in/two-factor", "/setup"));
+  const caller = await getCurrentCaller();
+  if (caller !== null && lacksTwoFactor(caller)) redirect(withNextParam("/sign-in/two-factor", "/setup"));
   const viewer = caller === null ? null : toViewer(caller);
   return (
     <AuthFrame compact foot={<TlsState />}>

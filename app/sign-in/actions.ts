@@ -2,10 +2,10 @@
 
 import { headers } from "next/headers";
 import type { ActionResult } from "#app/_client/action-result.ts";
-import { asResult } from "#app/_server/action.ts";
+import { runAsActionResult } from "#app/_server/action.ts";
 import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { passCookies } from "#app/_server/session.ts";
+import { forwardSetCookies } from "#app/_server/session.ts";
 import type {
   PasskeySignInInput,
   SecondFactorInput,
@@ -22,9 +22,9 @@ async function runSignInStep(
   work: (sessions: Sessions, received: Headers, context: RequestContext) => Promise<Answer>,
 ): Promise<ActionResult<SignInStep>> {
   const context = await readRequestContext("action");
-  return asResult(context.requestId, async () => {
+  return runAsActionResult(context.requestId, async () => {
     const { next, setCookies } = await work(getRuntime().sessions, new Headers(await headers()), context);
-    await passCookies(setCookies);
+    await forwardSetCookies(setCookies);
     return next;
   });
 }
@@ -39,7 +39,7 @@ export async function secondFactor(input: SecondFactorInput): Promise<ActionResu
 
 export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Sessions["beginPasskey"]>>>> {
   const context = await readRequestContext("action");
-  return asResult(context.requestId, () => getRuntime().sessions.beginPasskey());
+  return runAsActionResult(context.requestId, () => getRuntime().sessions.beginPasskey());
 }
 
 export async function passkey(input: PasskeySignInInput): Promise<ActionResult<SignInStep>> {
@@ -49,13 +49,13 @@ export async function passkey(input: PasskeySignInInput): Promise<ActionResult<S
 /** @returns the address of the identity provider's page */
 async function beginProviderSignIn(next: string, isReauthentication: boolean): Promise<ActionResult<string>> {
   const context = await readRequestContext("action");
-  return asResult(context.requestId, async () => {
+  return runAsActionResult(context.requestId, async () => {
     const providerStart = await getRuntime().sessions.beginProvider(
       next,
       new Headers(await headers()),
       isReauthentication,
     );
-    await passCookies(providerStart.setCookies);
+    await forwardSetCookies(providerStart.setCookies);
     return providerStart.url;
   });
 }
@@ -71,8 +71,8 @@ export async function beginProviderAgain(): Promise<ActionResult<string>> {
 
 export async function signOut(): Promise<ActionResult<null>> {
   const context = await readRequestContext("action");
-  return asResult(context.requestId, async () => {
-    await passCookies(await getRuntime().sessions.signOut(new Headers(await headers()), context));
+  return runAsActionResult(context.requestId, async () => {
+    await forwardSetCookies(await getRuntime().sessions.signOut(new Headers(await headers()), context));
     return null;
   });
 }

@@ -1,1 +1,1 @@
-export { leave } from "./leave.ts";
+export { signOutAndReload } from "./leave.ts";

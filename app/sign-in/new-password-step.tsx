@@ -5,7 +5,7 @@ import { PlainPasswordField } from "#app/_ui/controls/plain-field.tsx";
 import type { SignInStep } from "#core/platform/access/contract.ts";
 import { signIn } from "./actions.ts";
 import { SignInError } from "./sign-in-error.tsx";
-import { useStep } from "./use-step.ts";
+import { useSignInStep } from "./use-step.ts";
 
 type Given = { username: string; password: string };
 type Props = {
@@ -16,7 +16,7 @@ type Props = {
 
 /** Replaces a one-time password with the user's own. */
 export function NewPasswordStep({ given, onStep, onBack }: Props) {
-  const attempt = useStep((newPassword: string) => signIn({ ...given, newPassword }), {
+  const attempt = useSignInStep((newPassword: string) => signIn({ ...given, newPassword }), {
     done: (missing, newPassword) => onStep(missing, { ...given, newPassword }),
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {

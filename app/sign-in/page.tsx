@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { currentCaller, lacksTwoFactor, withNext } from "#app/_server/session.ts";
+import { getCurrentCaller, lacksTwoFactor, withNextParam } from "#app/_server/session.ts";
 import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { TlsState } from "#app/_ui/status/tls-state.tsx";
@@ -15,9 +15,9 @@ type Props = { searchParams: Promise<{ next?: Query; problem?: Query }> };
 
 export default async function SignInPage({ searchParams }: Props) {
   const { next, problem } = await searchParams;
-  const caller = await currentCaller();
+  const caller = await getCurrentCaller();
   if (caller !== null && lacksTwoFactor(caller) && problem === undefined)
-    redirect(withNext("/sign-in/two-factor", toSafeNextPath(next)));
+    redirect(withNextParam("/sign-in/two-factor", toSafeNextPath(next)));
   const { offer } = getRuntime().sessions;
   const knownProblem = providerProblems.find((name) => name === problem);
   const words =

@@ -5,7 +5,7 @@ import { PlainField, PlainPasswordField } from "#app/_ui/controls/plain-field.ts
 import type { SignInStep } from "#core/platform/access/contract.ts";
 import { signIn } from "./actions.ts";
 import { SignInError } from "./sign-in-error.tsx";
-import { useStep } from "./use-step.ts";
+import { useSignInStep } from "./use-step.ts";
 
 type Given = { username: string; password: string };
 /** @param first whether this is the first way to sign in on the page */
@@ -13,7 +13,7 @@ type Props = { first: boolean; onStep: (missing: SignInStep, credentials: Given)
 
 export function PasswordStep({ first, onStep }: Props) {
   const password = useRef<HTMLInputElement>(null);
-  const attempt = useStep(signIn, { done: onStep, failed: () => password.current?.select() });
+  const attempt = useSignInStep(signIn, { done: onStep, failed: () => password.current?.select() });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const data = new FormData(event.currentTarget);

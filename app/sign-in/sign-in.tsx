@@ -13,7 +13,7 @@ import { NewPasswordStep } from "./new-password-step.tsx";
 import { PasswordStep } from "./password-step.tsx";
 import css from "./sign-in.module.css";
 import { SignInError } from "./sign-in-error.tsx";
-import { useStep } from "./use-step.ts";
+import { useSignInStep } from "./use-step.ts";
 
 type Given = { username: string; password: string; newPassword?: string };
 
@@ -73,7 +73,7 @@ export function SignIn({
 }
 
 function ProviderButton({ provider, next }: { provider: string; next: string }) {
-  const begin = useStep(beginProvider, { done: (url) => window.location.assign(url) });
+  const begin = useSignInStep(beginProvider, { done: (url) => window.location.assign(url) });
   return (
     <>
       <PlainButton
@@ -96,7 +96,7 @@ async function askBrowser(): Promise<ActionResult<SignInStep | null>> {
 
 /** Needs no username, because the browser lists its passkeys for this host. */
 function PasskeyButton({ onStep }: { onStep: (missing: SignInStep) => void }) {
-  const attempt = useStep(askBrowser, { done: (missing) => onStep(missing) });
+  const attempt = useSignInStep(askBrowser, { done: (missing) => onStep(missing) });
   return (
     <>
       <PlainButton
@@ -117,7 +117,7 @@ type Props = { newPassword?: string | undefined; onStep: (missing: SignInStep) =
 function CodeStep({ newPassword, onStep, onBack }: Props) {
   const field = useRef<HTMLInputElement>(null);
   const [recovery, setRecovery] = useState(false);
-  const attempt = useStep(secondFactor, {
+  const attempt = useSignInStep(secondFactor, {
     done: (missing) => onStep(missing),
     failed: () => field.current?.select(),
   });

@@ -10,7 +10,7 @@ type Ends<Input, Answer> = {
  * Sends one step to the server. Stays busy after a response until the next page or step is shown. null means that the
  * user cancelled.
  */
-export function useStep<Input, Answer>(
+export function useSignInStep<Input, Answer>(
   ask: (input: Input) => Promise<ActionResult<Answer | null>>,
   ends: Ends<Input, Answer>,
 ) {

@@ -1,16 +1,16 @@
 // Reads and saves the settings of a cluster, for every page that changes one of them, such as its RPO.
-export { ObjectiveNote } from "./_components/objective-note.tsx";
-export { ObjectiveNotes } from "./_components/objective-notes.tsx";
+export { UnmetRpoNote } from "./_components/objective-note.tsx";
+export { UnmetRpoNotes } from "./_components/objective-notes.tsx";
 export {
   type ClusterDraft,
-  newDraft,
+  createEmptyClusterDraft,
   type SecretDraft,
   toClusterDraft,
-  toInput,
+  draftToClusterInput,
   toSavedClusterTestInput,
-  toTestInput,
+  toConnectionTestInput,
 } from "./_lib/cluster-draft.ts";
 export { fetchCluster } from "./_lib/fetch-cluster.ts";
-export { followSchedule } from "./_lib/follow-schedule.ts";
+export { saveRpoFollowsSchedule } from "./_lib/follow-schedule.ts";
 export { describeUnmetRpo } from "./_lib/unmet-objective.ts";
 export { updateCluster } from "./actions.ts";

@@ -1,11 +1,11 @@
 // The keys and records that a user selects in a snapshot, up to the plan of their partial restore.
-export { RestoreButtons } from "./_components/later.tsx";
-export { Tray } from "./_components/tray.tsx";
+export { ItemRestoreButtons } from "./_components/later.tsx";
+export { SelectionTray } from "./_components/tray.tsx";
 export {
-  type Choice,
+  type SelectableItem,
   parsePrefixPattern,
-  toFolderChoice,
-  toKeyChoice,
-  toRecordChoice,
+  toSelectableFolder,
+  toSelectableKey,
+  toSelectedRecord,
 } from "./_lib/choices.ts";
 export { planPartialRestore } from "./actions.ts";

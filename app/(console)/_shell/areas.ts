@@ -12,7 +12,7 @@ import {
 } from "@tabler/icons-react";
 import type { Permission } from "#core/kernel/permission.ts";
 
-export type Area = {
+export type NavigationArea = {
   href: string;
   /** Pages with their own URL that belong to this area. */
   holds?: readonly string[];
@@ -26,7 +26,7 @@ export type Area = {
   underMore?: boolean;
 };
 
-export const areas: readonly Area[] = [
+export const navigationAreas: readonly NavigationArea[] = [
   { href: "/", holds: ["/datacenters"], name: "Overview", icon: IconLayoutDashboard, key: "o" },
   { href: "/alerts", name: "Alerts", icon: IconBell },
   { href: "/snapshots", holds: ["/comparisons"], name: "Snapshots", icon: IconStack2, key: "s" },
@@ -42,17 +42,17 @@ export const areas: readonly Area[] = [
   },
 ];
 
-export const settings: readonly Area[] = [
+export const settingsAreas: readonly NavigationArea[] = [
   { href: "/destinations", name: "Destinations", icon: IconBucket },
   { href: "/clusters", name: "Clusters", icon: IconServer2 },
   { href: "/access", name: "Access", icon: IconUsers },
 ];
 
 /** Whether `path` belongs to the area. */
-export function isInArea(path: string, { href, holds = [] }: Area): boolean {
+export function isInArea(path: string, { href, holds = [] }: NavigationArea): boolean {
   return [href, ...holds].some((areaPath) => path === areaPath || path.startsWith(`${areaPath}/`));
 }
 
-export function findAreaByPath(path: string): Area | undefined {
-  return [...areas, ...settings].find((area) => isInArea(path, area));
+export function findAreaByPath(path: string): NavigationArea | undefined {
+  return [...navigationAreas, ...settingsAreas].find((area) => isInArea(path, area));
 }

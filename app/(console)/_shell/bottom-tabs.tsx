@@ -5,12 +5,12 @@ import { lazy, Suspense, useState } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { AlertCount } from "./alert-count.tsx";
-import { areas, isInArea, settings } from "./areas.ts";
+import { navigationAreas, isInArea, settingsAreas } from "./areas.ts";
 import css from "./shell.module.css";
 
 const MoreSheet = lazy(() => import("./more-sheet.tsx").then((module) => ({ default: module.MoreSheet })));
 
-const tabs = areas.filter((area) => area.underMore !== true);
+const tabs = navigationAreas.filter((area) => area.underMore !== true);
 
 /** The navigation tabs at the bottom of screens narrower than 768 px. */
 export function BottomTabs() {
@@ -18,7 +18,7 @@ export function BottomTabs() {
   const [wanted, setWanted] = useState(false);
   const [opened, setOpened] = useState(false);
   useReturnFocus(opened);
-  const underMore = [...areas.filter((area) => area.underMore), ...settings];
+  const underMore = [...navigationAreas.filter((area) => area.underMore), ...settingsAreas];
   return (
     <nav className={css.tabs} aria-label="Main navigation">
       {tabs.map((area) => (

@@ -5,7 +5,7 @@ import { formatUtcTime } from "#core/kernel/time-words.ts";
 import css from "./clock.module.css";
 
 /** `Thu 23 Jul 03:14:22 CEST`. It switches all pages between the browser's zone and UTC. */
-export function Clock() {
+export function TopBarClock() {
   const times = useTimes();
   const { own, toggle } = useZoneChoice();
   const time = useTicking((now) => formatUtcTime(times.zone.toLocal(now)));

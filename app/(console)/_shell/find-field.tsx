@@ -12,16 +12,16 @@ import {
   useRef,
   useState,
 } from "react";
-import type { Find } from "./find.ts";
+import type { GlobalSearchResult } from "./find.ts";
 import css from "./shell.module.css";
 
 const GlobalSearchResults = lazy(() =>
-  import("./find-list.tsx").then((module) => ({ default: module.FindList })),
+  import("./find-list.tsx").then((module) => ({ default: module.GlobalSearchResults })),
 );
 
-type SearchResults = { finds: readonly Find[]; isSettled: boolean };
+type SearchResults = { finds: readonly GlobalSearchResult[]; isSettled: boolean };
 
-export type FindControl = {
+export type GlobalSearchControl = {
   input: RefObject<HTMLInputElement | null>;
   /** On phones, the field is hidden until the user opens it. */
   opened: boolean;
@@ -29,7 +29,7 @@ export type FindControl = {
   focus: () => void;
 };
 
-export function useFind(): FindControl {
+export function useGlobalSearch(): GlobalSearchControl {
   const input = useRef<HTMLInputElement>(null);
   const [opened, setOpened] = useState(false);
   const focus = useCallback(() => {
@@ -45,7 +45,7 @@ export function useFind(): FindControl {
 }
 
 /** Searches while the user types. Enter opens the selected result, or the first one. */
-export function FindField({ find }: { find: FindControl }) {
+export function GlobalSearchField({ find }: { find: GlobalSearchControl }) {
   const router = useRouter();
   const list = useId();
   const [typed, setTyped] = useState("");
@@ -55,7 +55,7 @@ export function FindField({ find }: { find: FindControl }) {
   const [isAwaited, setAwaited] = useState(false);
   const isOpen = typed.trim() !== "";
 
-  const hear = useCallback((next: readonly Find[], settled: boolean) => {
+  const hear = useCallback((next: readonly GlobalSearchResult[], settled: boolean) => {
     setFound({ finds: next, isSettled: settled });
   }, []);
   function handleTyping(text: string) {
@@ -63,7 +63,7 @@ export function FindField({ find }: { find: FindControl }) {
     setAt(-1);
     setAwaited(false);
   }
-  function choose({ href, act }: Pick<Find, "href" | "act">) {
+  function choose({ href, act }: Pick<GlobalSearchResult, "href" | "act">) {
     if (href !== undefined) router.push(href);
     handleTyping("");
     find.input.current?.blur();

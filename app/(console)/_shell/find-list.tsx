@@ -7,20 +7,20 @@ import { useLayoutEffect, useMemo, useState } from "react";
 import { getJson } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import { useMay } from "#app/_client/viewer.tsx";
+import { usePermissionCheck } from "#app/_client/viewer.tsx";
 import { withQuery } from "#app/_client/with-query.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
-import { Marked } from "#app/_ui/text/marked.tsx";
+import { HighlightedText } from "#app/_ui/text/marked.tsx";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
-import { noteText } from "#app/_ui/text/snapshot-note.tsx";
+import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { usersQuery } from "#app/(console)/access/index.ts";
-import { openTake } from "#app/(console)/snapshots/index.ts";
-import { leave } from "#app/sign-in/index.ts";
+import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
+import { signOutAndReload } from "#app/sign-in/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import css from "./find.module.css";
-import type { Find } from "./find.ts";
+import type { GlobalSearchResult } from "./find.ts";
 import { buildSearchResults } from "./finds.ts";
 import { useFoundKeys } from "./use-found-keys.ts";
 
@@ -30,8 +30,8 @@ type Props = {
   /** The line that Enter opens; -1: none yet. */
   at: number;
   /** @param isSettled whether the results are for the complete input */
-  onFinds: (results: readonly Find[], isSettled: boolean) => void;
-  onChoose: (result: Find) => void;
+  onFinds: (results: readonly GlobalSearchResult[], isSettled: boolean) => void;
+  onChoose: (result: GlobalSearchResult) => void;
 };
 
 const typingPauseMs = 150;
@@ -49,7 +49,7 @@ const docsSearchQuery = (q: string) => ({
 export const toOptionId = (list: string, at: number): string => `${list}-${at}`;
 
 /** The search results while the user types. */
-export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
+export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props) {
   const { data } = useQuery(datacentersQuery);
   const [debouncedText] = useDebouncedValue(typed.trim(), typingPauseMs);
   const snapshots = useQuery({
@@ -58,17 +58,17 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
     refetchInterval: false,
   });
   const keys = useFoundKeys(debouncedText, data?.datacenters ?? []);
-  const may = useMay();
+  const may = usePermissionCheck();
   const users = useQuery({ ...usersQuery, enabled: may("access.manage", everywhere) });
   const sections = useQuery(docsSearchQuery(debouncedText.slice(0, searchCharsMax)));
   const { setColorScheme } = useMantineColorScheme();
   // Mantine's function is new in each render, but each of them does the same.
-  const [actions] = useState({ setScheme: setColorScheme, take: openTake, signOut: leave });
+  const [actions] = useState({ setScheme: setColorScheme, take: openTakeDialog, signOut: signOutAndReload });
   const times = useTimes();
   const results = useMemo(() => {
     const snapshotOptions = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,
-      label: `${formatExactSnapshotName(row, times)}${row.note === "" ? "" : ` · ${noteText(row, times)}`}`,
+      label: `${formatExactSnapshotName(row, times)}${row.note === "" ? "" : ` · ${formatSnapshotNote(row, times)}`}`,
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
@@ -110,7 +110,7 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
             <span className={popup.hint}>{result.hint}</span>
             {result.line !== undefined && (
               <span className={css.line}>
-                <Marked text={result.line} />
+                <HighlightedText text={result.line} />
               </span>
             )}
           </div>

@@ -3,7 +3,7 @@ import type { MarkedText } from "#app/_ui/text/manual-sections.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 
 /** A search result: a page to open, or an action to start. */
-export type Find = {
+export type GlobalSearchResult = {
   id: string;
   label: string;
   /** A grey description of the result. */
@@ -18,8 +18,8 @@ export type Find = {
 };
 
 /** What a result can do besides opening a page. */
-export type FindActions = {
+export type GlobalSearchActions = {
   setScheme: (scheme: MantineColorScheme) => void;
-  take: (datacenter: Datacenter) => void;
+  openTakeDialog: (datacenter: Datacenter) => void;
   signOut: () => void;
 };

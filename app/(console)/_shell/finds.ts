@@ -13,8 +13,8 @@ import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { Find, FindActions } from "./find.ts";
-import { findPagesAndActions, type May } from "./named-finds.ts";
+import type { GlobalSearchResult, GlobalSearchActions } from "./find.ts";
+import { findPagesAndActions, type ViewerPermissionCheck } from "./named-finds.ts";
 
 const perKind = 4;
 
@@ -35,11 +35,11 @@ const byId: readonly (readonly [RegExp, string, (id: string) => string, Permissi
 ];
 
 type Sources = {
-  may: May;
-  actions: FindActions;
+  may: ViewerPermissionCheck;
+  actions: GlobalSearchActions;
   /** The server's results for the text. */
   keys?: readonly FoundKey[];
-  snapshots?: readonly Find[];
+  snapshots?: readonly GlobalSearchResult[];
   sections?: readonly ManualSection[] | undefined;
   /** All that the viewer can see. */
   usernames?: readonly string[] | undefined;
@@ -51,7 +51,7 @@ export function buildSearchResults(
   datacenters: readonly DatacenterHealth[],
   { may, actions, keys = [], snapshots = [], usernames = [], sections = [] }: Sources,
   times = createTimes("UTC", 0),
-): Find[] {
+): GlobalSearchResult[] {
   const words = typed.trim();
   if (words === "") return [];
   const lower = normalizeForSearch(words).trim().replace(/\s+/g, " ");
@@ -99,26 +99,29 @@ export function buildSearchResults(
   return [
     ...(/[/*]/.test(words) ? [...contentResults, ...nameResults] : [...nameResults, ...contentResults]),
     ...takes,
-    ...guesses.map((result): Find => ({ ...result, isFallback: true })),
+    ...guesses.map((result): GlobalSearchResult => ({ ...result, isFallback: true })),
   ];
 }
 
-const createAllSnapshotsResult = (words: string): Find => ({
+const createAllSnapshotsResult = (words: string): GlobalSearchResult => ({
   id: "snapshots",
   label: `All snapshots matching ${words}`,
   hint: "note, index or user",
   href: withQuery("/snapshots", { q: words }),
 });
 
-const createTakeSnapshotResult = (dc: DatacenterHealth, { take }: FindActions): Find => ({
+const createTakeSnapshotResult = (
+  dc: DatacenterHealth,
+  { openTakeDialog }: GlobalSearchActions,
+): GlobalSearchResult => ({
   id: `take ${toScopeKey(dc)}`,
   label: `Take snapshot of ${formatDatacenterLabel(dc)}…`,
   hint: "action",
   href: "/snapshots",
-  act: () => take({ clusterId: dc.clusterId, datacenter: dc.datacenter }),
+  act: () => openTakeDialog({ clusterId: dc.clusterId, datacenter: dc.datacenter }),
 });
 
-const toDocsResult = ({ href, heading, page, line }: ManualSection): Find => ({
+const toDocsResult = ({ href, heading, page, line }: ManualSection): GlobalSearchResult => ({
   id: href,
   label: heading === page ? page : `${heading} · ${page}`,
   hint: "docs",
@@ -149,7 +152,7 @@ function findMatchingDatacenters(
     .map(({ one }) => one);
 }
 
-const createAllDatacentersResult = (words: string, count: number): Find => ({
+const createAllDatacentersResult = (words: string, count: number): GlobalSearchResult => ({
   id: "datacenters",
   label: `All ${pluralize(count, "datacenter")} matching ${words}`,
   hint: "overview",
@@ -180,7 +183,7 @@ function isCoveredByKeyResults(keys: readonly FoundKey[], typedName: string): bo
 }
 
 /** With several datacenters, the overview asks which one is meant. */
-function toKeyHistoryResult({ q, among: [only, second] }: KeySearch): Find {
+function toKeyHistoryResult({ q, among: [only, second] }: KeySearch): GlobalSearchResult {
   if (only === undefined || second !== undefined)
     return {
       id: "key",
@@ -199,7 +202,7 @@ function toKeyHistoryResult({ q, among: [only, second] }: KeySearch): Find {
 /** A result wraps, because the typed word can be anywhere in its name. */
 const keyCharsMax = 512;
 
-function toKeyResult(key: FoundKey, times: Times): Find {
+function toKeyResult(key: FoundKey, times: Times): GlobalSearchResult {
   const { clusterId, datacenter, text, isFolder } = key;
   return {
     id: `found ${toScopeKey({ clusterId, datacenter })}/${key.keyId}`,

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
+import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { toScopeKey } from "#core/kernel/scope.ts";
@@ -13,8 +13,8 @@ import css from "./shell.module.css";
 type Line = { id: string; href: string; name: string; label: string };
 
 /** The datacenters in trouble, worst first. The overview has all others. */
-export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => void }) {
-  const { data } = useQuery(worstVerdictsQuery);
+export function DatacentersInTrouble({ onChoose = () => undefined }: { onChoose?: () => void }) {
+  const { data } = useQuery(worstStatusesQuery);
   const count = data === undefined ? 0 : data.counts.bad + data.unreached.length;
   if (data === undefined || count === 0) return null;
   return (

@@ -10,11 +10,11 @@ import { IconBook, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
 import { useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { leave } from "#app/sign-in/index.ts";
-import { areas, settings } from "./areas.ts";
-import { InTrouble } from "./in-trouble.tsx";
+import { signOutAndReload } from "#app/sign-in/index.ts";
+import { navigationAreas, settingsAreas } from "./areas.ts";
+import { DatacentersInTrouble } from "./in-trouble.tsx";
 import css from "./more-sheet.module.css";
-import { schemes } from "./schemes.ts";
+import { colorSchemeOptions } from "./schemes.ts";
 import { VersionNote } from "./version.tsx";
 
 type Props = { opened: boolean; onClose: () => void };
@@ -33,9 +33,9 @@ export function MoreSheet({ opened, onClose }: Props) {
       classNames={{ content: css.content ?? "" }}
     >
       <div className={css.sheet}>
-        <InTrouble onChoose={onClose} />
+        <DatacentersInTrouble onChoose={onClose} />
         <nav aria-label="More pages">
-          {[...areas.filter((area) => area.underMore), ...settings].map((area) => (
+          {[...navigationAreas.filter((area) => area.underMore), ...settingsAreas].map((area) => (
             <Link key={area.href} href={area.href} className={css.line} onClick={onClose}>
               <area.icon aria-hidden />
               {area.name}
@@ -55,7 +55,7 @@ export function MoreSheet({ opened, onClose }: Props) {
               <span className="t3">{viewer.role}, your account</span>
             </span>
           </Link>
-          <Button loading={leaving} onClick={() => startLeaving(leave)}>
+          <Button loading={leaving} onClick={() => startLeaving(signOutAndReload)}>
             Sign out
           </Button>
         </div>
@@ -71,7 +71,7 @@ function ThemeChoice() {
     <SegmentedControl
       fullWidth
       aria-label="Theme"
-      data={[...schemes]}
+      data={[...colorSchemeOptions]}
       value={colorScheme}
       onChange={(value) => setColorScheme(value as MantineColorScheme)}
     />

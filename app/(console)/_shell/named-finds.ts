@@ -2,18 +2,18 @@ import { withQuery } from "#app/_client/with-query.ts";
 import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
-import { areas, settings } from "./areas.ts";
-import type { Find, FindActions } from "./find.ts";
-import { schemes } from "./schemes.ts";
+import { navigationAreas, settingsAreas } from "./areas.ts";
+import type { GlobalSearchResult, GlobalSearchActions } from "./find.ts";
+import { colorSchemeOptions } from "./schemes.ts";
 
 /** Whether the viewer has a permission in a scope, or without one, anywhere. */
-export type May = (permission: Permission, scope?: Scope) => boolean;
+export type ViewerPermissionCheck = (permission: Permission, scope?: Scope) => boolean;
 
 type Page = { name: string; href: string; permission?: Permission; scope?: Scope };
 
 const pages: readonly Page[] = [
-  ...areas,
-  ...settings,
+  ...navigationAreas,
+  ...settingsAreas,
   { name: "Drills", href: "/drills" },
   { name: "Partial restores", href: "/restores" },
   { name: "Retention", href: "/schedules" },
@@ -53,15 +53,15 @@ const signOutCommands = ["signout", "logout", "logoff"];
  */
 export function findPagesAndActions(
   lower: string,
-  may: May,
+  may: ViewerPermissionCheck,
   usernames: readonly string[],
-  { setScheme, signOut }: FindActions,
-): { likely: Find[]; others: Find[] } {
-  const results: Find[] = [
+  { setScheme, signOut }: GlobalSearchActions,
+): { likely: GlobalSearchResult[]; others: GlobalSearchResult[] } {
+  const results: GlobalSearchResult[] = [
     ...pages
       .filter(({ permission, scope }) => permission === undefined || may(permission, scope))
       .map(({ name, href }) => ({ id: `page ${name}`, label: name, hint: "page", href })),
-    ...schemes.map(({ value, label }) => ({
+    ...colorSchemeOptions.map(({ value, label }) => ({
       id: `theme ${value}`,
       label: `${label} theme`,
       hint: "color mode",
@@ -75,16 +75,16 @@ export function findPagesAndActions(
     })),
   ];
   const typedWords = lower.split(/\s+/);
-  const toSearchText = ({ label, hint }: Find): string =>
+  const toSearchText = ({ label, hint }: GlobalSearchResult): string =>
     normalizeForSearch(`${label} ${hint === "page" ? (keywords[label] ?? "") : hint}`);
-  const isLikely = (result: Find): boolean =>
+  const isLikely = (result: GlobalSearchResult): boolean =>
     (result.hint === "page" && normalizeForSearch(result.label).includes(lower)) ||
     typedWords.every((word) => toSearchText(result).split(" ").includes(word));
   const matches = results.filter((result) => typedWords.every((word) => toSearchText(result).includes(word)));
   const likely = matches.filter(isLikely);
   const others = matches.filter((result) => !isLikely(result));
   const command = lower.replace(/[ -]/g, "");
-  const leave: Find = { id: "sign out", label: "Sign out", hint: "action", act: signOut };
+  const leave: GlobalSearchResult = { id: "sign out", label: "Sign out", hint: "action", act: signOut };
   if (signOutCommands.includes(command)) likely.push(leave);
   else if (
     command.length >= 4 &&

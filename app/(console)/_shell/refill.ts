@@ -1,4 +1,4 @@
-import { openDialogs, readDialogTitle, readFormFields } from "#app/_client/form-fields.ts";
+import { listOpenDialogs, readDialogTitle, readFormFields } from "#app/_client/form-fields.ts";
 import type { KeptField, KeptInput } from "#app/_client/upgrade.ts";
 import { hideToast, showToast } from "#app/_ui/status/toast.ts";
 
@@ -61,7 +61,7 @@ async function fillFields(scope: Element, savedFields: readonly KeptField[]): Pr
 /** Buttons that end in "…" only open a dialog. Without one of that name, the user opens it. */
 async function fillDialog({ title, fields }: NonNullable<KeptInput["dialog"]>): Promise<KeptField[] | null> {
   const { pathname } = window.location;
-  const find = () => openDialogs().find((openDialog) => readDialogTitle(openDialog) === title);
+  const find = () => listOpenDialogs().find((openDialog) => readDialogTitle(openDialog) === title);
   const buttons = [...document.querySelectorAll<HTMLElement>("#page button")];
   if (find() === undefined) buttons.find((button) => button.textContent === `${title}…`)?.click();
   if ((await waitFor(find, createTimeLimitCheck(patienceMs / 5))) === undefined)

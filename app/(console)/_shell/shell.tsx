@@ -3,13 +3,13 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
 import { watchActivity } from "#app/_client/activity.ts";
-import { Awake } from "#app/_client/awake.ts";
+import { HydrationSignal } from "#app/_client/awake.ts";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { type KnownClusters, noteClusters } from "#app/_client/datacenter-label.ts";
+import { type KnownClusters, rememberClustersForLabels } from "#app/_client/datacenter-label.ts";
 import { sessionEnded, watchTyping } from "#app/_client/session-end.ts";
 import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { isPageOutdated, keepInput, keptInputKey } from "#app/_client/upgrade.ts";
+import { isPageOutdated, saveInputForReload, keptInputKey } from "#app/_client/upgrade.ts";
 import { useViewer } from "#app/_client/use-viewer.ts";
 import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/controls/reload-button.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
@@ -17,7 +17,7 @@ import { hideToast, showToast } from "#app/_ui/status/toast.ts";
 import { BottomTabs } from "./bottom-tabs.tsx";
 import { LoadingBar } from "./loading-bar.tsx";
 import css from "./shell.module.css";
-import { shortcutList } from "./shortcut-store.ts";
+import { shortcutListOpenStore } from "./shortcut-store.ts";
 import { SideBar } from "./side-bar.tsx";
 import { StaleBanner } from "./stale-banner.tsx";
 import { TopBar } from "./top-bar.tsx";
@@ -25,7 +25,7 @@ import { TopBar } from "./top-bar.tsx";
 /** Must be rendered before all components that show a datacenter. */
 function DatacenterLabels({ clusters, ...rest }: KnownClusters): null {
   const { data } = useQuery(datacentersQuery);
-  noteClusters({
+  rememberClustersForLabels({
     clusters: data === undefined ? clusters : [...data.datacenters, ...data.unreached],
     ...rest,
   });
@@ -62,7 +62,7 @@ export function Shell({ children, ...knownClusters }: KnownClusters & { children
       <Shortcuts />
       <SessionEnd />
       <AfterUpgrade />
-      <Awake />
+      <HydrationSignal />
     </>
   );
 }
@@ -73,14 +73,14 @@ const ShortcutList = lazy(() =>
 
 /** `?` lists all shortcuts. The dialog is loaded on its first use. */
 function Shortcuts() {
-  const opened = shortcutList.useValue((state) => state);
+  const opened = shortcutListOpenStore.useValue((state) => state);
   const [wanted, setWanted] = useState(false);
   useReturnFocus(opened);
   if (opened && !wanted) setWanted(true);
   if (!wanted) return null;
   return (
     <Suspense>
-      <ShortcutList opened={opened} onClose={() => shortcutList.set(false)} />
+      <ShortcutList opened={opened} onClose={() => shortcutListOpenStore.set(false)} />
     </Suspense>
   );
 }
@@ -123,8 +123,8 @@ function AfterUpgrade(): null {
   // The page also works if storage is forbidden.
   useEffect(() => void refillSavedInput().catch(() => undefined), []);
   useEffect(() => {
-    window.addEventListener("snapkeep:outdated", keepInput);
-    return () => window.removeEventListener("snapkeep:outdated", keepInput);
+    window.addEventListener("snapkeep:outdated", saveInputForReload);
+    return () => window.removeEventListener("snapkeep:outdated", saveInputForReload);
   }, []);
   useEffect(() => {
     if (!isOutdated) return;

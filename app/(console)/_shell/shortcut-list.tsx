@@ -1,6 +1,6 @@
 "use client";
 import { Modal } from "@mantine/core";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 
 type Shortcut = { keys: readonly string[]; does: string; join?: string };
 
@@ -46,7 +46,7 @@ export function ShortcutList({ opened, onClose }: { opened: boolean; onClose: ()
             <h3 className="fs12 med t2" style={{ marginBottom: 4 }}>
               {group.title}
             </h3>
-            <Facts
+            <FactList
               facts={group.shortcuts.map((shortcut) => ({
                 key: shortcut.does,
                 label: shortcut.does,

@@ -7,8 +7,8 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { AlertCount } from "./alert-count.tsx";
-import { type Area, areas, isInArea, settings } from "./areas.ts";
-import { InTrouble } from "./in-trouble.tsx";
+import { type NavigationArea, navigationAreas, isInArea, settingsAreas } from "./areas.ts";
+import { DatacentersInTrouble } from "./in-trouble.tsx";
 import css from "./shell.module.css";
 import { UserMenu } from "./user-menu.tsx";
 
@@ -22,7 +22,7 @@ export function SideBar() {
       </Link>
       <div className={css.scroll}>
         <nav className={css.nav} aria-label="Main navigation">
-          {areas.map((area) => (
+          {navigationAreas.map((area) => (
             <AreaLink
               key={area.href}
               area={area}
@@ -30,10 +30,10 @@ export function SideBar() {
             />
           ))}
         </nav>
-        <InTrouble />
+        <DatacentersInTrouble />
         <h2 className={css.heading}>Settings</h2>
         <nav className={`${css.nav} ${css.navTight}`} aria-label="Settings">
-          {settings.map((area) => (
+          {settingsAreas.map((area) => (
             <AreaLink key={area.href} area={area} />
           ))}
         </nav>
@@ -43,7 +43,7 @@ export function SideBar() {
   );
 }
 
-function AreaLink({ area, count }: { area: Area; count?: number | undefined }) {
+function AreaLink({ area, count }: { area: NavigationArea; count?: number | undefined }) {
   const path = usePathname();
   const allowed = useCan(area.permission ?? "cluster.read").allowed;
   if (area.permission !== undefined && !allowed) return null;

@@ -7,15 +7,15 @@ import { isTyping } from "#app/_client/is-typing.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
-import { areas, findAreaByPath } from "./areas.ts";
-import { Clock } from "./clock.tsx";
-import { FindField, useFind } from "./find-field.tsx";
+import { navigationAreas, findAreaByPath } from "./areas.ts";
+import { TopBarClock } from "./clock.tsx";
+import { GlobalSearchField, useGlobalSearch } from "./find-field.tsx";
 import { RunningJobs } from "./running-jobs.tsx";
 import css from "./shell.module.css";
 import { openShortcuts } from "./shortcut-store.ts";
 
 export function TopBar() {
-  const find = useFind();
+  const find = useGlobalSearch();
   useKeyboard(find.focus);
   return (
     <header className={css.top}>
@@ -25,8 +25,8 @@ export function TopBar() {
       <Trail />
       {/* On the left, so that nothing moves when an operation starts or ends. */}
       <RunningJobs />
-      <FindField find={find} />
-      <Clock />
+      <GlobalSearchField find={find} />
+      <TopBarClock />
       <span className={css.mobileOnly}>
         <ActionIcon size="lg" aria-label="Search" onClick={find.focus}>
           <IconSearch size={20} aria-hidden />
@@ -75,7 +75,7 @@ function useKeyboard(focusFind: () => void): void {
       if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented || isTyping(event)) return;
       if (performance.now() < goUntil) {
         goUntil = 0;
-        const area = areas.find((candidate) => candidate.key === event.key);
+        const area = navigationAreas.find((candidate) => candidate.key === event.key);
         if (area !== undefined) {
           event.preventDefault();
           router.push(area.href);

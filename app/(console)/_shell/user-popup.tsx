@@ -12,8 +12,8 @@ import { type ReactNode, type RefObject, useEffect, useTransition } from "react"
 import { Link } from "#app/_ui/controls/link.tsx";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
-import { leave } from "#app/sign-in/index.ts";
-import { schemes } from "./schemes.ts";
+import { signOutAndReload } from "#app/sign-in/index.ts";
+import { colorSchemeOptions } from "./schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";
 import { VersionNote } from "./version.tsx";
 
@@ -62,7 +62,7 @@ function Items({ close }: { close: () => void }) {
       <Item icon={IconKeyboard} onSelect={showShortcuts} end={<kbd className={popup.end}>?</kbd>}>
         Keyboard shortcuts
       </Item>
-      <Item icon={IconLogout} off={leaving} onSelect={() => startLeaving(leave)}>
+      <Item icon={IconLogout} off={leaving} onSelect={() => startLeaving(signOutAndReload)}>
         Sign out
       </Item>
       <hr className={popup.rule} />
@@ -80,7 +80,7 @@ function ThemeItems() {
       <p className={popup.note} aria-hidden>
         Theme
       </p>
-      {schemes.map(({ value, label }) => (
+      {colorSchemeOptions.map(({ value, label }) => (
         <button
           key={value}
           type="button"

@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { AccountView } from "./_components/account-view.tsx";
+import { AccountPageView } from "./_components/account-view.tsx";
 import { accountQuery, passkeysQuery, sessionsQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Your account" };
@@ -9,7 +9,7 @@ export const metadata: Metadata = { title: "Your account" };
 export default function AccountPage() {
   return (
     <Prefetch queries={[clustersQuery, accountQuery, passkeysQuery, sessionsQuery]}>
-      <AccountView />
+      <AccountPageView />
     </Prefetch>
   );
 }

@@ -3,15 +3,15 @@ import { redirect } from "next/navigation";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { listParams } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { approvalsQuery } from "../schedules/index.ts";
 import { AlertsView } from "./_components/alerts-view.tsx";
 import { channelsQuery, silencesQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Alerts" };
 
-export default async function AlertsPage(props: Search) {
-  const { cursor } = await readUrl(listParams, props);
+export default async function AlertsPage(props: PageSearchProps) {
+  const { cursor } = await readSearchParams(listParams, props);
   // Old links: the notifications were on this page before they had their own.
   if (cursor !== null) redirect(`/alerts/history?${new URLSearchParams({ cursor })}`);
   return (

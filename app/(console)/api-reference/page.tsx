@@ -7,16 +7,16 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Endpoint } from "./_components/endpoint.tsx";
-import { FindEndpoints } from "./_components/find-endpoints.tsx";
-import { type EndpointView, toSections } from "./_lib/reference.ts";
+import { EndpointEntry } from "./_components/endpoint.tsx";
+import { EndpointSearch } from "./_components/find-endpoints.tsx";
+import { type EndpointView, toApiReferenceSections } from "./_lib/reference.ts";
 
 export const metadata: Metadata = { title: "API reference" };
 
 /** The OpenAPI document for readers. It comes from the same schemas that validate requests. */
 export default async function ApiReferencePage() {
   await requireViewer();
-  const sections = toSections(getRuntime().openApi());
+  const sections = toApiReferenceSections(getRuntime().openApi());
   return (
     <>
       <Crumbs
@@ -45,13 +45,13 @@ export default async function ApiReferencePage() {
         <span className="mono">code</span>; <span className="mono">detail</span> is a human-readable message.
         API requests appear in the audit log just like actions in the browser.
       </Note>
-      <FindEndpoints
+      <EndpointSearch
         sections={sections.map(({ tag, endpoints }) => ({
           tag,
           endpoints: endpoints.map((endpoint) => ({
             id: endpoint.id,
             words: toSearchText(endpoint),
-            node: <Endpoint key={endpoint.id} endpoint={endpoint} />,
+            node: <EndpointEntry key={endpoint.id} endpoint={endpoint} />,
           })),
         }))}
       />

@@ -1,23 +1,24 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { formerParams, resolveLegacyHref } from "#app/_client/datacenter-url.ts";
+import { legacyUrlParams, resolveLegacyHref } from "#app/_client/datacenter-url.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
-import { Compare } from "./_components/compare.tsx";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { ComparisonPageView } from "./_components/compare.tsx";
 import { buildComparisonResultQueries } from "./_lib/listed.ts";
-import { type CompareParams, compareParams, live } from "./_lib/params.ts";
+import { type CompareParams, compareParams, liveSideParam } from "./_lib/params.ts";
 import { comparisonQuery, otherSideSnapshotsQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Compare" };
 
 /** A comparison. Without a snapshot, the address leads to the timeline of its datacenter. */
-export default async function ComparePage(props: Search) {
-  const sides = await readUrl(compareParams, props);
-  if (sides.a === null && sides.b === null) redirect(resolveLegacyHref(await readUrl(formerParams, props)));
+export default async function ComparePage(props: PageSearchProps) {
+  const sides = await readSearchParams(compareParams, props);
+  if (sides.a === null && sides.b === null)
+    redirect(resolveLegacyHref(await readSearchParams(legacyUrlParams, props)));
   return (
     <Prefetch queries={await loadPageQueries(sides)}>
-      <Compare />
+      <ComparisonPageView />
     </Prefetch>
   );
 }
@@ -27,7 +28,7 @@ async function loadPageQueries(params: CompareParams) {
   const { a, b, id } = params;
   const sides = [a, b]
     .filter((side) => side !== null)
-    .filter((side) => side !== live)
+    .filter((side) => side !== liveSideParam)
     .map((side) => snapshotDetailQuery(side));
   const [first] = sides;
   if (first === undefined) return [];

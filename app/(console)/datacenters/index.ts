@@ -1,1 +1,1 @@
-export { LateTryIt } from "./_components/late-try-it.tsx";
+export { LazyTryIt } from "./_components/late-try-it.tsx";

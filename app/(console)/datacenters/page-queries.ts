@@ -2,7 +2,7 @@ import "server-only";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { prefetchFirstPage, prefetchResult } from "#app/_server/prefetch.tsx";
-import { requestZone } from "#app/_server/request.ts";
+import { readRequestTimeZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { chooseShownSnapshotId } from "./_lib/picked-id.ts";
@@ -11,7 +11,7 @@ import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
 /** Everything that the page of a datacenter shows. */
 export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) {
   const page = datacenterPageQuery(dc);
-  const timeline = timelineQuery(dc, url, await requestZone());
+  const timeline = timelineQuery(dc, url, await readRequestTimeZone());
   const id = chooseShownSnapshotId(
     url,
     ...(await Promise.all([prefetchResult(page), prefetchFirstPage(timeline)])),
@@ -22,6 +22,6 @@ export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) 
 /** The first row of a key's history. The other queries don't wait for it, because Consul can be slow. */
 export async function listLiveKeyQueries(dc: Datacenter, url: DatacenterUrl) {
   if (url.key === "") return [];
-  const timeline = await prefetchFirstPage(timelineQuery(dc, url, await requestZone()));
+  const timeline = await prefetchFirstPage(timelineQuery(dc, url, await readRequestTimeZone()));
   return timeline?.key?.versions === undefined ? [] : [liveKeyQuery(dc, url.key)];
 }

@@ -1,7 +1,7 @@
 import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { choosePollInterval } from "#app/_client/changes.ts";
-import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { type DatacenterUrl, timelinePeriods } from "#app/_client/datacenter-url.ts";
 import { buildDatacenterApiPath } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type {
@@ -20,7 +20,7 @@ export const timelineQuery = (
 ) =>
   infiniteQueryOptions({
     ...apiPagesQuery<TimelinePage>("verdicts", `${buildDatacenterApiPath(dc)}/timeline`, {
-      since: since ?? periods[0],
+      since: since ?? timelinePeriods[0],
       only: only ?? undefined,
       key,
       timeZone,

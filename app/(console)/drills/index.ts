@@ -1,8 +1,8 @@
 export { DrillPanel } from "./_components/drill-panel.tsx";
-export { DrillProgress } from "./_components/drill-progress.tsx";
+export { LazyDrillSteps } from "./_components/drill-progress.tsx";
 export { RemoveDrillScheduleDialog } from "./_components/later.ts";
 export { DrillScheduleCell } from "./_components/schedule-cell.tsx";
-export { type Proof, useProof } from "./_lib/use-proof.ts";
+export { type DrillOfferState, useDrillOffer } from "./_lib/use-proof.ts";
 export {
   drillAbilityQuery,
   drillListQuery,

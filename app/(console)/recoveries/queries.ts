@@ -9,7 +9,7 @@ import type {
   PartialRestoreListInput,
   PartialRestorePage,
 } from "#core/restore/partial/contract.ts";
-import { isMoving } from "./_lib/partial-restore-words.ts";
+import { isPartialRestoreInProgress } from "./_lib/partial-restore-words.ts";
 
 const busyMs = 1_000;
 const calmMs = 5_000;
@@ -18,12 +18,13 @@ const quietMs = 15_000;
 export const partialRestoreListQuery = (input: PartialRestoreListInput) =>
   apiListQuery<PartialRestorePage>("recoveries", "/recoveries", {
     input,
-    every: (page) => (page?.rows.some(isMoving) ? busyMs : choosePollInterval(calmMs)),
+    every: (page) => (page?.rows.some(isPartialRestoreInProgress) ? busyMs : choosePollInterval(calmMs)),
   });
 
 export const partialRestoreQuery = (id: string) =>
   apiQuery<PartialRestoreDetail>("recoveries", apiPath`/recoveries/${id}`, {
-    every: (row) => (row === undefined || isMoving(row) ? busyMs : choosePollInterval(quietMs)),
+    every: (row) =>
+      row === undefined || isPartialRestoreInProgress(row) ? busyMs : choosePollInterval(quietMs),
   });
 
 /** Asked again when a snapshot is taken. */

@@ -1,15 +1,15 @@
 import type { Metadata } from "next";
-import { listParams, toListInput } from "#app/_client/list-params.ts";
+import { listParams, toPagedListInput } from "#app/_client/list-params.ts";
 import { restoresQuery } from "#app/_client/restore-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { RestoreList } from "./_components/restore-list.tsx";
 
 export const metadata: Metadata = { title: "Restores" };
 
-export default async function RestoresPage(props: Search) {
-  const input = toListInput(await readUrl(listParams, props));
+export default async function RestoresPage(props: PageSearchProps) {
+  const input = toPagedListInput(await readSearchParams(listParams, props));
   return (
     <Prefetch queries={[restoresQuery(input), partialRestoreListQuery(input)]}>
       <RestoreList />

@@ -1,7 +1,7 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { choosePollInterval } from "#app/_client/changes.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
-import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreInProgress, isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { AuthMethodsCheck, PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 
@@ -16,9 +16,9 @@ export const restoreDetailQuery = (id: string) =>
 
 function choosePollIntervalMs(row: RestoreDetail | undefined): number {
   if (row === undefined) return calmMs;
-  if (isMoving(row)) return movingMs;
+  if (isRestoreInProgress(row)) return movingMs;
   if (row.state === "waiting") return choosePollInterval(waitingMs);
-  return isWatched(row) ? calmMs : choosePollInterval(quietMs);
+  return isRestoreMonitored(row) ? calmMs : choosePollInterval(quietMs);
 }
 
 /** The server reports every new result. Only the progress bar of a long comparison is polled. */

@@ -3,33 +3,33 @@ import { redirect } from "next/navigation";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { textParam } from "#app/_client/url-params.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
 import {
   approvalsQuery,
   isForecastInView,
-  keptQuery,
-  recentQuery,
+  keptSnapshotsQuery,
+  recentRunsQuery,
   retentionOutlookQuery,
   retentionsQuery,
-  storedQuery,
+  storedSnapshotsQuery,
 } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Schedules" };
 
 const queries = [
   schedulesQuery,
-  recentQuery,
+  recentRunsQuery,
   retentionsQuery,
-  storedQuery,
+  storedSnapshotsQuery,
   drillSchedulesQuery,
-  keptQuery,
+  keptSnapshotsQuery,
   approvalsQuery,
 ];
 
-export default async function SchedulesPage(props: Search) {
-  const { cursor } = await readUrl({ cursor: textParam }, props);
+export default async function SchedulesPage(props: PageSearchProps) {
+  const { cursor } = await readSearchParams({ cursor: textParam }, props);
   // Old links: the runs were on this page before they had their own.
   if (cursor !== null) redirect(`/schedules/runs?${new URLSearchParams({ cursor })}`);
   const forecast = prefetchResult(schedulesQuery).then((list) =>

@@ -15,14 +15,14 @@ import type {
 } from "#core/backup/schedules/contract.ts";
 
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
-import type { Target } from "./_lib/settings-draft.ts";
+import type { ScheduleSettingsTarget } from "./_lib/settings-draft.ts";
 
 /** All scheduled runs, newest first. */
 export const scheduleRunsQuery = (input: RunListInput) =>
   apiListQuery<ScheduleRunPage>("schedules", "/schedules/runs", { input });
 
 /** The latest runs of each datacenter, and those that left no good snapshot. */
-export const recentQuery = apiQuery<RecentRuns>("schedules", "/schedules/recent");
+export const recentRunsQuery = apiQuery<RecentRuns>("schedules", "/schedules/recent");
 
 /** The snapshots that retention keeps and deletes next. Every new snapshot can change it. */
 export const retentionOutlookQuery = (isAll: boolean) =>
@@ -35,7 +35,7 @@ export const retentionOutlookQuery = (isAll: boolean) =>
 export const isForecastInView = (list: ScheduleList | undefined): boolean =>
   list !== undefined && list.places.length <= 10;
 
-export const storedQuery = apiQuery<{ datacenters: RetentionOutlookView["places"] }>(
+export const storedSnapshotsQuery = apiQuery<{ datacenters: RetentionOutlookView["places"] }>(
   "snapshots",
   "/retention/stored",
   {
@@ -43,12 +43,16 @@ export const storedQuery = apiQuery<{ datacenters: RetentionOutlookView["places"
   },
 );
 
-export const keptQuery = apiQuery<KeptList>("snapshots", "/retention/kept", { every: 15_000 });
+export const keptSnapshotsQuery = apiQuery<KeptList>("snapshots", "/retention/kept", { every: 15_000 });
 
 export const retentionsQuery = apiQuery<RetentionList>("retention", "/retention");
 
 /** Previews unsaved rules. Without a valid cron expression, it covers only the existing snapshots. */
-export function keepsQuery({ clusterId, datacenter }: Target, rules: KeepRules, cron = "none") {
+export function retentionPreviewQuery(
+  { clusterId, datacenter }: ScheduleSettingsTarget,
+  rules: KeepRules,
+  cron = "none",
+) {
   const input: RetentionPreviewInput = {
     clusterId,
     ...(datacenter !== null && { datacenter }),

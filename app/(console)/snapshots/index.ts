@@ -2,7 +2,7 @@ export { renderSnapshotLeader, renderSnapshotStaleness } from "./_components/his
 export { LatestSnapshots } from "./_components/history/latest-snapshots.tsx";
 export { TakeHost } from "./_components/take/take-host.tsx";
 export { formatStalenessBadge } from "./_lib/contact-words.ts";
-export { openTake, showTakeProgress } from "./_lib/take-store.ts";
-export { openUpload } from "./_lib/upload-store.ts";
+export { openTakeDialog, showTakeProgress } from "./_lib/take-store.ts";
+export { openUploadDialog } from "./_lib/upload-store.ts";
 export { usePin } from "./_lib/use-snapshot-acts.tsx";
 export { takeSnapshot } from "./actions.ts";

@@ -7,8 +7,8 @@ import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
-import { Optional } from "../controls/optional.tsx";
-import { hasSearch } from "../popups/has-search.ts";
+import { OptionalMark } from "../controls/optional.tsx";
+import { needsSearchField } from "../popups/has-search.ts";
 import { type ListOption, OptionList } from "../popups/option-list.tsx";
 import { Popup } from "../popups/popup.tsx";
 import { DatacenterLabel } from "./datacenter-label.tsx";
@@ -61,7 +61,7 @@ export function DatacenterSelect({
         hint: <LeaderText health={dc} />,
       })),
   ];
-  const popupRole = hasSearch(options) ? "dialog" : "listbox";
+  const popupRole = needsSearchField(options) ? "dialog" : "listbox";
   const pick = (key: string) => {
     const dc = datacenters.find((other) => toScopeKey(other) === key);
     onChange(dc === undefined ? null : { clusterId: dc.clusterId, datacenter: dc.datacenter });
@@ -77,7 +77,7 @@ export function DatacenterSelect({
         label={
           <>
             {label}
-            {none !== undefined && <Optional />}
+            {none !== undefined && <OptionalMark />}
           </>
         }
         description={description}

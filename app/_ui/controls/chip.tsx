@@ -1,7 +1,7 @@
 "use client";
 import { IconX } from "@tabler/icons-react";
 import { lazy, type ReactNode } from "react";
-import { hasSearch } from "../popups/has-search.ts";
+import { needsSearchField } from "../popups/has-search.ts";
 import type { ListOption } from "../popups/option-list.tsx";
 import { PopupChip } from "../popups/popup-chip.tsx";
 import css from "./chip.module.css";
@@ -32,7 +32,7 @@ export function FilterChip({ label, value, options, onChange, anyText = "any", w
       label={label}
       on={value !== null}
       words={chosen?.label ?? value ?? anyText}
-      popup={hasSearch(options) ? { role: "dialog", label, width } : { role: "menu", label }}
+      popup={needsSearchField(options) ? { role: "dialog", label, width } : { role: "menu", label }}
       onClear={() => onChange(null)}
     >
       {(close) => (

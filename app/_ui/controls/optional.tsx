@@ -1,5 +1,5 @@
 /** Marks the label of an optional field. */
-export function Optional() {
+export function OptionalMark() {
   return (
     <span className="t3" style={{ fontWeight: "var(--fw-regular)" }}>
       {" "}

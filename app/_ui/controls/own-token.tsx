@@ -8,7 +8,7 @@ const TokenField = lazy(() => import("./token-field.tsx").then((module) => ({ de
 type Props = { value: string; onChange: (value: string) => void; purpose: string };
 
 /** An ACL token for one action. */
-export function OwnToken(props: Props) {
+export function OneOffTokenField(props: Props) {
   return (
     <CollapsedFields words={`Use a different ACL token for ${props.purpose}`} heightPx={76}>
       <TokenField {...props} />

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { type FormEvent, useId, useState } from "react";
 import form from "../popups/popup-form.module.css";
 import { useTimes } from "../text/time.tsx";
-import { type TimeRange, writeRange } from "../text/time-range.ts";
+import { type TimeRange, formatUrlTimeRange } from "../text/time-range.ts";
 import { parseTypedRange, toRangeTexts } from "../text/typed-range.ts";
 
 type Props = { range: TimeRange | null; onPick: (value: string) => void };
@@ -21,7 +21,7 @@ export function RangeFields({ range, onPick }: Props) {
   const typed = parseTypedRange(texts, times);
   function apply(event: FormEvent) {
     event.preventDefault();
-    if (typed.range !== null) onPick(writeRange(typed.range));
+    if (typed.range !== null) onPick(formatUrlTimeRange(typed.range));
   }
   return (
     <form className={`${form.form} ${form.two}`} onSubmit={apply}>

@@ -3,7 +3,7 @@ import { NumberInput, type NumberInputProps } from "@mantine/core";
 type Props = Omit<NumberInputProps, "onChange"> & { onChange: (value: number) => void };
 
 /** A field for a count or a duration. Ignores empty and incomplete input. */
-export function WholeNumber({ onChange, ...props }: Props) {
+export function WholeNumberInput({ onChange, ...props }: Props) {
   return (
     <NumberInput
       {...props}

@@ -1,8 +1,8 @@
 import { Fragment, type ReactNode, Suspense } from "react";
-import type { Dialog } from "./use-dialog.ts";
+import type { DialogController } from "./use-dialog.ts";
 
 type Props<T> = {
-  dialog: Dialog<T>;
+  dialog: DialogController<T>;
   children: (common: { opened: boolean; onClose: () => void }, what: T) => ReactNode;
 };
 

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "./action-dialog.tsx";
-import { sayIfWaiting } from "./say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "./say-if-waiting.ts";
 
 type Props = {
   /** "the schedule of dc1", for the title and the button. */
@@ -20,7 +20,7 @@ type Props = {
 /** Asks before removing a setting. */
 export function RemoveDialog({ what, remove, onRemoved, children, ...common }: Props) {
   const removal = useAction(remove, (output) =>
-    sayIfWaiting(output) ? common.onClose() : (onRemoved ?? common.onClose)(),
+    toastIfAwaitingApproval(output) ? common.onClose() : (onRemoved ?? common.onClose)(),
   );
   return (
     <ActionDialog

@@ -3,15 +3,15 @@ import { useState } from "react";
 import { useReturnFocus } from "./use-return-focus.ts";
 
 /** `shown` is the last opened dialog. It stays during the closing animation. */
-export type Dialog<T> = {
+export type DialogController<T> = {
   shown: { what: T; opened: boolean; times: number } | null;
   open: (what: T) => void;
   close: () => void;
 };
 
 /** The state for a `<DialogSlot>`. Closing returns the focus. */
-export function useDialog<T>(): Dialog<T> {
-  const [lastDialog, setShown] = useState<Dialog<T>["shown"]>(null);
+export function useDialog<T>(): DialogController<T> {
+  const [lastDialog, setShown] = useState<DialogController<T>["shown"]>(null);
   useReturnFocus(lastDialog?.opened ?? false);
   return {
     shown: lastDialog,

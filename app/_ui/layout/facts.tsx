@@ -1,12 +1,17 @@
 import { Fragment, type ReactNode } from "react";
 import css from "./facts.module.css";
 
-export type Fact = { label: ReactNode; value: ReactNode; key?: string };
+export type LabeledValue = { label: ReactNode; value: ReactNode; key?: string };
 
-type Props = { facts: readonly Fact[]; align?: "left" | "right"; columns?: 1 | 2; className?: string };
+type Props = {
+  facts: readonly LabeledValue[];
+  align?: "left" | "right";
+  columns?: 1 | 2;
+  className?: string;
+};
 
 /** Names and values, values at the right. `columns={2}` puts two facts on a line from 768 px on. */
-export function Facts({ facts, align = "right", columns = 1, className }: Props) {
+export function FactList({ facts, align = "right", columns = 1, className }: Props) {
   return (
     <dl
       className={[css.facts, className].filter(Boolean).join(" ")}

@@ -1,11 +1,11 @@
 import { DatacenterLabel } from "../clusters/datacenter-label.tsx";
 import { Link } from "../controls/link.tsx";
 import { StateText } from "../status/state-text.tsx";
-import type { Shown } from "../status/states.ts";
-import type { Column } from "../table/column.ts";
+import type { BadgeSpec } from "../status/states.ts";
+import type { TableColumn } from "../table/column.ts";
 import { Ago, Time, useTimes } from "../text/time.tsx";
 
-export function createStateColumn<Row>(toBadge: (row: Row) => Shown): Column<Row> {
+export function createStateColumn<Row>(toBadge: (row: Row) => BadgeSpec): TableColumn<Row> {
   return {
     head: "State",
     phone: "value",
@@ -14,10 +14,10 @@ export function createStateColumn<Row>(toBadge: (row: Row) => Shown): Column<Row
 }
 
 /** The time by which the list is sorted, as the link to the row's page. `name` is "drill of snapshot s-7f3k2m9q". */
-export function startColumn<Row>(
+export function createStartTimeColumn<Row>(
   head: string,
   toLink: (row: Row) => { at: string; href: string; name: string },
-): Column<Row> {
+): TableColumn<Row> {
   return {
     head,
     sorted: "descending",
@@ -40,7 +40,7 @@ function Start({ at, href, name }: { at: string; href: string; name: string }) {
   );
 }
 
-export const datacenterColumn: Column<{
+export const datacenterColumn: TableColumn<{
   clusterId?: string | null;
   clusterName: string;
   datacenter: string | null;

@@ -7,7 +7,7 @@ import { Panel } from "../layout/panel.tsx";
 import { Empty } from "../status/empty.tsx";
 
 /** Replaces an empty list and links to the snapshots, where its jobs start. */
-export function NothingYet({ title, children }: { title: string; children: ReactNode }) {
+export function EmptyJobList({ title, children }: { title: string; children: ReactNode }) {
   return (
     <Panel>
       <Empty

@@ -2,7 +2,7 @@ import { Link } from "../controls/link.tsx";
 import { Note } from "../status/note.tsx";
 
 /** Says that the list shows only one snapshot, and links to all. */
-export function OnlyOfSnapshot({
+export function SnapshotFilterNote({
   what,
   snapshotId,
   href,

@@ -1,5 +1,5 @@
 "use client";
-import { listParams, toListInput } from "#app/_client/list-params.ts";
+import { listParams, toPagedListInput } from "#app/_client/list-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 
 /** The part of a list that the URL names, with the `input` for its query. */
@@ -7,7 +7,7 @@ export function useListParams() {
   const [params, setParams] = useUrlState(listParams);
   return {
     ...params,
-    input: toListInput(params),
+    input: toPagedListInput(params),
     toCursor: (next: string | null) => setParams({ cursor: next }, "push"),
   };
 }

@@ -2,7 +2,7 @@
 import { ActionIcon } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
 import { type ReactNode, useId, useRef } from "react";
-import { type Placement, Popup } from "./popup.tsx";
+import { type PopupPlacement, Popup } from "./popup.tsx";
 
 type Props = {
   /** The accessible name: "Actions for dc1 02:32:04". */
@@ -11,7 +11,7 @@ type Props = {
   icon?: ReactNode;
   size?: "xs" | "sm";
   variant?: "ghost" | "default";
-  placement?: Placement;
+  placement?: PopupPlacement;
 };
 
 /**

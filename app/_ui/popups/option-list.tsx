@@ -3,7 +3,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { filterRows } from "../table/arrange.ts";
 import { toMidSentenceCase } from "../text/format.ts";
-import { hasSearch } from "./has-search.ts";
+import { needsSearchField } from "./has-search.ts";
 import popup from "./popup.module.css";
 
 export type ListOption = { value: string; label: string; icon?: ReactNode; hint?: ReactNode };
@@ -21,7 +21,7 @@ type Props = {
 /** The content of a popup that chooses one option. It is mounted for every opening, so the search starts empty. */
 export function OptionList({ label, role, options, value, onPick, close }: Props) {
   const [query, setQuery] = useState("");
-  const withSearch = hasSearch(options);
+  const withSearch = needsSearchField(options);
   const matches = filterRows(options, query, (option) => option.label);
   const searchLabel = `Search ${toMidSentenceCase(label)}`;
   const pick = (option: ListOption) => {

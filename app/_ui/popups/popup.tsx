@@ -14,13 +14,13 @@ import {
 import { flushSync } from "react-dom";
 import css from "./popup.module.css";
 
-export type Placement = "bottom-start" | "bottom-end" | "top-start";
+export type PopupPlacement = "bottom-start" | "bottom-end" | "top-start";
 
 type Props = {
   id: string;
   /** The button with `popoverTarget={id}`. The popup opens beside it and returns the focus to it. */
   anchor: RefObject<HTMLElement | null>;
-  placement?: Placement;
+  placement?: PopupPlacement;
   role: "menu" | "dialog" | "listbox";
   label: string;
   width?: number;
@@ -112,14 +112,22 @@ function Loading({ onEnd }: { onEnd: () => void }) {
   return null;
 }
 
-function positionAndFocus(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
+function positionAndFocus(
+  popup: HTMLElement | null,
+  anchor: HTMLElement | null,
+  placement: PopupPlacement,
+): void {
   if (popup === null) return;
   positionPopup(popup, anchor, placement);
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? listEnabledItems(popup)[0] ?? popup).focus();
 }
 
 /** Places the popup below the button, or above it if there is no room, and inside the window. */
-function positionPopup(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
+function positionPopup(
+  popup: HTMLElement | null,
+  anchor: HTMLElement | null,
+  placement: PopupPlacement,
+): void {
   if (popup === null || anchor === null) return;
   const at = anchor.getBoundingClientRect();
   // At least as wide as the button, which can be a wide field.

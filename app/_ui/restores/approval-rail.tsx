@@ -8,7 +8,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { useCopy } from "../controls/copy-button.tsx";
 import { DialogSlot } from "../dialogs/dialog-slot.tsx";
 import { useDialog } from "../dialogs/use-dialog.ts";
-import { type Fact, Facts } from "../layout/facts.tsx";
+import { type LabeledValue, FactList } from "../layout/facts.tsx";
 import { Panel, PanelHeader } from "../layout/panel.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { Time, useNow } from "../text/time.tsx";
@@ -29,7 +29,7 @@ type Props = {
   expiresAt: string | null;
   /** An expired request can only be declined or withdrawn. */
   isExpired?: boolean;
-  facts?: readonly Fact[];
+  facts?: readonly LabeledValue[];
   /** Says everything that approving does. */
   approveText: string;
   /** What the approver reads below the buttons. */
@@ -56,7 +56,10 @@ export function ApprovalRail(props: Props) {
       <PanelHeader title="Approval" />
       <div className={layout.confirm}>
         {children}
-        <Facts align="left" facts={[{ label: isExpired ? "Expired" : "Expires", value: expiry }, ...facts]} />
+        <FactList
+          align="left"
+          facts={[{ label: isExpired ? "Expired" : "Expires", value: expiry }, ...facts]}
+        />
         {!isExpired && viewerRole === "reader" && (
           <p>A restorer or administrator of {name} must approve it.</p>
         )}

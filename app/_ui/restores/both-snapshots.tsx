@@ -5,7 +5,7 @@ import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contrac
 import { Link } from "../controls/link.tsx";
 import { useTimes } from "../text/time.tsx";
 import { formatRestorePoint } from "./restore-words.ts";
-import { Way, Ways } from "./ways.tsx";
+import { AlternativeItem, AlternativeList } from "./ways.tsx";
 
 type Props = { choice: SnapshotChoice; buildSnapshotHref: (snapshotId: string) => string };
 
@@ -13,19 +13,19 @@ type Props = { choice: SnapshotChoice; buildSnapshotHref: (snapshotId: string) =
 export function BothSnapshots({ choice: { latest, complete, reason }, buildSnapshotHref }: Props) {
   const times = useTimes();
   const renderOption = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
-    <Way
+    <AlternativeItem
       title={`The ${name} snapshot (${formatRestorePoint(takenAt, times)})`}
       text={`Contains ${countsText}. ${loses}`}
     >
       <Button w={190} component={Link} href={buildSnapshotHref(id)}>
         Use {name} snapshot
       </Button>
-    </Way>
+    </AlternativeItem>
   );
   return (
-    <Ways reason={`${reason} Snapkeep can't tell whether that was intended.`}>
+    <AlternativeList reason={`${reason} Snapkeep can't tell whether that was intended.`}>
       {renderOption("latest", latest, "A partial restore can add the missing records afterwards.")}
       {complete !== null && renderOption("complete", complete, "Anything written later isn't included.")}
-    </Ways>
+    </AlternativeList>
   );
 }

@@ -5,7 +5,7 @@ import { formatKeyName } from "../values/key-name.tsx";
 type Props = { done: IdentityView["byConsul"]; className?: string | undefined };
 
 /** Records that Consul itself migrated or lost while loading the snapshot. */
-export function DoneByConsul({ done, className }: Props) {
+export function ConsulMigrationNotes({ done, className }: Props) {
   if (done.length === 0) return null;
   return (
     <ul className={className} aria-label="Automatic changes by Consul">

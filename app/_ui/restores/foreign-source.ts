@@ -7,7 +7,7 @@ export const describeForeignSource = (origin: Origin | null | undefined): string
   origin == null || origin.kind === "same" ? null : describeOriginSource(origin, formatDatacenterLabel);
 
 /** The same as the end of a sentence about the restore. Empty if there is nothing to add. */
-export function withDataFrom(origin: Origin | null | undefined): string {
+export function formatForeignSourceSuffix(origin: Origin | null | undefined): string {
   const source = describeForeignSource(origin);
   return source === null ? "" : ` with data from ${source}`;
 }

@@ -1,6 +1,6 @@
 import { CopyButton } from "../controls/copy-button.tsx";
 import { Link } from "../controls/link.tsx";
-import type { Fact } from "../layout/facts.tsx";
+import type { LabeledValue } from "../layout/facts.tsx";
 
 /** An ID that links to its page. */
 export function IdLink({ href, id }: { href: string; id: string }) {
@@ -12,7 +12,7 @@ export function IdLink({ href, id }: { href: string; id: string }) {
 }
 
 /** The ID of the action in the audit log. */
-export function toCorrelationIdFact(id: string): Fact {
+export function toCorrelationIdFact(id: string): LabeledValue {
   return {
     label: "Correlation ID",
     value: (

@@ -1,5 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import { formatAge } from "../text/format.ts";
 
@@ -17,7 +17,7 @@ type JobFacts = Pick<
 /** For the top bar: `Monitoring dc1, 8 min left`. */
 export function describeRestoreJob(row: JobFacts, now: number, percent: number | null): string {
   if (row.state === "interrupted") return `Verifying ${formatDatacenterLabel(row)}`;
-  if (isWatched(row)) {
+  if (isRestoreMonitored(row)) {
     return [`Monitoring ${formatDatacenterLabel(row)}`, formatTimeLeft(row.watchUntil, now)]
       .filter(Boolean)
       .join(", ");

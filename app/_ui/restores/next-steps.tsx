@@ -6,7 +6,7 @@ import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import classes from "./restore-page.module.css";
 
 /** Steps that Consul doesn't do itself after a restore. */
-export function NextSteps({
+export function StepsAfterRestore({
   steps,
   isUnproven = false,
   children,

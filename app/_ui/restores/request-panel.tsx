@@ -14,7 +14,7 @@ type Props = {
 };
 
 /** Who wanted a restore, when and why. */
-export function RequestPanel({ byName, action, at, reason, children }: Props) {
+export function RestoreRequesterPanel({ byName, action, at, reason, children }: Props) {
   return (
     <Panel aria-label="Request" className={css.request}>
       <header className={css.head}>

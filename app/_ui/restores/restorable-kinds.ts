@@ -1,7 +1,7 @@
 import { isBuiltInRecord } from "#core/engine/archive/names.ts";
 import type { RestorableKind } from "#core/restore/partial/contract.ts";
 
-export const kindWords = {
+export const restorableKindLabels = {
   "prepared-query": "Prepared query",
   "acl-policy": "Policy",
   "acl-role": "Role",
@@ -13,6 +13,6 @@ export const kindWords = {
 } as const satisfies Record<RestorableKind, string>;
 
 /** False for records that Consul creates itself. */
-export function isRestorable(kind: string, identity: string): kind is RestorableKind {
-  return Object.hasOwn(kindWords, kind) && !isBuiltInRecord(kind, identity);
+export function isRestorableRecord(kind: string, identity: string): kind is RestorableKind {
+  return Object.hasOwn(restorableKindLabels, kind) && !isBuiltInRecord(kind, identity);
 }

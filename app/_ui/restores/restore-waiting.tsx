@@ -2,7 +2,7 @@ import { Panel } from "../layout/panel.tsx";
 import { SkeletonList } from "../status/skeleton-rows.tsx";
 import layout from "./restore-page.module.css";
 
-export function RestoreWaiting() {
+export function RestoreSkeleton() {
   return (
     <>
       <span className="sr-only" role="status">

@@ -1,5 +1,5 @@
 import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
-import { type Shown, type StateName, states } from "../status/states.ts";
+import { type BadgeSpec, type StateName, states } from "../status/states.ts";
 import type { Times } from "../text/times.ts";
 
 export const restoreStages = ["Snapshot and target", "Review impact", "Restore", "Check result"] as const;
@@ -35,10 +35,10 @@ const stateNames = {
 } as const satisfies Record<RestoreState, readonly [StateName, string]>;
 
 /** The state of a restore as shown in a row. "Refused" means that Consul rejected it before changing anything. */
-export function toRestoreBadge(state: RestoreState): Shown {
+export function toRestoreBadge(state: RestoreState): BadgeSpec {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
 
 /** A restore whose rollback has succeeded shows this badge, whatever its own result was. */
-export const rolledBack: Shown = { ...toRestoreBadge("cancelled"), word: "Rolled back" };
+export const rolledBackBadge: BadgeSpec = { ...toRestoreBadge("cancelled"), word: "Rolled back" };

@@ -2,12 +2,12 @@ import type { ReactNode } from "react";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { Panel } from "../layout/panel.tsx";
 import { Glyph } from "../status/glyph.tsx";
-import { type Shown, states } from "../status/states.ts";
+import { type BadgeSpec, states } from "../status/states.ts";
 import css from "./restore-page.module.css";
 
 type Props = {
   label: string;
-  state: Pick<Shown, "name" | "tone">;
+  state: Pick<BadgeSpec, "name" | "tone">;
   title: string;
   meaning: ReactNode;
   /** The exact error, for a bug report. */

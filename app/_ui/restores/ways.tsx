@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import css from "./ways.module.css";
 
 /** Alternatives, of which the user selects one. */
-export function Ways({ reason, children }: { reason?: string; children: ReactNode }) {
+export function AlternativeList({ reason, children }: { reason?: string; children: ReactNode }) {
   return (
     <>
       {reason !== undefined && <p className={css.reason}>{reason}</p>}
@@ -12,7 +12,15 @@ export function Ways({ reason, children }: { reason?: string; children: ReactNod
 }
 
 /** Its child is the button. */
-export function Way({ title, text, children }: { title: string; text: string; children: ReactNode }) {
+export function AlternativeItem({
+  title,
+  text,
+  children,
+}: {
+  title: string;
+  text: string;
+  children: ReactNode;
+}) {
   return (
     <li>
       <div>

@@ -14,7 +14,12 @@ type Props = {
 };
 
 /** The effect of retention rules on existing snapshots or copies. */
-export function EffectNote({ effect: { deleted, freedBytes, kept }, expiring = 0, isChanged, words }: Props) {
+export function RetentionEffectNote({
+  effect: { deleted, freedBytes, kept },
+  expiring = 0,
+  isChanged,
+  words,
+}: Props) {
   const soon =
     expiring === 0 ? "" : ` for now, and ${formatNumber(expiring)} of them will expire within a day`;
   if (deleted === 0) {

@@ -1,7 +1,7 @@
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { leastDaysMax, type RuleName, ruleMax, ruleNames } from "#core/backup/retention/names.ts";
 import css from "./rule-fields.module.css";
-import { ruleWords } from "./rule-words.ts";
+import { retentionRuleLabels } from "./rule-words.ts";
 
 export type RuleCounts = Record<RuleName | "leastDays", number>;
 type Props = {
@@ -18,9 +18,9 @@ export function RuleFields({ value, onChange, ageHint }: Props) {
     <>
       <div className={css.rules}>
         {ruleNames.map((rule) => (
-          <WholeNumber
+          <WholeNumberInput
             key={rule}
-            label={ruleWords[rule]}
+            label={retentionRuleLabels[rule]}
             value={value[rule]}
             min={0}
             max={ruleMax}
@@ -28,7 +28,7 @@ export function RuleFields({ value, onChange, ageHint }: Props) {
           />
         ))}
       </div>
-      <WholeNumber
+      <WholeNumberInput
         label="Minimum age"
         description={ageHint}
         value={value.leastDays}

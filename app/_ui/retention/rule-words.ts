@@ -1,6 +1,6 @@
 import type { RuleName } from "#core/backup/retention/names.ts";
 
-export const ruleWords = {
+export const retentionRuleLabels = {
   last: "Last",
   hourly: "Hourly",
   daily: "Daily",

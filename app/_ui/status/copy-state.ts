@@ -1,5 +1,5 @@
 import type { ListedCopyState } from "#core/backup/destinations/names.ts";
-import { type Shown, type StateName, states } from "./states.ts";
+import { type BadgeSpec, type StateName, states } from "./states.ts";
 
 /** Three states share this label, because the copy's own text gives the reason. */
 const unusable = ["corrupt", "Can't be used"] as const;
@@ -12,7 +12,7 @@ const stateNames = {
   unreadable: unusable,
 } as const satisfies Record<ListedCopyState, readonly [StateName, string]>;
 
-export function copyState(state: ListedCopyState): Shown {
+export function toCopyBadge(state: ListedCopyState): BadgeSpec {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }

@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { isGone } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/api.ts";
 import { Link } from "../controls/link.tsx";
 import { ErrorPanel } from "./error-panel.tsx";
 
@@ -20,16 +20,16 @@ type Props = {
 export function LoadError({ what, id, error, onRetry, list, gone, goesOn }: Props) {
   return (
     <ErrorPanel
-      title={isGone(error) ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
+      title={isGoneError(error) ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
       error={error}
-      {...(isGone(error) ? {} : { onRetry })}
+      {...(isGoneError(error) ? {} : { onRetry })}
       actions={
         <Button size="xs" component={Link} href={list.href}>
           {list.words}
         </Button>
       }
     >
-      {isGone(error) ? gone : goesOn}
+      {isGoneError(error) ? gone : goesOn}
     </ErrorPanel>
   );
 }

@@ -9,9 +9,9 @@ import {
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import css from "./note.module.css";
-import type { Tone } from "./states.ts";
+import type { UiTone } from "./states.ts";
 
-const icons: Record<Tone, Icon> = {
+const icons: Record<UiTone, Icon> = {
   good: IconCircleCheck,
   warn: IconAlertTriangle,
   late: IconClockExclamation,
@@ -21,7 +21,7 @@ const icons: Record<Tone, Icon> = {
 };
 
 type Props = {
-  tone?: Tone;
+  tone?: UiTone;
   /** The first sentence, in medium weight. */
   title?: ReactNode;
   children?: ReactNode;

@@ -1,7 +1,7 @@
 import css from "./phases.module.css";
-import type { Tone } from "./states.ts";
+import type { UiTone } from "./states.ts";
 
-type BarProps = { percent: number | null; label: string; tone?: Tone };
+type BarProps = { percent: number | null; label: string; tone?: UiTone };
 
 /** A progress bar; `percent: null` means that the progress is unknown. */
 export function ProgressBar({ percent, label, tone = "run" }: BarProps) {

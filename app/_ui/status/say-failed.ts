@@ -3,7 +3,7 @@ import { AnswerLost, answerLostTitle } from "#app/_client/sending.ts";
 import { showToast } from "./toast.ts";
 
 /** Shows the error of an action that has no form. Without a response, the title would claim too much. */
-export function sayFailed(title: string): (error: Error) => void {
+export function createFailureToastHandler(title: string): (error: Error) => void {
   return (error) => {
     const id = error instanceof ApiError && error.requestId !== "" ? ` (${error.requestId})` : "";
     const message = `${error.message}${id}`;

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import css from "./state.module.css";
-import { getStateSpec, isRunning, type StateName } from "./states.ts";
+import { getStateSpec, isRunningState, type StateName } from "./states.ts";
 
 type Props = { state: StateName; word?: ReactNode; size?: "md" | "lg"; className?: string };
 
@@ -13,7 +13,7 @@ export function StateBadge({ state, word, size = "md", className }: Props) {
       data-tone={spec.tone}
       data-size={size}
     >
-      <spec.icon aria-hidden className={isRunning(state) ? "spin" : undefined} />
+      <spec.icon aria-hidden className={isRunningState(state) ? "spin" : undefined} />
       {word ?? spec.word}
     </span>
   );

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import css from "./state.module.css";
-import { getStateSpec, isRunning, type StateName } from "./states.ts";
+import { getStateSpec, isRunningState, type StateName } from "./states.ts";
 
 type Props = {
   state: StateName;
@@ -21,7 +21,7 @@ export function StateText({ state, word, detail, small = false, className }: Pro
       data-tone={spec.tone}
       data-small={small || undefined}
     >
-      <spec.icon aria-hidden className={isRunning(state) ? "spin" : undefined} />
+      <spec.icon aria-hidden className={isRunningState(state) ? "spin" : undefined} />
       {word ?? spec.word}
       {detail !== undefined && detail !== null && <span className={css.detail}>{detail}</span>}
     </span>
@@ -33,5 +33,5 @@ export function StateIcon({ state, size = 16, label }: { state: StateName; size?
   const spec = getStateSpec(state);
   const tone = spec.tone === "run" ? "c-run" : `c-${spec.tone}`;
   const ariaProps = label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label };
-  return <spec.icon {...ariaProps} size={size} className={isRunning(state) ? `${tone} spin` : tone} />;
+  return <spec.icon {...ariaProps} size={size} className={isRunningState(state) ? `${tone} spin` : tone} />;
 }

@@ -22,8 +22,8 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing } from "#core/backup/snapshots/names.ts";
 
 /** Colour means state. `run` is work in progress. */
-export type Tone = "good" | "warn" | "late" | "bad" | "idle" | "run";
-export type StateSpec = { word: string; icon: Icon; tone: Tone };
+export type UiTone = "good" | "warn" | "late" | "bad" | "idle" | "run";
+export type StateSpec = { word: string; icon: Icon; tone: UiTone };
 
 /**
  * Text, icon and color of every state. All SnapshotState, RestoreState and AuditOutcome values are keys, so a row's
@@ -76,9 +76,9 @@ export function getStateSpec(state: StateName): StateSpec {
 }
 
 /** Whether the state's icon turns, which only work in progress does. */
-export function isRunning(state: StateName): boolean {
+export function isRunningState(state: StateName): boolean {
   return getStateSpec(state).tone === "run";
 }
 
 /** A state for a row. */
-export type Shown = { name: StateName; word: string; tone: Tone };
+export type BadgeSpec = { name: StateName; word: string; tone: UiTone };

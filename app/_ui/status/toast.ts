@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { createStore } from "#app/_client/store.ts";
-import type { Tone } from "./states.ts";
+import type { UiTone } from "./states.ts";
 
 export type Toast = {
-  tone: Extract<Tone, "good" | "warn" | "bad">;
+  tone: Extract<UiTone, "good" | "warn" | "bad">;
   title: string;
   message?: ReactNode;
   /** By default, errors disappear after 20 s, and others after 6 s. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { filterRows, readSort, sortRows, toNextSortParam } from "./arrange.ts";
-import type { Column } from "./column.ts";
+import type { TableColumn } from "./column.ts";
 
 type Row = { name: string; keys: number | null };
 
@@ -11,8 +11,8 @@ const rows: Row[] = [
   { name: "ams", keys: 9 },
 ];
 const cell = () => null;
-const name: Column<Row> = { head: "Name", cell, sortBy: (row) => row.name };
-const keys: Column<Row> = { head: "KV keys", cell, sortBy: (row) => row.keys, sortFirst: "descending" };
+const name: TableColumn<Row> = { head: "Name", cell, sortBy: (row) => row.name };
+const keys: TableColumn<Row> = { head: "KV keys", cell, sortBy: (row) => row.keys, sortFirst: "descending" };
 const columns = [name, keys, { head: "Note", cell }];
 const joinNames = (list: readonly Row[]) => list.map((row) => row.name).join(" ");
 

@@ -1,10 +1,13 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { type Column, type Direction, getColumnId } from "./column.ts";
+import { type TableColumn, type TableSortDirection, getColumnId } from "./column.ts";
 
-export type Sort<Row> = { column: Column<Row>; direction: Direction };
+export type Sort<Row> = { column: TableColumn<Row>; direction: TableSortDirection };
 
 /** Reads `name` or `-name`. An address can name a column that doesn't exist or doesn't sort. */
-export function readSort<Row>(columns: readonly Column<Row>[], text: string | undefined): Sort<Row> | null {
+export function readSort<Row>(
+  columns: readonly TableColumn<Row>[],
+  text: string | undefined,
+): Sort<Row> | null {
   const column = columns.find(
     (candidate) => candidate.sortBy && getColumnId(candidate) === text?.replace(/^-/, ""),
   );
@@ -12,7 +15,7 @@ export function readSort<Row>(columns: readonly Column<Row>[], text: string | un
 }
 
 /** What a click on the heading writes to the address. */
-export function toNextSortParam<Row>(column: Column<Row>, now: Sort<Row> | null): string {
+export function toNextSortParam<Row>(column: TableColumn<Row>, now: Sort<Row> | null): string {
   const descends = now?.column === column ? now.direction === "ascending" : column.sortFirst === "descending";
   return `${descends ? "-" : ""}${getColumnId(column)}`;
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 
-export type Direction = "ascending" | "descending";
+export type TableSortDirection = "ascending" | "descending";
 
 /**
  * Where a cell goes when its row becomes a card. `title` and `side` share the first line. A `fact` follows its heading,
@@ -8,7 +8,7 @@ export type Direction = "ascending" | "descending";
  */
 export type PhoneSlot = "title" | "side" | "fact" | "value" | "line" | "hidden";
 
-export type Column<Row> = {
+export type TableColumn<Row> = {
   head: string;
   /** Null shows a dash in the table, and nothing on a card. */
   cell: (row: Row) => ReactNode;
@@ -35,11 +35,11 @@ export type Column<Row> = {
   /** The cell in a last row of totals. */
   foot?: ReactNode;
   /** The rows arrive sorted by this column. Only a heading that sorts shows this with an arrow. */
-  sorted?: Direction | undefined;
+  sorted?: TableSortDirection | undefined;
   /** What `SortableTable` sorts by. Rows with null come last in both directions. */
   sortBy?: (row: Row) => string | number | null;
   /** The direction of the first click, if it isn't ascending. */
-  sortFirst?: Direction;
+  sortFirst?: TableSortDirection;
 };
 
 export const getColumnId = ({ id, head }: { id?: string; head: string }): string =>

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { Column } from "./column.ts";
+import type { TableColumn } from "./column.ts";
 import css from "./table.module.css";
 import { TableFrame } from "./table-frame.tsx";
 import { getPhoneSlot, joinClassNames, type RowLook, TableRow } from "./table-row.tsx";
@@ -7,7 +7,7 @@ import { getPhoneSlot, joinClassNames, type RowLook, TableRow } from "./table-ro
 export type TableProps<Row> = {
   /** The accessible name: "API tokens". */
   label: string;
-  columns: readonly Column<Row>[];
+  columns: readonly TableColumn<Row>[];
   rows: readonly Row[];
   rowKey: (row: Row) => string | number;
   /** The menu or button at the end of a row. */
@@ -30,7 +30,7 @@ type Group<Row> = { key: string; head: ReactNode; rows: readonly Row[] };
 
 type Props<Row> = Omit<TableProps<Row>, "rows"> & {
   /** The columns with the current state of their headings, whose changes don't concern the rows. */
-  heads?: readonly Column<Row>[];
+  heads?: readonly TableColumn<Row>[];
 } & ({ rows: readonly Row[]; groups?: never } | { rows?: never; groups: readonly Group<Row>[] });
 
 /**
@@ -79,12 +79,12 @@ export function DataTable<Row>(props: Props<Row>) {
   );
 }
 
-const buildSharedCellProps = <Row,>(column: Column<Row>, at: number) => ({
+const buildSharedCellProps = <Row,>(column: TableColumn<Row>, at: number) => ({
   className: joinClassNames(column.numeric && css.num, column.columnClass),
   "data-phone": getPhoneSlot(column, at),
 });
 
-function Head<Row>({ columns, hasActions }: { columns: readonly Column<Row>[]; hasActions: boolean }) {
+function Head<Row>({ columns, hasActions }: { columns: readonly TableColumn<Row>[]; hasActions: boolean }) {
   return (
     <thead>
       <tr>
@@ -109,7 +109,7 @@ function Head<Row>({ columns, hasActions }: { columns: readonly Column<Row>[]; h
   );
 }
 
-function Foot<Row>({ columns }: { columns: readonly Column<Row>[] }) {
+function Foot<Row>({ columns }: { columns: readonly TableColumn<Row>[] }) {
   return (
     <tfoot>
       <tr>

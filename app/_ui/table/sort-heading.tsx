@@ -1,5 +1,5 @@
 import { toNextSortParam } from "./arrange.ts";
-import type { Column, Direction } from "./column.ts";
+import type { TableColumn, TableSortDirection } from "./column.ts";
 import css from "./table.module.css";
 
 /**
@@ -8,10 +8,10 @@ import css from "./table.module.css";
  * @param onSort gets `name` or `-name`
  */
 export function withSortHeading<Row>(
-  column: Column<Row>,
-  sorted: Direction | undefined,
+  column: TableColumn<Row>,
+  sorted: TableSortDirection | undefined,
   onSort: (sort: string) => void,
-): Column<Row> {
+): TableColumn<Row> {
   const next = toNextSortParam(column, sorted === undefined ? null : { column, direction: sorted });
   const heading = (
     <button key="sort" type="button" className={css.heading} onClick={() => onSort(next)}>

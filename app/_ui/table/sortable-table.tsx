@@ -6,7 +6,7 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import filterBar from "../controls/filter-bar.module.css";
 import { formatNumber } from "../text/format.ts";
 import { filterRows, readSort, sortRows } from "./arrange.ts";
-import type { Column } from "./column.ts";
+import type { TableColumn } from "./column.ts";
 import { DataTable, type TableProps } from "./data-table.tsx";
 import { withSortHeading } from "./sort-heading.tsx";
 import css from "./table.module.css";
@@ -38,7 +38,7 @@ export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...tabl
   );
   const sorted = useMemo(() => sortRows(table.rows, sort), [table.rows, sort]);
   const rows = filter ? filterRows(sorted, words, filter.text) : sorted;
-  const heads = table.columns.map((column): Column<Row> => {
+  const heads = table.columns.map((column): TableColumn<Row> => {
     if (!column.sortBy) return column;
     const direction = sort?.column === column ? sort.direction : undefined;
     return withSortHeading(column, direction, (next) => setSort(next === defaultSort ? "" : next));

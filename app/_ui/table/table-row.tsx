@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from "react";
 import { unknownText } from "../text/format.ts";
-import type { Column } from "./column.ts";
+import type { TableColumn } from "./column.ts";
 import css from "./table.module.css";
 
 export type RowLook = {
@@ -13,13 +13,13 @@ export type RowLook = {
 export const joinClassNames = (...names: (string | false | undefined)[]): string | undefined =>
   names.filter(Boolean).join(" ") || undefined;
 
-export const getPhoneSlot = <Row,>({ phone }: Column<Row>, at: number) =>
+export const getPhoneSlot = <Row,>({ phone }: TableColumn<Row>, at: number) =>
   phone ?? (at === 0 ? "title" : "fact");
 
 type Props<Row> = RowLook & {
   id: string | number;
   row: Row;
-  columns: readonly Column<Row>[];
+  columns: readonly TableColumn<Row>[];
   actions: ((row: Row) => ReactNode) | undefined;
   below: ((row: Row) => ReactNode) | undefined;
 };

@@ -1,6 +1,6 @@
 import { renderToString } from "react-dom/server";
 import { expect, it } from "vitest";
-import { LocalTimes, WrittenAt } from "./local-times.tsx";
+import { LocalTimes, WrittenAtContext } from "./local-times.tsx";
 import { markUtcInPhrase } from "./server-times.ts";
 import { TimeProvider } from "./time.tsx";
 
@@ -13,9 +13,9 @@ it.each(["starts at 14:00 UTC", "starts at 14:00", "14:00 UTC"])("the key %j kee
   ];
   const html = renderToString(
     <TimeProvider nowMs={nowMs} timeZone="America/New_York">
-      <WrittenAt value={nowMs}>
+      <WrittenAtContext value={nowMs}>
         <LocalTimes text={markUtcInPhrase(phrase)} />
-      </WrittenAt>
+      </WrittenAtContext>
     </TimeProvider>,
   );
   expect(html).toBe(`At 19:07 EDT, Snapkeep noticed the removal of ${name}`);

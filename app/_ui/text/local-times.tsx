@@ -6,12 +6,12 @@ import { toLocalTimes } from "./server-times.ts";
 import { useTimes } from "./time.tsx";
 
 /** When the texts inside were loaded: "13:07 UTC" means that day, also after midnight. 0: unknown. */
-export const WrittenAt = createContext(0);
+export const WrittenAtContext = createContext(0);
 
 /** A sentence of the server, with its times in the page's zone. The names in a phrase stay as they are. */
 export function LocalTimes({ text }: { text: string | Phrase }) {
   const times = useTimes();
-  const loadedMs = useContext(WrittenAt);
+  const loadedMs = useContext(WrittenAtContext);
   const writtenAt = loadedMs === 0 ? null : toServerMs(loadedMs);
   if (typeof text === "string") return toLocalTimes(text, times, writtenAt);
   return text.map((part) => (part.isName ? part.text : toLocalTimes(part.text, times, writtenAt))).join("");

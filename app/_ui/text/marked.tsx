@@ -2,7 +2,7 @@ import type { MarkedText } from "./manual-sections.ts";
 import css from "./marked.module.css";
 
 /** A line that a search has found, with the matching words in bold. */
-export function Marked({ text }: { text: MarkedText }) {
+export function HighlightedText({ text }: { text: MarkedText }) {
   return text.map((part, index) =>
     index % 2 === 0 ? (
       part

@@ -1,7 +1,7 @@
 // The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
 import { monthAbbreviations, toUtcDayKey } from "#core/kernel/time-words.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
-import { type Times, weekdays } from "./times.ts";
+import { type Times, shortWeekdayNames } from "./times.ts";
 
 const date = String.raw`(\d\d?) (${monthAbbreviations.join("|")}) (?:(\d{4}) )?`;
 const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;
@@ -9,7 +9,7 @@ const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;
 // a bracket, or have a weekday. Any other time stays as it is written, which is never wrong.
 const lead = "(?:(?:^| )(?:since|[Aa]t|[Tt]he|of|from|to|until|before|between|and|expire[sd]|future:) | [(])";
 const markedTime = new RegExp(
-  String.raw`(?:(?<=${lead})|(?<=^| )(?=${weekdays.join("|")}))(?:(\d{4}-\d\d-\d\d) |(?:(${weekdays.join("|")}) )?${date})?${clock} UTC(?=[)]?[.,:;]?(?:$| ))`,
+  String.raw`(?:(?<=${lead})|(?<=^| )(?=${shortWeekdayNames.join("|")}))(?:(\d{4}-\d\d-\d\d) |(?:(${shortWeekdayNames.join("|")}) )?${date})?${clock} UTC(?=[)]?[.,:;]?(?:$| ))`,
   "g",
 );
 const bareTime = new RegExp(`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`, "g");
@@ -29,7 +29,7 @@ export function toLocalTimes(text: string, times: Times, writtenAt: number | nul
     const [isoDay, weekday, day, month, year, time = ""] = parts;
     const dayKey = isoDay ?? (writtenAt === null ? "" : toDayKey(day, month, year, writtenAt));
     const at = new Date(`${dayKey}T${time}Z`);
-    const isOtherYear = weekday !== undefined && weekday !== weekdays[at.getUTCDay()];
+    const isOtherYear = weekday !== undefined && weekday !== shortWeekdayNames[at.getUTCDay()];
     if (Number.isNaN(at.getTime()) || isOtherYear) return whole;
     return (time.length > "00:00".length ? times.exact : times.short)(at.getTime());
   });

@@ -24,7 +24,7 @@ export function formatExactSnapshotName(row: Named, times: Times): string {
 }
 
 /** How a snapshot was created. */
-export const sourceWords: Record<SnapshotSource, string> = {
+export const snapshotSourceLabels: Record<SnapshotSource, string> = {
   manual: "Manual",
   upload: "Upload",
   api: "API",
@@ -34,5 +34,5 @@ export const sourceWords: Record<SnapshotSource, string> = {
 
 export function describeSnapshotSource(row: Pick<SnapshotRow, "source" | "byName" | "isFoundCopy">): string {
   if (row.isFoundCopy) return "Found copy";
-  return isTakenForLoss(row) ? lossCheckLabel : sourceWords[row.source];
+  return isTakenForLoss(row) ? lossCheckLabel : snapshotSourceLabels[row.source];
 }

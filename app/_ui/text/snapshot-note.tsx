@@ -8,7 +8,7 @@ import type { Times } from "./times.ts";
 type Noted = { note: string; noteRestoredTo?: string | undefined };
 
 /** A note as users read it: `before the restore to 02:38 CET` for `before restore r-2m9x`. */
-export function noteText({ note, noteRestoredTo }: Noted, times: Times): string {
+export function formatSnapshotNote({ note, noteRestoredTo }: Noted, times: Times): string {
   const restore = parseRestoreNote(note);
   if (restore === null) return note;
   return `${restore.when} ${noteRestoredTo === undefined ? "a restore" : `the restore to ${times.short(noteRestoredTo)}`}`;
@@ -16,7 +16,7 @@ export function noteText({ note, noteRestoredTo }: Noted, times: Times): string 
 
 /** The same, with a link to the restore. */
 export function SnapshotNote({ row }: { row: Noted }) {
-  const text = noteText(row, useTimes());
+  const text = formatSnapshotNote(row, useTimes());
   const restore = parseRestoreNote(row.note);
   if (restore === null) return text;
   return (

@@ -1,5 +1,10 @@
 import { expect, it } from "vitest";
-import { describeTimeRange, listRecentCalendarSpans, readRange, writeRange } from "./time-range.ts";
+import {
+  describeTimeRange,
+  listRecentCalendarSpans,
+  parseUrlTimeRange,
+  formatUrlTimeRange,
+} from "./time-range.ts";
 import { createTimes } from "./times.ts";
 import { parseTypedRange, toRangeTexts } from "./typed-range.ts";
 
@@ -24,8 +29,8 @@ it.each([
   ["2026-10-02", "2026-10-31", "2026-10-01T22:00:00Z..2026-10-31T23:00:00Z", "2 Oct to 31 Oct"],
 ])("from %j to %j is %s in the address, and the fields show it again", (from, to, address, words) => {
   const { range } = parseTypedRange({ from, to }, berlin);
-  expect(range && [writeRange(range), describeTimeRange(range, berlin)]).toEqual([address, words]);
-  expect(readRange(address)).toEqual(range);
+  expect(range && [formatUrlTimeRange(range), describeTimeRange(range, berlin)]).toEqual([address, words]);
+  expect(parseUrlTimeRange(address)).toEqual(range);
   expect(parseTypedRange(toRangeTexts(range, berlin), berlin).range).toEqual(range);
 });
 
@@ -38,7 +43,7 @@ it.each([
   ["Sunday 02:30", "02:15", "2026-10-25T00:30:00Z..2026-10-25T01:15:00Z"],
   ["Monday 9:00", "yesterday 9:00", "2026-10-26T08:00:00Z..2026-10-28T08:00:00Z"],
 ])("from %j, a To without a date is the next such time: %j is %s", (from, to, address) => {
-  expect(parseTypedRange({ from, to }, berlin).range).toEqual(readRange(address));
+  expect(parseTypedRange({ from, to }, berlin).range).toEqual(parseUrlTimeRange(address));
 });
 
 it.each([

@@ -12,7 +12,7 @@ const rangePattern = new RegExp(`^${end}\\.\\.${end}$`);
  * Reads a range in an address: whole days, `2026-07-09..2026-07-23`, or times, `..2026-07-23T12:00:00Z`. It is in UTC, so
  * a link shows the same rows to everyone. Returns null for other text.
  */
-export function readRange(text: string): TimeRange | null {
+export function parseUrlTimeRange(text: string): TimeRange | null {
   const [, from, to] = rangePattern.exec(text) ?? [];
   if (from === undefined && to === undefined) return null;
   const fromMs = from === undefined ? null : Date.parse(from);
@@ -20,7 +20,7 @@ export function readRange(text: string): TimeRange | null {
   return (fromMs ?? 0) < (toMs ?? Number.POSITIVE_INFINITY) ? { fromMs, toMs } : null;
 }
 
-export function writeRange({ fromMs, toMs }: TimeRange): string {
+export function formatUrlTimeRange({ fromMs, toMs }: TimeRange): string {
   const write = (ms: number | null, backMs: number): string => {
     if (ms === null) return "";
     return ms % dayMs === 0 ? toIsoString(ms - backMs).slice(0, 10) : toIsoString(ms).replace(".000", "");
@@ -51,7 +51,7 @@ function buildCalendarSpan(atMs: number, months: 1 | 3, back: number, { zone }: 
       ? from.toLocaleString("en-GB", { month: "long", timeZone: "UTC" })
       : `Q${from.getUTCMonth() / 3 + 1}`;
   const toMs = findStartOfLocalDay(zone, Date.UTC(at.getUTCFullYear(), month + months));
-  const value = writeRange({ fromMs: findStartOfLocalDay(zone, from.getTime()), toMs });
+  const value = formatUrlTimeRange({ fromMs: findStartOfLocalDay(zone, from.getTime()), toMs });
   return { value, label: `${name} ${from.getUTCFullYear()}` };
 }
 
@@ -71,6 +71,6 @@ export function describeTimeRange(range: TimeRange, times: Times): string {
     return `${formatTime(fromMs)} to ${formatTime(toMs)}`;
   const span = spanMonths
     .map((months) => buildCalendarSpan(fromMs, months, 0, times))
-    .find(({ value }) => value === writeRange(range));
+    .find(({ value }) => value === formatUrlTimeRange(range));
   return span?.label ?? [...new Set([times.date(fromMs), times.date(toMs - 1)])].join(" to ");
 }

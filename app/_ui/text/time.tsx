@@ -1,6 +1,6 @@
 "use client";
 import { createContext, type ReactNode, useContext, useMemo, useState, useSyncExternalStore } from "react";
-import { noteServerTime, toServerMs } from "#app/_client/server-clock.ts";
+import { syncWithServerTime, toServerMs } from "#app/_client/server-clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { TimeInput } from "#core/kernel/time-words.ts";
 import { formatAge, formatDuration } from "./format.ts";
@@ -36,7 +36,8 @@ type ProviderProps = { nowMs: number; timeZone: string; children: ReactNode };
 export function TimeProvider({ nowMs, timeZone, children }: ProviderProps) {
   // Once, and before the children render, because their data is dated by it.
   useState(
-    () => typeof window !== "undefined" && noteServerTime(nowMs, Date.now() - Math.round(performance.now())),
+    () =>
+      typeof window !== "undefined" && syncWithServerTime(nowMs, Date.now() - Math.round(performance.now())),
   );
   return (
     <ServerNow value={nowMs}>

@@ -11,7 +11,7 @@ import {
 } from "#core/kernel/time-words.ts";
 import { createTimeZoneConverter, toUtcMoments } from "#core/kernel/zone.ts";
 
-export const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
+export const shortWeekdayNames = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
 
 /** Writes times in one zone. Dates have a year only if it isn't the current one. */
 export type Times = ReturnType<typeof createTimes>;
@@ -28,7 +28,7 @@ export function createTimes(timeZone: string, now: number) {
     };
   const zoneName = createFormatter((local, at) => formatZoneName(timeZone, at, local - at));
   const day = createFormatter(
-    (local) => `${weekdays[new Date(local).getUTCDay()]} ${formatUtcDate(local, today)}`,
+    (local) => `${shortWeekdayNames[new Date(local).getUTCDay()]} ${formatUtcDate(local, today)}`,
   );
   const withoutZone = (write: (local: number) => string) =>
     createFormatter((local, at) =>

@@ -2,7 +2,7 @@ import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { monthAbbreviations, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { findStartOfLocalDay, toUtcMoments } from "#core/kernel/zone.ts";
 import { normalizeForSearch } from "../table/arrange.ts";
-import { type Times, weekdays } from "./times.ts";
+import { type Times, shortWeekdayNames } from "./times.ts";
 
 export type TypedTime =
   | { kind: "day"; atMs: number; endMs: number }
@@ -109,7 +109,7 @@ function parseDay(text: string, today: number, direction: Direction): number | n
   const sign = direction === "past" ? -1 : 1;
   const date = text.replace(weekdayPattern, "");
   if (date === "") {
-    const days = (sign * (findNameIndex(weekdays, text) - new Date(today).getUTCDay()) + 7) % 7;
+    const days = (sign * (findNameIndex(shortWeekdayNames, text) - new Date(today).getUTCDay()) + 7) % 7;
     return today + sign * days * dayMs;
   }
   const {

@@ -1,7 +1,7 @@
 "use client";
 import { useEffect, useMemo } from "react";
 import { useHydrated } from "#app/_client/use-hydrated.ts";
-import { useStored } from "#app/_client/use-stored.ts";
+import { useLocalStorageValue } from "#app/_client/use-stored.ts";
 import { normalizeTimeZone } from "#core/kernel/zone.ts";
 import { zoneCookie } from "./zone-cookie.ts";
 
@@ -9,7 +9,7 @@ const yearSeconds = 365 * 86_400;
 
 /** The browser's zone, and the one that pages show. Both are null on the server and during hydration. */
 export function useZoneChoice() {
-  const [isUtc, setUtc] = useStored("snapkeep.utc", Boolean);
+  const [isUtc, setUtc] = useLocalStorageValue("snapkeep.utc", Boolean);
   const isHydrated = useHydrated();
   const browserZone = useMemo(
     () => (isHydrated ? normalizeTimeZone(new Intl.DateTimeFormat().resolvedOptions().timeZone) : null),

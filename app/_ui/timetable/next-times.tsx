@@ -1,5 +1,5 @@
 "use client";
-import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
+import { type TimetableQueryInput, useTimetable } from "#app/_client/use-timetable.ts";
 import { formatUtcMinute } from "#core/kernel/time-words.ts";
 import { Time, Until, useTimes } from "../text/time.tsx";
 import css from "./timetable.module.css";
@@ -7,7 +7,7 @@ import css from "./timetable.module.css";
 const shownRuns = 3;
 
 /** The next times of a schedule, saved or not, in the page's time zone and in its own. */
-export function NextTimes({ table }: { table: Timetable }) {
+export function NextTimes({ table }: { table: TimetableQueryInput }) {
   const data = useTimetable(table);
   const times = useTimes();
   const next = data?.next.slice(0, shownRuns) ?? [];

@@ -1,13 +1,13 @@
 "use client";
 import { Select, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { WholeNumber } from "../controls/whole-number.tsx";
-import { type Repeat, type RepeatTime, weekdays } from "./repeats.ts";
+import { WholeNumberInput } from "../controls/whole-number.tsx";
+import { type Repeat, type RepeatTime, pluralWeekdayNames } from "./repeats.ts";
 import css from "./timetable.module.css";
 
 type Props = { value: RepeatTime; onChange: (change: Partial<RepeatTime>) => void };
 
-const days = weekdays.map((label, weekday) => ({ label, value: String(weekday) }));
+const days = pluralWeekdayNames.map((label, weekday) => ({ label, value: String(weekday) }));
 
 /** When a common schedule runs: its minute, its time, or its day and time. */
 export function RepeatTimeFields({ repeat, value, onChange }: Props & { repeat: Repeat }) {
@@ -23,7 +23,7 @@ export function RepeatTimeFields({ repeat, value, onChange }: Props & { repeat: 
         />
       )}
       {repeat === "hourly" ? (
-        <WholeNumber
+        <WholeNumberInput
           label="Minute of the hour"
           min={0}
           max={59}

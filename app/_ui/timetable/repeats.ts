@@ -46,7 +46,15 @@ function parseCronNumber(text: string | undefined, max: number, otherwise: numbe
   return value <= max ? value : otherwise;
 }
 
-export const weekdays = ["Sundays", "Mondays", "Tuesdays", "Wednesdays", "Thursdays", "Fridays", "Saturdays"];
+export const pluralWeekdayNames = [
+  "Sundays",
+  "Mondays",
+  "Tuesdays",
+  "Wednesdays",
+  "Thursdays",
+  "Fridays",
+  "Saturdays",
+];
 
 /** Describes a common schedule briefly: `Hourly at :32`, `Mondays at 04:00`. @param otherwise the text for others */
 export function describeCronRepeat(cron: string, otherwise: string): string {
@@ -64,7 +72,7 @@ export function describeCronRepeat(cron: string, otherwise: string): string {
     case "daily":
       return `Daily at ${hour}:${minute}`;
     case "weekly":
-      return `${weekdays[Number(weekday) % 7]} at ${hour}:${minute}`;
+      return `${pluralWeekdayNames[Number(weekday) % 7]} at ${hour}:${minute}`;
     default:
       return repeat satisfies never;
   }
@@ -90,6 +98,6 @@ export function describeScheduleWithZone(schedule: {
 /** Only the days of a schedule: `Daily`, `Mondays`. */
 export function describeDays(cron: string): string {
   const repeat = detectCronRepeat(cron);
-  if (repeat === "weekly") return weekdays[parseCronTime(cron).weekday] ?? repeats.weekly.label;
+  if (repeat === "weekly") return pluralWeekdayNames[parseCronTime(cron).weekday] ?? repeats.weekly.label;
   return repeat === "daily" ? repeats.daily.label : "Custom";
 }

@@ -1,14 +1,14 @@
 "use client";
 import { SegmentedControl, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
+import { type TimetableQueryInput, useTimetable } from "#app/_client/use-timetable.ts";
 import { RepeatTimeFields } from "./repeat-time-fields.tsx";
 import { detectCronRepeat, parseCronTime, type Repeat, repeats, withRepeat } from "./repeats.ts";
 import css from "./timetable.module.css";
 
 type Props = {
-  value: Timetable;
-  onChange: (value: Timetable) => void;
+  value: TimetableQueryInput;
+  onChange: (value: TimetableQueryInput) => void;
   /** The common schedules to offer. */
   choices: readonly Repeat[];
 };

@@ -1,9 +1,9 @@
 import css from "../status/sign.module.css";
-import type { Tone } from "../status/states.ts";
+import type { UiTone } from "../status/states.ts";
 
 type Props = {
   sign: string;
-  tone: Extract<Tone, "good" | "warn" | "bad" | "idle">;
+  tone: Extract<UiTone, "good" | "warn" | "bad" | "idle">;
   /** The meaning of the sign; leave it out if the row contains the same text. */
   word?: string;
 };

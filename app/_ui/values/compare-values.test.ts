@@ -4,9 +4,9 @@ import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import { compareValues } from "./compare-values.ts";
 import { maskMark } from "./display-text.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
-import type { ShownValue } from "./value-pair.ts";
+import type { DisplayedKeyValue } from "./value-pair.ts";
 
-function open(text: string, { flags = "0", isCut = false } = {}): ShownValue {
+function open(text: string, { flags = "0", isCut = false } = {}): DisplayedKeyValue {
   const bytes = Buffer.from(text);
   return {
     entry: { valueBytes: bytes.length, flags },
@@ -20,7 +20,7 @@ function open(text: string, { flags = "0", isCut = false } = {}): ShownValue {
   };
 }
 
-const redacted = (fingerprint: string): ShownValue => ({
+const redacted = (fingerprint: string): DisplayedKeyValue => ({
   entry: { valueBytes: 3, flags: "0" },
   value: { state: "closed", rule: "*password*", bytes: 3, fingerprint },
 });
@@ -77,7 +77,7 @@ it.each([0, 5_000])(
   "a changed secret is marked as a whole after %i characters, and an equal one isn't",
   (length) => {
     const start = `${"x".repeat(length)} the password is `;
-    const masked = (fingerprint: string): ShownValue => ({
+    const masked = (fingerprint: string): DisplayedKeyValue => ({
       entry: { valueBytes: 9, flags: "0" },
       value: {
         state: "masked",

@@ -1,9 +1,9 @@
 import { diffTexts } from "#core/engine/archive/contract.ts";
 import { formatBytes, formatNumber } from "../text/format.ts";
-import { chooseForm, maskMark, maskPattern, type ReadableValue, toDisplayText } from "./display-text.ts";
+import { chooseValueForm, maskMark, maskPattern, type ReadableValue, toDisplayText } from "./display-text.ts";
 import { describeLineEnds, dropCarriageReturns, findLineEnds, type LineEnds } from "./line-ends.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
-import { isSameValue, type ShownValue, type ValuePair } from "./value-pair.ts";
+import { isSameValue, type DisplayedKeyValue, type ValuePair } from "./value-pair.ts";
 import { fromBase64, indentJson } from "./value-view-text.ts";
 
 type Comparison = {
@@ -27,19 +27,20 @@ export function compareValues({ before, after }: ValuePair): Comparison {
   return { notes: [...notes, ...lineEndNotes, ...flagNotes], lines };
 }
 
-function readLineEnds(side: ShownValue | null): LineEnds {
-  if (side === null || side.value.state === "closed" || chooseForm(side.value) === "binary") return "none";
+function readLineEnds(side: DisplayedKeyValue | null): LineEnds {
+  if (side === null || side.value.state === "closed" || chooseValueForm(side.value) === "binary")
+    return "none";
   return findLineEnds(toDisplayText(side.value));
 }
 
-function compareContents(before: ShownValue, after: ShownValue): Comparison {
+function compareContents(before: DisplayedKeyValue, after: DisplayedKeyValue): Comparison {
   if (isSameValue({ before, after })) return createNotesOnlyResult("The value is the same.");
   const a = before.value;
   const b = after.value;
   if (a.state === "closed" && b.state === "closed") return createNotesOnlyResult("The values differ.");
   if (a.state === "closed" || b.state === "closed") return createNotesOnlyResult();
   if (a.isCut || b.isCut) return createNotesOnlyResult("The values are too large to compare.");
-  if (chooseForm(a) !== "binary" && chooseForm(b) !== "binary") return compareTexts(a, b);
+  if (chooseValueForm(a) !== "binary" && chooseValueForm(b) !== "binary") return compareTexts(a, b);
   const from = formatBytes(before.entry.valueBytes);
   const to = formatBytes(after.entry.valueBytes);
   const sizeNote = `Binary values differ (${from === to ? `${to} each` : `${from} and ${to}`}).`;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import {
-  chooseForm,
+  chooseValueForm,
   type ReadableValue,
   toCopiedText,
   toDisplayText,
@@ -37,7 +37,7 @@ it.each([
   ["a control character", "name=\xfc\0", "binary", "name=\\xFC\0"],
 ])("%s is shown in its form", (_, bytes, form, text) => {
   const value = open(Buffer.from(bytes, "latin1"));
-  expect([chooseForm(value), toCopiedText(toDisplayText(value))]).toEqual([form, text]);
+  expect([chooseValueForm(value), toCopiedText(toDisplayText(value))]).toEqual([form, text]);
 });
 
 it("the text of any value stands for exactly its bytes", () => {

@@ -2,7 +2,7 @@
 // surrogates, which no decoded value contains, so a value can't imitate them.
 import type { KeyValue } from "#core/inspect/contents/contract.ts";
 import { maskText } from "#core/inspect/contents/names.ts";
-import { fromBase64, toText, type ValueForm } from "./value-view-text.ts";
+import { fromBase64, decodeUtf8Lossy, type ValueForm } from "./value-view-text.ts";
 
 export type ReadableValue = Exclude<KeyValue["value"], { state: "closed" }>;
 
@@ -41,14 +41,14 @@ const highBytes =
   /([\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef][\x80-\xbf])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3][\x80-\xbf])[\x80-\xbf]{2})|[\x80-\xff]/g;
 
 function decodeBytes(bytes: Uint8Array): string {
-  const text = toText(bytes);
+  const text = decodeUtf8Lossy(bytes);
   if (!text.includes("\ufffd")) return text;
   return Array.from(bytes, (byte) => String.fromCharCode(byte))
     .join("")
     .replace(highBytes, (invalid: string, valid: string | undefined) =>
       valid === undefined
         ? String.fromCharCode(invalidByteBase + invalid.charCodeAt(0))
-        : toText(Uint8Array.from(valid, (byte) => byte.charCodeAt(0))),
+        : decodeUtf8Lossy(Uint8Array.from(valid, (byte) => byte.charCodeAt(0))),
     );
 }
 
@@ -56,9 +56,9 @@ function decodeBytes(bytes: Uint8Array): string {
 const binaryControls = /[\x00-\x08\x0b\x0e-\x1f\x7f]/;
 
 /** The server calls all invalid UTF-8 binary. Without control characters, it is usually a text in Latin-1 or GBK. */
-export function chooseForm(value: ReadableValue): ValueForm {
+export function chooseValueForm(value: ReadableValue): ValueForm {
   if (value.form !== "binary") return value.form;
-  if (splitAtMasks(value).some(({ bytes }) => binaryControls.test(toText(bytes)))) return "binary";
+  if (splitAtMasks(value).some(({ bytes }) => binaryControls.test(decodeUtf8Lossy(bytes)))) return "binary";
   const text = toDisplayText(value);
   return text.replace(invalidBytesPattern, "").length * 2 >= text.length ? "text" : "binary";
 }

@@ -5,8 +5,8 @@ import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import classes from "./field-changes.module.css";
 import { toLeaves } from "./field-leaves.ts";
-import { FieldValue, isShort } from "./field-value.tsx";
-import { showUnseen } from "./show-unseen.ts";
+import { RecordFieldText, isShortFieldValue } from "./field-value.tsx";
+import { markInvisibleCharacters } from "./show-unseen.ts";
 
 type Props = {
   fields: readonly ComparedField[];
@@ -52,7 +52,8 @@ export function FieldChanges({ fields, isRewritten = false }: Props) {
 
 function Field({ field }: { field: ComparedField }) {
   const { before, after } = field;
-  const short = (before === undefined || isShort(before)) && (after === undefined || isShort(after));
+  const short =
+    (before === undefined || isShortFieldValue(before)) && (after === undefined || isShortFieldValue(after));
   return (
     <div className={classes.field} data-churn={field.churn || undefined} data-short={short || undefined}>
       <dt className="mono t2">
@@ -62,7 +63,7 @@ function Field({ field }: { field: ComparedField }) {
         {before !== undefined && (
           <del>
             <span className="sr-only">Before: </span>
-            <FieldValue value={before} />
+            <RecordFieldText value={before} />
           </del>
         )}
         {short && before !== undefined && after !== undefined && (
@@ -71,7 +72,7 @@ function Field({ field }: { field: ComparedField }) {
         {after !== undefined && (
           <ins>
             <span className="sr-only">After: </span>
-            <FieldValue value={after} />
+            <RecordFieldText value={after} />
           </ins>
         )}
       </dd>
@@ -81,7 +82,7 @@ function Field({ field }: { field: ComparedField }) {
 
 /** Long paths break between their steps. */
 function Path({ path }: { path: string }) {
-  return showUnseen(path)
+  return markInvisibleCharacters(path)
     .split(/(?=[.[])/)
     .map((step, index) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the steps of a path never move

@@ -2,7 +2,7 @@ import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import type { RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { formatBytes, formatDigest } from "../text/format.ts";
-import { showUnseenInLine } from "./show-unseen.ts";
+import { markInvisibleCharactersInLine } from "./show-unseen.ts";
 import { fromBase64 } from "./value-view-text.ts";
 
 type Value = NonNullable<ComparedField["before"]> | null;
@@ -12,7 +12,7 @@ const shownChars = 20_000;
 const dots = "••••••••";
 
 /** A value of a record as text. Secrets are dots with their length and fingerprint, bytes are only counted. */
-export function FieldValue({ value }: { value: Value }) {
+export function RecordFieldText({ value }: { value: Value }) {
   if (isRedacted(value)) {
     return (
       <>
@@ -25,7 +25,10 @@ export function FieldValue({ value }: { value: Value }) {
   }
   const text = formatFieldValue(value);
   const cut = text.length > shownChars;
-  const lines = (cut ? text.slice(0, shownChars) : text).split("\n").map(showUnseenInLine).join("\n");
+  const lines = (cut ? text.slice(0, shownChars) : text)
+    .split("\n")
+    .map(markInvisibleCharactersInLine)
+    .join("\n");
   return (
     <>
       {lines}
@@ -35,7 +38,7 @@ export function FieldValue({ value }: { value: Value }) {
 }
 
 /** Whether both values fit on one line with an arrow in between. */
-export function isShort(value: Value): boolean {
+export function isShortFieldValue(value: Value): boolean {
   if (isRedacted(value)) return true;
   const text = formatFieldValue(value);
   return text.length <= shortChars && !text.includes("\n");

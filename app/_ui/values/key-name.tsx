@@ -1,13 +1,13 @@
 import { Tag } from "../status/state-badge.tsx";
-import { showOuterSpaces, showUnseen } from "./show-unseen.ts";
+import { markOuterSpaces, markInvisibleCharacters } from "./show-unseen.ts";
 import { VisibleText } from "./visible-text.tsx";
 
 const titleCharsMax = 1_000;
 
 /** Makes the name of a key readable: control characters and the spaces around its parts become symbols, and long names lose their middle. */
 export function formatKeyName(text: string, charsMax = 160): string {
-  const readableText = showOuterSpaces(
-    showUnseen(text.length > charsMax ? truncateMiddle(text, charsMax) : text),
+  const readableText = markOuterSpaces(
+    markInvisibleCharacters(text.length > charsMax ? truncateMiddle(text, charsMax) : text),
   );
   return readableText.length > charsMax * 2 ? truncateMiddle(readableText, charsMax) : readableText;
 }
@@ -22,7 +22,7 @@ function truncateMiddle(text: string, charsMax: number): string {
 type Props = { text: string; isUtf8?: boolean; charsMax?: number; className?: string; dimsFolder?: boolean };
 
 /** The name of a key, or any other text from outside. It is safe for any content. */
-export function KeyName({
+export function KeyNameText({
   text,
   isUtf8 = true,
   charsMax = 160,

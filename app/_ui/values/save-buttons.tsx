@@ -6,13 +6,16 @@ import type { RevealedValue } from "#core/inspect/contents/contract.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { saveFile } from "../controls/save-file.ts";
 import { formatBytes } from "../text/format.ts";
-import { fromBase64, indentJson, toSafeFileName, toText } from "./value-view-text.ts";
+import { fromBase64, indentJson, toSafeFileName, decodeUtf8Lossy } from "./value-view-text.ts";
 
 type Props = { name: string; value: RevealedValue; isIndented: boolean };
 
 export function SaveButtons({ name, value, isIndented }: Props) {
   const bytes = useMemo(() => fromBase64(value.base64), [value]);
-  const text = useMemo(() => (isIndented ? indentJson(toText(bytes)) : toText(bytes)), [bytes, isIndented]);
+  const text = useMemo(
+    () => (isIndented ? indentJson(decodeUtf8Lossy(bytes)) : decodeUtf8Lossy(bytes)),
+    [bytes, isIndented],
+  );
   return (
     <>
       {value.form === "binary" ? (

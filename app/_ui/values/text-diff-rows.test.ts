@@ -5,7 +5,7 @@ import {
   foldLines,
   limitHunkLines,
   type TextDiffLine,
-  toSplitRows,
+  toSideBySideRows,
 } from "./text-diff-rows.ts";
 
 const createEqualLine = (before: number, after: number): TextDiffLine => line("same", before, after);
@@ -17,7 +17,7 @@ function line(kind: TextDiffLine["kind"], beforeLine: number | null, afterLine: 
 }
 
 const numbers = (lines: TextDiffLine[]) =>
-  toSplitRows(lines).map(({ before, after }) => [before?.beforeLine ?? null, after?.afterLine ?? null]);
+  toSideBySideRows(lines).map(({ before, after }) => [before?.beforeLine ?? null, after?.afterLine ?? null]);
 
 describe("the two columns", () => {
   it("put removed lines beside the added ones that follow", () => {

@@ -16,7 +16,7 @@ export type TextDiffHunk = { lines: readonly TextDiffLine[] };
 export type SplitRow = { before: TextDiffLine | null; after: TextDiffLine | null };
 
 /** The rows for two columns, with removed lines beside the added ones that follow them. */
-export function toSplitRows(lines: readonly TextDiffLine[]): SplitRow[] {
+export function toSideBySideRows(lines: readonly TextDiffLine[]): SplitRow[] {
   const rows: SplitRow[] = [];
   // The first row of the current run of changes whose right half is still free.
   let free = 0;

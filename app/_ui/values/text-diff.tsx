@@ -12,7 +12,7 @@ import {
   limitHunkLines,
   type TextDiffHunk,
   type TextDiffLine,
-  toSplitRows,
+  toSideBySideRows,
 } from "./text-diff-rows.ts";
 import { ValueText } from "./value-text.tsx";
 
@@ -35,7 +35,7 @@ const partCharsMax = 2_000;
 const endChars = 120;
 
 /** Compares two texts line by line, with the line numbers of both and marked changes. */
-export function TextDiff({ hunks, view, label, contextLines }: Props) {
+export function TextDiffViewer({ hunks, view, label, contextLines }: Props) {
   const frame = useRef<HTMLElement>(null);
   const [unfolded, setUnfolded] = useState<readonly LineRange[]>([]);
   const [limit, setLimit] = useState(linesMax);
@@ -181,7 +181,7 @@ function Part({ text, showsSpaces }: { text: string; showsSpaces: boolean | unde
 }
 
 function Split({ lines }: { lines: readonly TextDiffLine[] }) {
-  return toSplitRows(lines).map((row) => (
+  return toSideBySideRows(lines).map((row) => (
     <div key={`${row.before?.beforeLine} ${row.after?.afterLine}`} className={css.pair}>
       <Half line={row.before} column="beforeLine" />
       <Half line={row.after} column="afterLine" />

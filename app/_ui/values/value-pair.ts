@@ -1,10 +1,10 @@
 import type { KeyEntry, KeyValue } from "#core/inspect/contents/contract.ts";
 
 /** A value from a snapshot or a plan. */
-export type ShownValue = { entry: Pick<KeyEntry, "valueBytes" | "flags">; value: KeyValue["value"] };
+export type DisplayedKeyValue = { entry: Pick<KeyEntry, "valueBytes" | "flags">; value: KeyValue["value"] };
 
 /** A side is null if the key doesn't exist there. */
-export type ValuePair = { before: ShownValue | null; after: ShownValue | null };
+export type ValuePair = { before: DisplayedKeyValue | null; after: DisplayedKeyValue | null };
 
 /** The name pattern that redacts one side, and with it both. null if neither is redacted. */
 export function findRedactionRule({ before, after }: ValuePair): string | null {

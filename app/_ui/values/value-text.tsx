@@ -2,11 +2,13 @@ import { IconLock } from "@tabler/icons-react";
 import { Fragment } from "react";
 import { maskText } from "#core/inspect/contents/names.ts";
 import { invalidBytesPattern, maskMark, maskPattern, toCopiedText } from "./display-text.ts";
-import { showUnseenInLine, unseenInLines } from "./show-unseen.ts";
+import { markInvisibleCharactersInLine, invisibleInLinePattern } from "./show-unseen.ts";
 import css from "./visible-text.module.css";
 import { VisibleText } from "./visible-text.tsx";
 
-const symbols = [maskPattern, invalidBytesPattern, unseenInLines].map(({ source }) => source).join("|");
+const symbols = [maskPattern, invalidBytesPattern, invisibleInLinePattern]
+  .map(({ source }) => source)
+  .join("|");
 const symbolPattern = new RegExp(`(${symbols})`, "u");
 const symbolOrSpacePattern = new RegExp(`(${symbols}|[ \\t\\u00a0]+)`, "u");
 const spaceSymbols: Record<string, string> = { " ": "·", "\t": "→", "\u00a0": "°" };
@@ -39,7 +41,10 @@ function TextSymbol({ text }: { text: string }) {
       </span>
     );
   }
-  const visibleText = showUnseenInLine(text).replace(/\s/g, (space) => spaceSymbols[space] ?? space);
+  const visibleText = markInvisibleCharactersInLine(text).replace(
+    /\s/g,
+    (space) => spaceSymbols[space] ?? space,
+  );
   return (
     <span data-copy={text}>
       <VisibleText text={visibleText} />

@@ -1,13 +1,13 @@
 "use client";
 import { type ReactNode, useMemo, useState } from "react";
-import { useWide } from "#app/_client/use-wide.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import { formatBytes } from "../text/format.ts";
 import { compareValues } from "./compare-values.ts";
 import { RevealedBar } from "./reveal-form.tsx";
 import { useReveal } from "./reveal-form-timer.ts";
 import { RevealOffer, type RevealPurpose } from "./reveal-offer.tsx";
-import { TextDiff, type TextDiffView } from "./text-diff.tsx";
+import { TextDiffViewer, type TextDiffView } from "./text-diff.tsx";
 import { findRedactionRule, isSameValue, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
 import { ValueLines } from "./value-view-lines.tsx";
@@ -47,10 +47,10 @@ export function ValueViewBody({
   });
   const { before, after } = reveal.value ?? values;
   const { notes, lines } = useMemo(() => compareValues({ before, after }), [before, after]);
-  const view = !useWide() && layout === "split" ? "unified" : layout;
+  const view = !useIsWideScreen() && layout === "split" ? "unified" : layout;
   const rule = findRedactionRule({ before, after });
   const diff = lines && (
-    <TextDiff
+    <TextDiffViewer
       hunks={[{ lines }]}
       view={view}
       label={name}

@@ -1,13 +1,13 @@
 "use client";
 import { type ReactNode, useMemo, useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
-import { useWindow } from "#app/_client/use-window.ts";
+import { useVirtualRows } from "#app/_client/use-window.ts";
 import { shownValueBytesMax } from "#core/inspect/contents/names.ts";
 import { formatBytes } from "../text/format.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";
-import { chooseForm, type ReadableValue, toDisplayText, toHexCells, toLines } from "./display-text.ts";
+import { chooseValueForm, type ReadableValue, toDisplayText, toHexCells, toLines } from "./display-text.ts";
 import { dropCarriageReturns } from "./line-ends.ts";
-import type { ShownValue } from "./value-pair.ts";
+import type { DisplayedKeyValue } from "./value-pair.ts";
 import { ValueText } from "./value-text.tsx";
 import css from "./value-view.module.css";
 import { formatHexLine, indentJson, type ValueForm } from "./value-view-text.ts";
@@ -20,7 +20,7 @@ const charWidthPx = 7.1;
 const marginsPx = 90;
 
 type Props = {
-  shown: ShownValue;
+  shown: DisplayedKeyValue;
   /** Also true if only the value next to it is a secret. */
   isRedacted: boolean;
   /** By default, hex for a binary value, and otherwise the text as it is stored. */
@@ -60,7 +60,7 @@ export function ValueLines({ shown: { entry, value }, isRedacted, form }: Props)
 
 function ReadableLines({ value, form }: { value: ReadableValue; form: ValueForm | undefined }) {
   const text = useMemo(() => {
-    if ((form ?? chooseForm(value)) === "binary") return null;
+    if ((form ?? chooseValueForm(value)) === "binary") return null;
     return form === "json" ? indentJson(toDisplayText(value)) : dropCarriageReturns(toDisplayText(value));
   }, [value, form]);
   return text === null ? <HexLines value={value} /> : <TextLines key={form} text={text} />;
@@ -120,7 +120,7 @@ function HexLines({ value }: { value: ReadableValue }) {
 function Lines({ count, children }: { count: number; children: (at: number) => ReactNode }) {
   const scroller = useRef<HTMLDivElement>(null);
   const heights = useMemo(() => Array<number>(count).fill(lineHeightPx), [count]);
-  const { seen, tops } = useWindow(scroller, heights);
+  const { seen, tops } = useVirtualRows(scroller, heights);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <div ref={scroller} className={css.lines} tabIndex={0}>

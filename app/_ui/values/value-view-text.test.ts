@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { showUnseen, showUnseenInLine } from "./show-unseen.ts";
-import { formatHexLine, fromBase64, indentJson, toSafeFileName, toText } from "./value-view-text.ts";
+import { markInvisibleCharacters, markInvisibleCharactersInLine } from "./show-unseen.ts";
+import { formatHexLine, fromBase64, indentJson, toSafeFileName, decodeUtf8Lossy } from "./value-view-text.ts";
 
 describe("JSON", () => {
   it("is indented", () => {
@@ -26,13 +26,13 @@ describe("JSON", () => {
 
 describe("text", () => {
   it("shows invisible characters", () => {
-    expect(showUnseen("a\0b\tc\nd\x7f\u202e\u0085")).toBe("a␀b␉c␊d␡[U+202E][U+0085]");
-    expect(showUnseenInLine("a\tb\x1b[31m")).toBe("a\tb␛[31m");
-    expect(showUnseen("größe 🦊 <b>")).toBe("größe 🦊 <b>");
+    expect(markInvisibleCharacters("a\0b\tc\nd\x7f\u202e\u0085")).toBe("a␀b␉c␊d␡[U+202E][U+0085]");
+    expect(markInvisibleCharactersInLine("a\tb\x1b[31m")).toBe("a\tb␛[31m");
+    expect(markInvisibleCharacters("größe 🦊 <b>")).toBe("größe 🦊 <b>");
   });
 
   it("accepts invalid UTF-8", () => {
-    expect(toText(fromBase64("/2E="))).toBe("\ufffda");
+    expect(decodeUtf8Lossy(fromBase64("/2E="))).toBe("\ufffda");
   });
 });
 

@@ -8,7 +8,7 @@ export function fromBase64(base64: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Invalid UTF-8 becomes U+FFFD, so any value can be shown as text. */
-export function toText(bytes: Uint8Array): string {
+export function decodeUtf8Lossy(bytes: Uint8Array): string {
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }
 

@@ -1,14 +1,14 @@
 "use client";
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useState } from "react";
-import { chooseForm } from "./display-text.ts";
+import { chooseValueForm } from "./display-text.ts";
 import { RevealToSaveButtons, SaveButtons } from "./save-buttons.tsx";
-import type { ShownValue } from "./value-pair.ts";
+import type { DisplayedKeyValue } from "./value-pair.ts";
 import css from "./value-view.module.css";
 import { ValueLines } from "./value-view-lines.tsx";
 
 type Props = {
   name: string;
-  shown: ShownValue;
+  shown: DisplayedKeyValue;
   isRedacted: boolean;
   /** The value with its changed lines, if it was compared. */
   diff: ReactNode;
@@ -27,7 +27,7 @@ export function WholeValue({ name, shown, isRedacted, diff, footer, onReveal, ch
   const id = useId();
   const [chosen, setChosen] = useState<Tab | null>(null);
   const { value } = shown;
-  const form = useMemo(() => (value.state === "closed" ? "text" : chooseForm(value)), [value]);
+  const form = useMemo(() => (value.state === "closed" ? "text" : chooseValueForm(value)), [value]);
   if (isRedacted || value.state === "closed") {
     return (
       <>

@@ -3,14 +3,14 @@ import { notFound, redirect } from "next/navigation";
 import { cache } from "react";
 import { fieldParam } from "#app/_client/url-params.ts";
 import { getManualRoot } from "#app/_server/manual-root.ts";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { ManualFrame } from "../_components/manual-frame.tsx";
 import { openManual } from "../_lib/manual.ts";
 import { searchSections } from "../_lib/search.ts";
 import { topics } from "../_lib/topics.ts";
 
-type Props = Search & { params: Promise<{ path?: string[] }> };
+type Props = PageSearchProps & { params: Promise<{ path?: string[] }> };
 
 const readPageHref = async ({ params }: Props) => ["/manual", ...((await params).path ?? [])].join("/");
 const manual = cache(() => openManual(getManualRoot()));
@@ -27,7 +27,7 @@ export default async function ManualPage(props: Props) {
   if (section !== undefined) redirect(section);
   const page = pageAt(href);
   if (page === null && href !== "/manual") notFound();
-  const words = (await readUrl({ q: fieldParam }, props)).q.trim().slice(0, searchCharsMax);
+  const words = (await readSearchParams({ q: fieldParam }, props)).q.trim().slice(0, searchCharsMax);
   const search = words === "" ? null : { words, sections: searchSections(manual().sections(), words) };
   return <ManualFrame search={search} href={href} page={page} chapters={manual().chapters()} />;
 }

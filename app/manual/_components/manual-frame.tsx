@@ -3,7 +3,7 @@ import { fullVersion } from "#app/_server/release.ts";
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
-import { Marked } from "#app/_ui/text/marked.tsx";
+import { HighlightedText } from "#app/_ui/text/marked.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { Chapter } from "../_lib/manual.ts";
 import type { Rendered } from "../_lib/render.ts";
@@ -135,7 +135,7 @@ function SearchResults({ words, sections }: ManualSearch) {
               </a>
               {line !== undefined && (
                 <p>
-                  <Marked text={line} />
+                  <HighlightedText text={line} />
                 </p>
               )}
             </li>

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { toSavedClusterTestInput } from "#app/(console)/_cluster-settings/index.ts";
@@ -14,7 +14,7 @@ import {
   useConnectionTest,
 } from "#app/(console)/clusters/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { SkipAll } from "./skip-all.tsx";
+import { SkipSetupLink } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 
 type Props = { onDone: (cluster: ClusterView) => void };
@@ -56,7 +56,7 @@ function KnownCluster({
       : "saved in this console";
   return (
     <StepBody>
-      <Facts
+      <FactList
         align="left"
         facts={[
           { label: "Cluster", value: <span className="med">{cluster.name}</span> },
@@ -70,7 +70,7 @@ function KnownCluster({
         error={error}
         onTest={() => void run(toSavedClusterTestInput(cluster)).catch(() => undefined)}
       />
-      <StepActions left={<SkipAll />}>
+      <StepActions left={<SkipSetupLink />}>
         <Button onClick={onAnother}>Connect another cluster</Button>
         <Button variant="primary" onClick={() => onDone(cluster)} disabled={pending}>
           Continue
@@ -93,7 +93,7 @@ function NewCluster({ onDone }: Props) {
       <StepBody>
         <ConnectionFields form={form} />
         {form.saveError !== null && <ErrorNote title="Could not save the cluster." error={form.saveError} />}
-        <StepActions left={<SkipAll />}>
+        <StepActions left={<SkipSetupLink />}>
           <Button type="submit" variant="primary" loading={form.saving || form.testing.pending}>
             {form.failed ? "Save anyway and continue" : "Save and continue"}
           </Button>

@@ -11,7 +11,7 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { sessionQuery } from "../queries.ts";
 import { AdminStep } from "./admin-step.tsx";
 import css from "./first-run.module.css";
-import { Step, type StepState } from "./step.tsx";
+import { SetupStep, type StepState } from "./step.tsx";
 
 // Only the first step is part of the page. The others load while the user fills it in.
 const ClusterStep = lazy(() =>
@@ -57,15 +57,15 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
       {session.isSuccess && (
         <Panel>
           <ol className={css.list}>
-            <Step
+            <SetupStep
               number={1}
               state={toStepState(1)}
               title="Create an administrator"
               sub={viewer?.name ?? adminSub}
             >
               <AdminStep />
-            </Step>
-            <Step
+            </SetupStep>
+            <SetupStep
               number={2}
               state={toStepState(2)}
               title="Connect a Consul cluster"
@@ -74,14 +74,14 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
               <LazyContent>
                 <ClusterStep onDone={setCluster} />
               </LazyContent>
-            </Step>
-            <Step number={3} state={toStepState(3)} title="Set up backups" sub={planSub}>
+            </SetupStep>
+            <SetupStep number={3} state={toStepState(3)} title="Set up backups" sub={planSub}>
               {cluster !== null && (
                 <LazyContent>
                   <PlanStep cluster={cluster} onBack={() => setCluster(null)} />
                 </LazyContent>
               )}
-            </Step>
+            </SetupStep>
           </ol>
         </Panel>
       )}

@@ -1,23 +1,23 @@
 "use client";
 import { Button } from "@mantine/core";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { PlanFields, usePlan } from "#app/(console)/schedules/index.ts";
+import { BackupPlanFields, useBackupPlan } from "#app/(console)/schedules/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { SkipAll } from "./skip-all.tsx";
+import { SkipSetupLink } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 
 /** One preselected plan. It ends on the page of the first datacenter, which shows the safeguards that are still missing. */
 export function PlanStep({ cluster, onBack }: { cluster: ClusterView; onBack: () => void }) {
-  const plan = usePlan(cluster, (first) =>
+  const plan = useBackupPlan(cluster, (first) =>
     window.location.assign(first === undefined ? "/" : buildDatacenterHref(first)),
   );
   const { finish } = plan;
   return (
     <StepBody>
-      <PlanFields plan={plan} />
+      <BackupPlanFields plan={plan} />
       {finish.error !== null && <ErrorNote title="Could not finish the setup." error={finish.error} />}
-      <StepActions left={<SkipAll />}>
+      <StepActions left={<SkipSetupLink />}>
         <Button onClick={onBack}>Back</Button>
         <Button
           variant="primary"

@@ -1,7 +1,7 @@
 import { Link } from "#app/_ui/controls/link.tsx";
 
 /** From step 2 on everything can be done later in the console. */
-export function SkipAll() {
+export function SkipSetupLink() {
   return (
     <Link href="/" className="link fs12">
       Skip setup

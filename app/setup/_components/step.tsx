@@ -8,7 +8,7 @@ export type StepState = "done" | "on" | "wait";
 type Props = { number: number; state: StepState; title: string; sub: ReactNode; children?: ReactNode };
 
 /** One of three steps. Only the current one shows its fields. */
-export function Step({ number, state, title, sub, children }: Props) {
+export function SetupStep({ number, state, title, sub, children }: Props) {
   return (
     <li className={css.step} data-state={state} aria-current={state === "on" ? "step" : undefined}>
       <span className={css.number}>{state === "done" ? <IconCheck aria-label="Done" /> : number}</span>

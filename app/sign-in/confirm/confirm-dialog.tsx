@@ -6,7 +6,7 @@ import { endConfirmation } from "#app/_client/confirmation.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { getConfirmation } from "./actions.ts";
-import { ConfirmWays } from "./confirm-ways.tsx";
+import { ConfirmationMethods } from "./confirm-ways.tsx";
 
 const cancel = () => endConfirmation(false);
 
@@ -36,7 +36,7 @@ export function ConfirmDialog() {
         {data === undefined ? (
           <ErrorNote title="Could not load your sign-in methods." error={error} />
         ) : (
-          <ConfirmWays ways={data} onConfirmed={() => endConfirmation(true)} />
+          <ConfirmationMethods ways={data} onConfirmed={() => endConfirmation(true)} />
         )}
       </div>
       <ModalFooter hint="Your input is kept.">

@@ -16,7 +16,7 @@ type Props = { ways: ConfirmationView; onConfirmed: () => void };
 const failed = "Could not confirm your identity.";
 
 /** Every way in which this user can prove their identity. */
-export function ConfirmWays(props: Props) {
+export function ConfirmationMethods(props: Props) {
   const { provider, passkey, code, password } = props.ways;
   if (provider !== null) return <ConfirmAtProvider {...props} provider={provider} />;
   return (

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { currentCaller } from "#app/_server/session.ts";
+import { getCurrentCaller } from "#app/_server/session.ts";
 import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -10,7 +10,7 @@ export const metadata: Metadata = { title: "Confirm your identity" };
 
 /** The end of a sign-in at the identity provider that another tab is waiting for. */
 export default async function ConfirmedPage() {
-  const caller = await currentCaller();
+  const caller = await getCurrentCaller();
   if (caller === null) redirect("/sign-in");
   const { name, lacks, signedInWith } = caller;
   return (

@@ -8,8 +8,8 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { AddPasskeyDialog, SetUpAppDialog } from "#app/(console)/account/index.ts";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";
 import { describeUnreportedTwoFactor } from "#core/platform/access/names.ts";
-import { ConfirmWays } from "../confirm/confirm-ways.tsx";
-import { leave } from "../leave.ts";
+import { ConfirmationMethods } from "../confirm/confirm-ways.tsx";
+import { signOutAndReload } from "../leave.ts";
 
 type Props = { ways: ConfirmationView; hasPasskeys: boolean; next: string };
 
@@ -26,9 +26,9 @@ export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
       {ways.lacks === "enrollment" ? (
         <Enroll name={ways.name} hasPasskeys={hasPasskeys} onClose={openNextPage} />
       ) : (
-        <ConfirmWays ways={ways} onConfirmed={openNextPage} />
+        <ConfirmationMethods ways={ways} onConfirmed={openNextPage} />
       )}
-      <Button variant="subtle" size="xs" onClick={() => void leave()}>
+      <Button variant="subtle" size="xs" onClick={() => void signOutAndReload()}>
         Sign out
       </Button>
     </fieldset>

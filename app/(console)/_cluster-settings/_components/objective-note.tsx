@@ -1,15 +1,15 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { followSchedule } from "../_lib/follow-schedule.ts";
-import type { UnmetObjective } from "../_lib/unmet-objective.ts";
+import { saveRpoFollowsSchedule } from "../_lib/follow-schedule.ts";
+import type { UnmetRpoText } from "../_lib/unmet-objective.ts";
 
 /** Offers to let a cluster's RPO follow its schedules. */
-export function ObjectiveNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetObjective }) {
-  const follow = useAction(() => followSchedule({ id, name }), sayIfWaiting);
+export function UnmetRpoNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetRpoText }) {
+  const follow = useAction(() => saveRpoFollowsSchedule({ id, name }), toastIfAwaitingApproval);
   const action = (
     <GuardedButton
       permission="cluster.manage"

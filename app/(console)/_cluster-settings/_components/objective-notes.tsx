@@ -8,14 +8,14 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { describeUnmetRpo } from "../_lib/unmet-objective.ts";
 
 const UnmetRpoNote = lazy(() =>
-  import("./objective-note.tsx").then((module) => ({ default: module.ObjectiveNote })),
+  import("./objective-note.tsx").then((module) => ({ default: module.UnmetRpoNote })),
 );
 
 /** Further clusters are shown once these are fixed. */
 const notesMax = 3;
 
 /** The clusters whose schedules can't meet their RPO. @param dc limits it to this datacenter. */
-export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
+export function UnmetRpoNotes({ dc }: { dc?: Datacenter }) {
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const shownDatacenters = datacenters.filter(
     (datacenter) => dc === undefined || toScopeKey(datacenter) === toScopeKey(dc),

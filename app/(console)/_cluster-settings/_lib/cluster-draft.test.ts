@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { newDraft, toClusterDraft, toInput, toSavedClusterTestInput } from "./cluster-draft.ts";
+import {
+  createEmptyClusterDraft,
+  toClusterDraft,
+  draftToClusterInput,
+  toSavedClusterTestInput,
+} from "./cluster-draft.ts";
 
 const saved = {
   id: "c-1",
@@ -26,26 +31,27 @@ const saved = {
 
 describe("a cluster's draft", () => {
   it("leaves a stored token out, so that saving other fields keeps it", () => {
-    expect(toInput(toClusterDraft(saved))).not.toHaveProperty("token");
+    expect(draftToClusterInput(toClusterDraft(saved))).not.toHaveProperty("token");
   });
   it("leaves out the password of a gateway as well", () => {
-    expect(toInput(toClusterDraft(saved))).not.toHaveProperty("httpAuth");
-    expect(toInput({ ...toClusterDraft(saved), httpAuth: { act: "remove" } }).httpAuth).toBe("");
+    expect(draftToClusterInput(toClusterDraft(saved))).not.toHaveProperty("httpAuth");
+    expect(draftToClusterInput({ ...toClusterDraft(saved), httpAuth: { act: "remove" } }).httpAuth).toBe("");
   });
   it("sends an empty token only when it is to be removed", () => {
-    expect(toInput({ ...toClusterDraft(saved), token: { act: "remove" } }).token).toBe("");
-    expect(toInput({ ...toClusterDraft(saved), token: { act: "replace", value: "t" } }).token).toBe("t");
+    expect(draftToClusterInput({ ...toClusterDraft(saved), token: { act: "remove" } }).token).toBe("");
+    expect(
+      draftToClusterInput({ ...toClusterDraft(saved), token: { act: "replace", value: "t" } }).token,
+    ).toBe("t");
   });
   it("splits addresses at lines and commas, keeps their order and skips empty ones", () => {
-    expect(toInput({ ...newDraft(), addresses: " a:8500 \n\n b:8500, c:8500\n" }).addresses).toEqual([
-      "a:8500",
-      "b:8500",
-      "c:8500",
-    ]);
+    expect(
+      draftToClusterInput({ ...createEmptyClusterDraft(), addresses: " a:8500 \n\n b:8500, c:8500\n" })
+        .addresses,
+    ).toEqual(["a:8500", "b:8500", "c:8500"]);
   });
   it("keeps the policy of a saved cluster, and needs no approvals in a new one", () => {
-    expect(toInput(toClusterDraft(saved)).restoreApproval).toBe("second-person");
-    expect(toInput(newDraft()).restoreApproval).toBe("none");
+    expect(draftToClusterInput(toClusterDraft(saved)).restoreApproval).toBe("second-person");
+    expect(draftToClusterInput(createEmptyClusterDraft()).restoreApproval).toBe("none");
   });
   it("tests a saved cluster with its stored secrets", () => {
     const input = toSavedClusterTestInput({ ...saved, hasToken: false });
@@ -56,7 +62,7 @@ describe("a cluster's draft", () => {
 
 it("writes pasted addresses as they are stored, so that a form can tell whether they are new and use TLS", () => {
   const addresses = `"https://10.0.0.1:8501", HTTPS://10.0.0.2:8501\r\n`;
-  expect(toInput({ ...newDraft(), addresses }).addresses).toEqual([
+  expect(draftToClusterInput({ ...createEmptyClusterDraft(), addresses }).addresses).toEqual([
     "https://10.0.0.1:8501",
     "https://10.0.0.2:8501",
   ]);

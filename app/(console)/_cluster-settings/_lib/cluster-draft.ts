@@ -18,7 +18,7 @@ export type ClusterDraft = PlainSettings & {
   watchedFolders: string;
 };
 
-export function newDraft(): ClusterDraft {
+export function createEmptyClusterDraft(): ClusterDraft {
   return {
     ...clusterDefaults,
     objectiveFollows: true,
@@ -57,7 +57,9 @@ function toSecretInput(secret: SecretDraft): string | undefined {
   }
 }
 
-export function toInput(draft: ClusterDraft): ClusterInput & EveryField<Omit<ClusterInput, Secret>> {
+export function draftToClusterInput(
+  draft: ClusterDraft,
+): ClusterInput & EveryField<Omit<ClusterInput, Secret>> {
   const token = toSecretInput(draft.token);
   const httpAuth = toSecretInput(draft.httpAuth);
   const clientKeyPem = toSecretInput(draft.clientKeyPem);
@@ -76,13 +78,13 @@ export function toInput(draft: ClusterDraft): ClusterInput & EveryField<Omit<Clu
 }
 
 /** With the ID of a saved cluster, the server uses its stored secrets. */
-export function toTestInput(draft: ClusterDraft, id: string | null): TestConnectionInput {
-  return { ...toInput(draft), ...(id === null ? {} : { id }) };
+export function toConnectionTestInput(draft: ClusterDraft, id: string | null): TestConnectionInput {
+  return { ...draftToClusterInput(draft), ...(id === null ? {} : { id }) };
 }
 
 /** The input to test a saved cluster without a form. */
 export function toSavedClusterTestInput(cluster: ClusterView): TestConnectionInput {
-  return toTestInput(
+  return toConnectionTestInput(
     {
       ...toClusterDraft(cluster),
       token: { act: "keep" },

@@ -4,13 +4,13 @@ import { formatShortList } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes"> & { clusterId: string | null };
-export type UnmetObjective = { title: string; text: string };
+export type UnmetRpoText = { title: string; text: string };
 
 /** Says which of these datacenters get snapshots too rarely for an RPO, or returns null. */
 export function describeUnmetRpo(
   datacenters: readonly Scheduled[],
   objectiveMinutes: number,
-): UnmetObjective | null {
+): UnmetRpoText | null {
   const getGapMinutes = ({ scheduleGapMinutes = 0 }: Scheduled) => scheduleGapMinutes;
   const late = datacenters.filter((dc) => getGapMinutes(dc) > objectiveMinutes);
   if (late.length === 0) return null;

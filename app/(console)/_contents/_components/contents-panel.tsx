@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { explainNoArchive } from "#app/_client/snapshot-facts.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -13,7 +13,7 @@ import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
-import { kindWords, listKindsForType, type TableKind } from "./kinds.ts";
+import { recordTableTitles, listKindsForType, type TableKind } from "./kinds.ts";
 
 type Line = { type: number; name: string; count: number; bytes: number };
 type Props = { row: SnapshotDetail; onOpen: (kind: TableKind) => void };
@@ -79,7 +79,7 @@ function toTableRows(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
     const kindSummary = kinds.find((candidate) => candidate.kind === kind);
     return kindSummary === undefined
       ? []
-      : [{ ...kindSummary, key: kind, name: kindWords[kind], kind, isPart: true }];
+      : [{ ...kindSummary, key: kind, name: recordTableTitles[kind], kind, isPart: true }];
   });
   const row = { ...record, key: `${record.type}-${record.name}`, kind: undefined, isPart: false };
   return parts.length > 1 ? [row, ...parts] : [{ ...row, kind: parts[0]?.kind }];
@@ -87,13 +87,13 @@ function toTableRows(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
 
 const recordTypeLabels: Record<string, string> = { KVS: "Keys", Register: "Catalog" };
 
-const buildColumns = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] => [
+const buildColumns = (totalBytes: number, onOpen: Props["onOpen"]): TableColumn<Row>[] => [
   {
     head: "Record type",
     cell: ({ name, kind, isPart }) => {
       const [firstKind = "unknown"] = listKindsForType(name);
       const words =
-        recordTypeLabels[name] ?? (isPart || firstKind === "unknown" ? name : kindWords[firstKind]);
+        recordTypeLabels[name] ?? (isPart || firstKind === "unknown" ? name : recordTableTitles[firstKind]);
       return (
         // Consul's own name, as in `consul snapshot inspect`.
         <span title={isPart ? undefined : name}>

@@ -4,17 +4,17 @@ import { useState } from "react";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
-import { showUnseenInLine } from "#app/_ui/values/show-unseen.ts";
+import { markInvisibleCharactersInLine } from "#app/_ui/values/show-unseen.ts";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import {
-  type Field,
-  type Fields,
+  type BrowsedRecordField,
+  type BrowsedRecordFields,
   getBase64Bytes,
   getTruncatedLength,
-  isObject,
+  hasNestedFields,
   isRedacted,
 } from "./field-values.ts";
 import css from "./records.module.css";
@@ -29,11 +29,17 @@ const textCharsAtFirst = 1_000;
 const openDepth = 3;
 
 /** The fields of a record as a collapsible tree, with Consul's own names. */
-export function FieldTree({ fields }: { fields: Fields }) {
+export function FieldTree({ fields }: { fields: BrowsedRecordFields }) {
   return <Entries entries={Object.entries(fields)} depth={0} />;
 }
 
-function Entries({ entries, depth }: { entries: readonly (readonly [string, Field])[]; depth: number }) {
+function Entries({
+  entries,
+  depth,
+}: {
+  entries: readonly (readonly [string, BrowsedRecordField])[];
+  depth: number;
+}) {
   const [limit, setLimit] = useState(shownAtFirst);
   return (
     <ul className={css.entries}>
@@ -52,7 +58,7 @@ function Entries({ entries, depth }: { entries: readonly (readonly [string, Fiel
   );
 }
 
-function Entry({ name, value, depth }: { name: string; value: Field; depth: number }) {
+function Entry({ name, value, depth }: { name: string; value: BrowsedRecordField; depth: number }) {
   const [open, setOpen] = useState(depth < openDepth);
   const entries = listInnerFields(value);
   const label = <span className={css.fieldName}>{formatKeyName(name, 80)}</span>;
@@ -77,10 +83,10 @@ function Entry({ name, value, depth }: { name: string; value: Field; depth: numb
 }
 
 /** The inner fields of a value, or null for a single value. */
-function listInnerFields(value: Field): (readonly [string, Field])[] | null {
+function listInnerFields(value: BrowsedRecordField): (readonly [string, BrowsedRecordField])[] | null {
   if (Array.isArray(value)) return value.map((item, index) => [String(index), item] as const);
   if (
-    !isObject(value) ||
+    !hasNestedFields(value) ||
     isRedacted(value) ||
     getBase64Bytes(value) !== null ||
     getTruncatedLength(value) !== null
@@ -89,19 +95,19 @@ function listInnerFields(value: Field): (readonly [string, Field])[] | null {
   return Object.entries(value);
 }
 
-function Leaf({ value }: { value: Field }) {
+function Leaf({ value }: { value: BrowsedRecordField }) {
   const [whole, setWhole] = useState(false);
   if (value === null) return <span className="t3">null</span>;
   if (Array.isArray(value)) return <span className="t3">empty list</span>;
   if (typeof value === "boolean" || typeof value === "number")
     return <span className="mono">{String(value)}</span>;
-  if (isObject(value)) return <Whole value={value} />;
+  if (hasNestedFields(value)) return <Whole value={value} />;
   if (value === "") return <span className="t3">empty</span>;
   const text = whole || value.length <= textCharsAtFirst ? value : value.slice(0, textCharsAtFirst);
   return (
     <span className={css.text}>
       <bdi>
-        <VisibleText text={text.split("\n").map(showUnseenInLine).join("\n")} />
+        <VisibleText text={text.split("\n").map(markInvisibleCharactersInLine).join("\n")} />
       </bdi>
       {text.length < value.length && (
         <button type="button" className={`link ${css.inline}`} onClick={() => setWhole(true)}>
@@ -112,7 +118,7 @@ function Leaf({ value }: { value: Field }) {
   );
 }
 
-function Whole({ value }: { value: { [name: string]: Field } }) {
+function Whole({ value }: { value: { [name: string]: BrowsedRecordField } }) {
   if (isRedacted(value)) {
     return (
       <span className="t2">

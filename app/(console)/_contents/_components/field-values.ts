@@ -3,32 +3,35 @@ import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import type { RecordRow, RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { maskText } from "#core/inspect/contents/names.ts";
 
-export type Fields = RecordRow["fields"];
-export type Field = Fields[string];
+export type BrowsedRecordFields = RecordRow["fields"];
+export type BrowsedRecordField = BrowsedRecordFields[string];
 
 /** The field at a path, or undefined if any part is missing. */
-export function getField(fields: Fields, ...path: readonly string[]): Field | undefined {
-  let value: Field | undefined = fields;
+export function getField(
+  fields: BrowsedRecordFields,
+  ...path: readonly string[]
+): BrowsedRecordField | undefined {
+  let value: BrowsedRecordField | undefined = fields;
   for (const name of path) {
-    if (!isObject(value) || !Object.hasOwn(value, name)) return undefined;
+    if (!hasNestedFields(value) || !Object.hasOwn(value, name)) return undefined;
     value = value[name];
   }
   return value;
 }
 
-export function getFieldText(fields: Fields, ...path: readonly string[]): string {
+export function getFieldText(fields: BrowsedRecordFields, ...path: readonly string[]): string {
   const value = getField(fields, ...path);
   return typeof value === "string" || typeof value === "number" ? String(value) : "";
 }
 
 /** The names in a list of texts or of objects with a name, such as the links of tokens and roles. */
-export function getFieldNames(fields: Fields, ...path: readonly string[]): string[] {
+export function getFieldNames(fields: BrowsedRecordFields, ...path: readonly string[]): string[] {
   const value = getField(fields, ...path);
   if (!Array.isArray(value)) return [];
   return value.flatMap((item) => {
     if (typeof item === "string") return [item];
     if (isRedacted(item)) return [maskText];
-    if (!isObject(item)) return [];
+    if (!hasNestedFields(item)) return [];
     const name = ["Name", "ServiceName", "NodeName", "TemplateName", "ID"]
       .map((field) => item[field])
       .find((text) => typeof text === "string" && text !== "");
@@ -36,34 +39,36 @@ export function getFieldNames(fields: Fields, ...path: readonly string[]): strin
   });
 }
 
-export function isObject(value: Field | undefined): value is { [name: string]: Field } {
+export function hasNestedFields(
+  value: BrowsedRecordField | undefined,
+): value is { [name: string]: BrowsedRecordField } {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-export function isRedacted(value: Field): value is RedactedValueView {
-  return isObject(value) && value.redacted === true && typeof value.fingerprint === "string";
+export function isRedacted(value: BrowsedRecordField): value is RedactedValueView {
+  return hasNestedFields(value) && value.redacted === true && typeof value.fingerprint === "string";
 }
 
 /** The base64 of bytes that aren't text. */
-export function getBase64Bytes(value: Field): string | null {
-  return isObject(value) && Object.keys(value).length === 1 && typeof value.base64 === "string"
+export function getBase64Bytes(value: BrowsedRecordField): string | null {
+  return hasNestedFields(value) && Object.keys(value).length === 1 && typeof value.base64 === "string"
     ? value.base64
     : null;
 }
 
 /** The address of a virtual IP, or an empty text for other bytes. */
-export function getVirtualIpField(fields: Fields, ...path: readonly string[]): string {
+export function getVirtualIpField(fields: BrowsedRecordFields, ...path: readonly string[]): string {
   const base64 = getBase64Bytes(getField(fields, ...path) ?? null);
   return base64 === null ? "" : (decodeVirtualIp(fromBase64(base64)) ?? "");
 }
 
 /** The length of a value that was too large for the index. */
-export function getTruncatedLength(value: Field): number | null {
-  return isObject(value) && value.cut === true && typeof value.bytes === "number" ? value.bytes : null;
+export function getTruncatedLength(value: BrowsedRecordField): number | null {
+  return hasNestedFields(value) && value.cut === true && typeof value.bytes === "number" ? value.bytes : null;
 }
 
 /** A time, or null if Go's time was never set. */
-export function getFieldTime(fields: Fields, ...path: readonly string[]): string | null {
+export function getFieldTime(fields: BrowsedRecordFields, ...path: readonly string[]): string | null {
   const text = getFieldText(fields, ...path);
   return text === "" || text.startsWith("0001-01-01") || Number.isNaN(Date.parse(text)) ? null : text;
 }

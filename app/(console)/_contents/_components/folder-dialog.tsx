@@ -7,7 +7,7 @@ import { startDownload } from "#app/_client/start-download.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { revealReasonCharsMax } from "#core/inspect/contents/names.ts";
 import { describeVaultOverlap } from "../_lib/vault-note.ts";
 import { exportFolder } from "../actions.ts";
@@ -36,7 +36,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
       onAct={() => download.mutate({ id, path, reason })}
     >
       <p style={{ overflowWrap: "anywhere" }}>
-        You get all keys in <KeyName text={path} className="" /> as the JSON of{" "}
+        You get all keys in <KeyNameText text={path} className="" /> as the JSON of{" "}
         <code className="mono nowrap">consul kv export</code>, with their secrets in plain text.
       </p>
       <Note tone="warn" title="The import has no undo.">

@@ -6,7 +6,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import panes from "#app/_ui/layout/two-panes.module.css";
-import { toFolderChoice } from "#app/(console)/_selection/index.ts";
+import { toSelectableFolder } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
 import { SelectionHead } from "./selection-head.tsx";
@@ -14,11 +14,11 @@ import { SelectionHead } from "./selection-head.tsx";
 type Props = { row: SnapshotDetail; path: { text: string; isUtf8: boolean }; size: string };
 
 /** The selected folder, or the prefix that was searched for. */
-export function FolderPane({ row, path, size }: Props) {
+export function KeyFolderPane({ row, path, size }: Props) {
   return (
     <>
       <header className={panes.head}>
-        <SelectionHead row={row} name={path} choice={toFolderChoice({ path })}>
+        <SelectionHead row={row} name={path} choice={toSelectableFolder({ path })}>
           {path.text.endsWith("/") && <FolderDownload id={row.id} folder={path} />}
         </SelectionHead>
       </header>

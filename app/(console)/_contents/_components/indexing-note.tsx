@@ -1,12 +1,12 @@
 "use client";
 import { IconLoader2 } from "@tabler/icons-react";
-import { useLater } from "./use-later.ts";
+import { useHasElapsed } from "./use-later.ts";
 
 /** Most responses come immediately. A slower one is creating the index first. */
 const slowMs = 1_200;
 
 export function IndexingNote() {
-  const slow = useLater(slowMs);
+  const slow = useHasElapsed(slowMs);
   return (
     <p role="status" className="row t2 fs12" style={slow ? { padding: "8px 16px" } : undefined}>
       {slow && (

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toInsidePattern } from "./inside-pattern.ts";
+import { toSubstringPattern } from "./inside-pattern.ts";
 
 it.each([
   ["timeout", "*timeout*"],
@@ -7,5 +7,5 @@ it.each([
   ["dir\\", "*dir\\\\*"],
   ["dir\\\\", "*dir\\\\*"],
 ])("%s is searched as %s", (text, pattern) => {
-  expect(toInsidePattern(text)).toBe(pattern);
+  expect(toSubstringPattern(text)).toBe(pattern);
 });

@@ -23,7 +23,7 @@ import type { ContentsUrl } from "./use-contents-url.ts";
 const KeySearch = lazy(() => import("./key-search.tsx").then((module) => ({ default: module.KeySearch })));
 const KeyPane = lazy(() => import("./key-pane.tsx").then((module) => ({ default: module.KeyPane })));
 const KeyFolderPane = lazy(() =>
-  import("./folder-pane.tsx").then((module) => ({ default: module.FolderPane })),
+  import("./folder-pane.tsx").then((module) => ({ default: module.KeyFolderPane })),
 );
 
 /** The keys of a snapshot as a tree of folders, with the selected key or folder beside it. */

@@ -4,7 +4,7 @@ import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
-import { toKeyChoice } from "#app/(console)/_selection/index.ts";
+import { toSelectableKey } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
@@ -29,7 +29,7 @@ export function KeyPane({ row, keyId, entry: listed, url }: Props) {
     <>
       <header className={panes.head}>
         <PaneBack label="Back to the keys" onClick={() => url.showKey(null)} />
-        {entry !== null && <SelectionHead row={row} name={entry} choice={toKeyChoice(entry)} />}
+        {entry !== null && <SelectionHead row={row} name={entry} choice={toSelectableKey(entry)} />}
       </header>
       <StoredValue
         id={row.id}

@@ -13,7 +13,7 @@ import { useEffect } from "react";
 import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -88,7 +88,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
         <Icon child={child} open={row.open} />
       </span>
       <span className={`${css.name} grow`}>
-        <KeyName text={getDisplayName(child)} isUtf8={child.path.isUtf8} />
+        <KeyNameText text={getDisplayName(child)} isUtf8={child.path.isUtf8} />
       </span>
       {child.entry?.namespace !== undefined && (
         <span className="t3 fs12 nowrap">

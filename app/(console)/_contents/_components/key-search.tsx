@@ -8,7 +8,7 @@ import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
-import { toInsidePattern } from "./inside-pattern.ts";
+import { toSubstringPattern } from "./inside-pattern.ts";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
 import { toFlatRows } from "./tree-rows.ts";
@@ -29,7 +29,7 @@ const doNothing = () => undefined;
 /** The results for a prefix or a pattern, as a flat list of whole keys. */
 export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect }: Props) {
   const query = useInfiniteQuery(
-    keySearchQuery({ id, pattern: isInsideNames ? toInsidePattern(pattern) : pattern }),
+    keySearchQuery({ id, pattern: isInsideNames ? toSubstringPattern(pattern) : pattern }),
   );
   const { fetchNextPage, hasNextPage, isFetchingNextPage, isFetchNextPageError } = query;
   const pages = query.data?.pages ?? [];

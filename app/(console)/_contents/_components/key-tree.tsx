@@ -1,7 +1,7 @@
 "use client";
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
-import { useWide } from "#app/_client/use-wide.ts";
-import { useWindow } from "#app/_client/use-window.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
+import { useVirtualRows } from "#app/_client/use-window.ts";
 import { KeyRow } from "./key-row.tsx";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
@@ -27,14 +27,14 @@ const pageRows = 12;
  */
 export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd }: Props) {
   const id = useId();
-  const height = useWide() ? 28 : 44;
+  const height = useIsWideScreen() ? 28 : 44;
   const scroller = useRef<HTMLDivElement>(null);
   const [currentId, setCurrentId] = useState<string | null>(null);
   const currentRowIndex = rows.findIndex((row) => row.id === currentId);
   const selectedAt = rows.findIndex((row) => row.id === selected);
   const current = currentRowIndex !== -1 ? currentRowIndex : Math.max(0, selectedAt);
   const heights = useMemo(() => Array<number>(rows.length).fill(height), [rows.length, height]);
-  const { first, last, seen: inView, tops, show, center } = useWindow(scroller, heights);
+  const { first, last, seen: inView, tops, show, center } = useVirtualRows(scroller, heights);
   // The current row is always rendered, because screen readers are on it.
   const renderedIndexes = [
     ...(current < first ? [current] : []),

@@ -1,7 +1,7 @@
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 
 /** The titles of the tables. Keys have their own browser. */
-export const kindWords: Record<Exclude<RecordKind, "kv">, string> = {
+export const recordTableTitles: Record<Exclude<RecordKind, "kv">, string> = {
   node: "Nodes",
   service: "Services",
   check: "Checks",
@@ -36,12 +36,12 @@ export const kindWords: Record<Exclude<RecordKind, "kv">, string> = {
   "chunking-state": "Chunking state",
   unknown: "Unknown records",
 };
-export type TableKind = keyof typeof kindWords;
+export type TableKind = keyof typeof recordTableTitles;
 
-export const tableKinds = Object.keys(kindWords).filter(isTableKind);
+export const tableKinds = Object.keys(recordTableTitles).filter(isTableKind);
 
 export function isTableKind(kind: string | null): kind is TableKind {
-  return kind !== null && Object.hasOwn(kindWords, kind);
+  return kind !== null && Object.hasOwn(recordTableTitles, kind);
 }
 
 /** The tables for each of Consul's record types, with the names of `snapshot inspect`. */

@@ -2,23 +2,23 @@ import type { ReactNode } from "react";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { formatServicePorts } from "#core/engine/archive/contract.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import {
-  type Fields,
+  type BrowsedRecordFields,
   getField,
   getFieldNames,
   getFieldText,
   getFieldTime,
   getVirtualIpField,
-  isObject,
+  hasNestedFields,
 } from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
 
-export type Column = {
+export type RecordColumn = {
   head: string;
-  cell: (fields: Fields, row: RecordRow) => ReactNode;
+  cell: (fields: BrowsedRecordFields, row: RecordRow) => ReactNode;
   num?: boolean;
 };
 
@@ -26,40 +26,40 @@ const nothing = <span className="t3">{unknownText}</span>;
 
 /** A text that is safe to show whatever it contains. */
 function renderSafeText(text: string, className = "trunc"): ReactNode {
-  return text === "" ? nothing : <KeyName text={text} charsMax={80} className={className} />;
+  return text === "" ? nothing : <KeyNameText text={text} charsMax={80} className={className} />;
 }
 const renderPlainText = (text: string): ReactNode =>
   text === "" ? nothing : <bdi>{text.slice(0, 120)}</bdi>;
 
-const createMonoColumn = (head: string, ...path: string[]): Column => ({
+const createMonoColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   cell: (fields) => renderSafeText(getFieldText(fields, ...path)),
 });
-const createMutedColumn = (head: string, ...path: string[]): Column => ({
+const createMutedColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   cell: (fields) => <span className="t2">{renderSafeText(getFieldText(fields, ...path))}</span>,
 });
-const createTextColumn = (head: string, ...path: string[]): Column => ({
+const createTextColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   cell: (fields) => renderPlainText(getFieldText(fields, ...path)),
 });
-const createNamesColumn = (head: string, ...path: string[]): Column => ({
+const createNamesColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   cell: (fields) => renderSafeText(getFieldNames(fields, ...path).join(", ")),
 });
-const createTimeColumn = (head: string, ...path: string[]): Column => ({
+const createTimeColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   cell: (fields) => {
     const at = getFieldTime(fields, ...path);
     return at === null ? nothing : <Time at={at} />;
   },
 });
-const createYesNoColumn = (head: string, ...path: string[]): Column => ({
+const createYesNoColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   cell: (fields) => (getField(fields, ...path) === true ? "yes" : <span className="t3">no</span>),
 });
 /** Go writes durations in nanoseconds, but some are text from users. */
-const createDurationColumn = (head: string, ...path: string[]): Column => ({
+const createDurationColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   num: true,
   cell: (fields) => {
@@ -68,7 +68,7 @@ const createDurationColumn = (head: string, ...path: string[]): Column => ({
     return renderPlainText(getFieldText(fields, ...path));
   },
 });
-const createNumberColumn = (head: string, ...path: string[]): Column => ({
+const createNumberColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
   num: true,
   cell: (fields) => {
@@ -77,12 +77,12 @@ const createNumberColumn = (head: string, ...path: string[]): Column => ({
   },
 });
 const modified = createNumberColumn("ModifyIndex", "ModifyIndex");
-const identity: Column = { head: "Record", cell: (_fields, row) => renderSafeText(row.identity) };
+const identity: RecordColumn = { head: "Record", cell: (_fields, row) => renderSafeText(row.identity) };
 
-const formatServiceAddress = (fields: Fields): string => {
+const formatServiceAddress = (fields: BrowsedRecordFields): string => {
   const address = getFieldText(fields, "Service", "Address") || getFieldText(fields, "Address");
   const service = getField(fields, "Service");
-  const ports = isObject(service) ? formatServicePorts(service) : "";
+  const ports = hasNestedFields(service) ? formatServicePorts(service) : "";
   if (ports === "") return address;
   // Several ports have names: `10.1.0.1 http:8080, admin:9090`.
   if (!/^\d+$/.test(ports)) return `${address} ${ports}`;
@@ -95,14 +95,14 @@ const statusLabels: Record<string, ReactNode> = {
   critical: <StateText state="critical" word="critical" />,
 };
 
-const policyColumns: Column[] = [
+const policyColumns: RecordColumn[] = [
   createTextColumn("Name", "Name"),
   createTextColumn("Description", "Description"),
   createMutedColumn("ID", "ID"),
 ];
 
 /** The most useful fields of each kind. A record's page shows all others. */
-const columns: Partial<Record<TableKind, readonly Column[]>> = {
+const columns: Partial<Record<TableKind, readonly RecordColumn[]>> = {
   node: [
     createMonoColumn("Node", "Node"),
     createMonoColumn("Address", "Address"),
@@ -236,11 +236,11 @@ const columns: Partial<Record<TableKind, readonly Column[]>> = {
   "system-metadata": [createMonoColumn("Key", "Key"), createMonoColumn("Value", "Value"), modified],
 };
 
-export function getRecordColumns(kind: TableKind): readonly Column[] {
+export function getRecordColumns(kind: TableKind): readonly RecordColumn[] {
   return columns[kind] ?? [identity];
 }
 
-function formatKeyValuePairs(fields: Fields, name: string): string {
+function formatKeyValuePairs(fields: BrowsedRecordFields, name: string): string {
   const value = getField(fields, name);
   if (typeof value !== "object" || value === null || Array.isArray(value)) return "";
   return Object.entries(value)
@@ -250,7 +250,7 @@ function formatKeyValuePairs(fields: Fields, name: string): string {
 
 const peeringStates = ["undefined", "pending", "establishing", "active", "failing", "deleting", "terminated"];
 
-function describePeeringState(fields: Fields): string {
+function describePeeringState(fields: BrowsedRecordFields): string {
   const state = getField(fields, "State");
   return typeof state === "number" ? (peeringStates[state] ?? String(state)) : "";
 }

@@ -5,13 +5,13 @@ import { Suspense } from "react";
 import { unwrapAsync } from "#app/_client/action-result.ts";
 import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { isRestorable } from "#app/_ui/restores/restorable-kinds.ts";
+import { isRestorableRecord } from "#app/_ui/restores/restorable-kinds.ts";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { formatKeyName, KeyName } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName, KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
 import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
-import { RestoreButtons, toRecordChoice } from "#app/(console)/_selection/index.ts";
+import { ItemRestoreButtons, toSelectedRecord } from "#app/(console)/_selection/index.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { revealRecord } from "../actions.ts";
 import { FieldTree } from "./field-tree.tsx";
@@ -35,13 +35,13 @@ export function RecordPane({ id, kind, identity, row, missing, onClose }: Props)
     <aside className={css.pane} aria-label="Record">
       <div className={css.paneHead}>
         <span className="grow row">
-          <KeyName text={identity} charsMax={120} className={css.identity} />
+          <KeyNameText text={identity} charsMax={120} className={css.identity} />
         </span>
-        {row !== undefined && isRestorable(kind, identity) && (
+        {row !== undefined && isRestorableRecord(kind, identity) && (
           <Suspense>
-            <RestoreButtons
+            <ItemRestoreButtons
               id={id}
-              choice={{ chosen: toRecordChoice(kind, identity, getDisplayName(row)) }}
+              choice={{ chosen: toSelectedRecord(kind, identity, getDisplayName(row)) }}
               label={formatKeyName(getDisplayName(row), 80)}
             />
           </Suspense>

@@ -1,9 +1,9 @@
 import { IconLock } from "@tabler/icons-react";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
-import { kindWords, type TableKind } from "./kinds.ts";
+import { recordTableTitles, type TableKind } from "./kinds.ts";
 import { getRecordColumns } from "./record-columns.tsx";
 import css from "./records.module.css";
 
@@ -18,9 +18,9 @@ type Props = {
 const phoneColumns = 4;
 
 /** The records that are loaded so far, in the server's order. */
-export function RecordTable({ kind, rows, current, onOpen }: Props) {
+export function SnapshotRecordTable({ kind, rows, current, onOpen }: Props) {
   const columns = getRecordColumns(kind).map(
-    ({ head, num = false, cell }, index): Column<RecordRow> => ({
+    ({ head, num = false, cell }, index): TableColumn<RecordRow> => ({
       head,
       numeric: num,
       className: css.cell,
@@ -38,7 +38,7 @@ export function RecordTable({ kind, rows, current, onOpen }: Props) {
   );
   return (
     <DataTable
-      label={kindWords[kind]}
+      label={recordTableTitles[kind]}
       density="compact"
       columns={[
         ...columns,

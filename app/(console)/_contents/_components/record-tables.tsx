@@ -11,9 +11,9 @@ import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
-import { kindWords, type TableKind, tableKinds } from "./kinds.ts";
+import { recordTableTitles, type TableKind, tableKinds } from "./kinds.ts";
 import { RecordPane } from "./record-pane.tsx";
-import { RecordTable } from "./record-table.tsx";
+import { SnapshotRecordTable } from "./record-table.tsx";
 import css from "./records.module.css";
 import type { ContentsUrl } from "./use-contents-url.ts";
 
@@ -37,7 +37,7 @@ export function RecordTables({ id, kind, url }: Props) {
               aria-current={tableKind === kind ? "page" : undefined}
               onClick={() => url.showTable(tableKind)}
             >
-              <span className="trunc">{kindWords[tableKind]}</span>
+              <span className="trunc">{recordTableTitles[tableKind]}</span>
               <span className="tn">
                 {formatNumber(kinds.find((kindSummary) => kindSummary.kind === tableKind)?.count)}
               </span>
@@ -71,7 +71,7 @@ function Records({ id, kind, url }: Props) {
       <div className={css.list} data-behind={url.record !== null || undefined}>
         <div className={css.field}>
           <PatternField
-            label={`Filter ${toMidSentenceCase(kindWords[kind])}`}
+            label={`Filter ${toMidSentenceCase(recordTableTitles[kind])}`}
             placeholder="Name, ID or field value…"
             value={url.text}
             onChange={url.filterTable}
@@ -95,12 +95,12 @@ function Records({ id, kind, url }: Props) {
           {query.data !== undefined && rows.length === 0 && !hasNextPage && (
             <p className={`t3 ${css.message}`}>
               {url.text === ""
-                ? `This snapshot has no ${toMidSentenceCase(kindWords[kind])}.`
+                ? `This snapshot has no ${toMidSentenceCase(recordTableTitles[kind])}.`
                 : "No records match."}
             </p>
           )}
           {rows.length > 0 && (
-            <RecordTable kind={kind} rows={rows} current={url.record} onOpen={url.showRecord} />
+            <SnapshotRecordTable kind={kind} rows={rows} current={url.record} onOpen={url.showRecord} />
           )}
           {hasNextPage && (
             <div ref={loadMoreRef} className={css.more}>

@@ -6,8 +6,8 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
-import { formatKeyName, KeyName } from "#app/_ui/values/key-name.tsx";
-import { type Choice, RestoreButtons } from "#app/(console)/_selection/index.ts";
+import { formatKeyName, KeyNameText } from "#app/_ui/values/key-name.tsx";
+import { type SelectableItem, ItemRestoreButtons } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
 import css from "./keys.module.css";
@@ -15,7 +15,7 @@ import css from "./keys.module.css";
 type Props = {
   row: SnapshotDetail;
   name: { text: string; isUtf8: boolean };
-  choice: Choice;
+  choice: SelectableItem;
   /** More buttons. */
   children?: ReactNode;
 };
@@ -33,8 +33,8 @@ export function SelectionHead({
     <>
       <div className={`row ${panes.title}`}>
         <h2 className={css.title}>
-          <KeyName text={text.slice(0, lastAt)} className="t3" />
-          <KeyName text={text.slice(lastAt) || "*"} isUtf8={isUtf8} className="med" />
+          <KeyNameText text={text.slice(0, lastAt)} className="t3" />
+          <KeyNameText text={text.slice(lastAt) || "*"} isUtf8={isUtf8} className="med" />
         </h2>
         <CopyButton text={text} label="Copy key" />
       </div>
@@ -50,7 +50,7 @@ export function SelectionHead({
       )}
       {children}
       <LazyControl>
-        <RestoreButtons id={id} choice={choice} label={formatKeyName(text, 80)} isMain />
+        <ItemRestoreButtons id={id} choice={choice} label={formatKeyName(text, 80)} isMain />
       </LazyControl>
     </>
   );

@@ -13,7 +13,7 @@ import type { KeyValue } from "#core/inspect/contents/contract.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import { revealValue } from "../actions.ts";
 import { keyValueQuery } from "../queries.ts";
-import { useLater } from "./use-later.ts";
+import { useHasElapsed } from "./use-later.ts";
 
 type InSnapshot = { id: string; value: KeyValue };
 type Props = {
@@ -73,7 +73,7 @@ async function fetchRevealedValue({ id, value: { entry } }: InSnapshot, reason: 
 }
 
 function Reading() {
-  const isLate = useLater(300);
+  const isLate = useHasElapsed(300);
   return (
     <p className={`row t2 fs12 ${panes.message}`} role="status">
       {isLate && (

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 
 /** Becomes true `ms` after the component was mounted, for messages about slow operations. */
-export function useLater(ms: number): boolean {
+export function useHasElapsed(ms: number): boolean {
   const [late, setLate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLate(true), ms);

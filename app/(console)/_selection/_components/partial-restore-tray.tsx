@@ -10,19 +10,19 @@ import {
   toDatacenterChoice,
 } from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
-import { type Chosen, clearChosen, deselectItem } from "../_lib/chosen-store.ts";
+import { type SelectedSnapshotItem, clearSelectedItems, deselectItem } from "../_lib/chosen-store.ts";
 import { useCreatePlan } from "../_lib/use-create-plan.ts";
 import classes from "./tray.module.css";
 
 type Props = {
   row: SnapshotDetail;
-  chosen: readonly Chosen[];
+  chosen: readonly SelectedSnapshotItem[];
 };
 
 /** Shows the selected items and asks for the target. The next step is a plan, which writes nothing. */
@@ -37,7 +37,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
         title="Partial restore"
         sub={<span role="status">{chosen.length} selected</span>}
         actions={
-          <Button size="xs" variant="ghost" onClick={() => clearChosen(row.id)}>
+          <Button size="xs" variant="ghost" onClick={() => clearSelectedItems(row.id)}>
             Clear
           </Button>
         }
@@ -56,7 +56,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
           Review changes
         </GuardedButton>
         <div className={classes.wide}>
-          <OwnToken value={token} onChange={setToken} purpose="this plan" />
+          <OneOffTokenField value={token} onChange={setToken} purpose="this plan" />
           <p className="fs12 t3 from-768">You can review the changes before anything is written.</p>
           {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
         </div>
@@ -65,7 +65,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
   );
 }
 
-function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
+function Chips({ id, chosen }: { id: string; chosen: readonly SelectedSnapshotItem[] }) {
   return (
     <ul className={classes.chips} aria-label="Selected keys and records">
       {chosen.map((item) => {
@@ -91,7 +91,7 @@ function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
 function toPlanInput(
   snapshotId: string,
   { clusterId, datacenter }: DatacenterChoice,
-  chosen: readonly Chosen[],
+  chosen: readonly SelectedSnapshotItem[],
   token: string,
 ): PlanInput {
   const selections = chosen.map(({ selection }) => selection);

@@ -6,15 +6,15 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";
-import type { Choice } from "../_lib/choices.ts";
-import { type Chosen, choose, useChosen } from "../_lib/chosen-store.ts";
+import type { SelectableItem } from "../_lib/choices.ts";
+import { type SelectedSnapshotItem, selectSnapshotItem, useSelectedItems } from "../_lib/chosen-store.ts";
 import { useCreatePlan } from "../_lib/use-create-plan.ts";
 
 type Props = {
   id: string;
-  choice: Choice;
+  choice: SelectableItem;
   /** The item's name, for screen readers. */
   label: string;
   /** Whether these are the main buttons of their page. */
@@ -25,10 +25,10 @@ type Props = {
  * The buttons of a key, folder or record in a snapshot. `Restore…` leads to its plan for the snapshot's own datacenter.
  * If that datacenter isn't connected, it selects the item instead, because the selection asks for a target.
  */
-export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
+export function ItemRestoreButtons({ id, choice, label, isMain = false }: Props) {
   const snapshot = useQuery({ ...snapshotDetailQuery(id), enabled: false }).data;
   const datacenters = useQuery(datacentersQuery).data?.datacenters;
-  const selection = useChosen(id);
+  const selection = useSelectedItems(id);
   const plan = useCreatePlan(id);
   if (snapshot === undefined) return null;
   const target = datacenters?.find(
@@ -41,7 +41,7 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
 
   function startRestore(): void {
     if (item === null) return;
-    if (target === undefined) choose(id, item);
+    if (target === undefined) selectSnapshotItem(id, item);
     else
       plan.mutate(
         {
@@ -50,7 +50,7 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
           datacenter: target.datacenter,
           selections: [item.selection],
         },
-        { onError: sayFailed("Could not create the plan") },
+        { onError: createFailureToastHandler("Could not create the plan") },
       );
   }
 
@@ -64,7 +64,7 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
           reason={whyNot ?? explainUnselectable(selection, item)}
           leftSection={<IconPlus size={14} aria-hidden />}
           aria-label={`Select ${label}`}
-          onClick={() => item !== null && choose(id, item)}
+          onClick={() => item !== null && selectSnapshotItem(id, item)}
         >
           Select
         </GuardedButton>
@@ -86,7 +86,10 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
   );
 }
 
-function explainUnselectable(selection: readonly Chosen[], item: Chosen | null): string | null {
+function explainUnselectable(
+  selection: readonly SelectedSnapshotItem[],
+  item: SelectedSnapshotItem | null,
+): string | null {
   if (selection.some(({ id }) => id === item?.id)) return "Already selected";
   return selection.length >= selectionsMax ? `You can select up to ${selectionsMax} items` : null;
 }

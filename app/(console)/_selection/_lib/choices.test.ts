@@ -3,24 +3,24 @@ import { selectionsMax as contractSelectionsMax } from "#core/restore/partial/co
 import { selectionsMax } from "#core/restore/partial/names.ts";
 import {
   parsePrefixPattern,
-  toFolderChoice,
-  toKeyChoice,
-  toPrefixChoice,
-  toRecordChoice,
+  toSelectableFolder,
+  toSelectableKey,
+  toSelectablePrefix,
+  toSelectedRecord,
 } from "./choices.ts";
-import { choose, clearChosen, deselectItem, getChosenItems } from "./chosen-store.ts";
+import { selectSnapshotItem, clearSelectedItems, deselectItem, getSelectedItems } from "./chosen-store.ts";
 
 const folder = { path: { keyId: "Y2hlY2tvdXQv", text: "checkout/", isUtf8: true } };
-const policy = toRecordChoice("acl-policy", "0d4f", "operators");
+const policy = toSelectedRecord("acl-policy", "0d4f", "operators");
 
-afterEach(() => clearChosen("s-1"));
+afterEach(() => clearSelectedItems("s-1"));
 
 describe("selectable items", () => {
   it("identify a key by its bytes, and a folder by its prefix", () => {
-    expect(toKeyChoice({ keyId: "YQ", text: "a" })).toEqual({
+    expect(toSelectableKey({ keyId: "YQ", text: "a" })).toEqual({
       chosen: { id: "key:YQ", selection: { keyId: "YQ" }, words: "a" },
     });
-    expect(toFolderChoice(folder)).toMatchObject({
+    expect(toSelectableFolder(folder)).toMatchObject({
       chosen: { selection: { prefix: "checkout/" }, words: "checkout/…" },
     });
   });
@@ -35,9 +35,9 @@ describe("selectable items", () => {
 
   it("exclude a folder whose name is too long or isn't UTF-8, with the reason", () => {
     const binary = { path: { ...folder.path, isUtf8: false } };
-    expect(toFolderChoice(binary)).toHaveProperty("reason");
-    expect(toPrefixChoice("x".repeat(2_001))).toHaveProperty("reason");
-    expect(toPrefixChoice("x".repeat(2_000))).toHaveProperty("chosen");
+    expect(toSelectableFolder(binary)).toHaveProperty("reason");
+    expect(toSelectablePrefix("x".repeat(2_001))).toHaveProperty("reason");
+    expect(toSelectablePrefix("x".repeat(2_000))).toHaveProperty("chosen");
   });
 
   it("include the prefix of a search, but not the matches of other patterns", () => {
@@ -46,28 +46,28 @@ describe("selectable items", () => {
     expect(parsePrefixPattern("checkout/*_key")).toBeNull();
     // A blank at an end is part of a name.
     expect(parsePrefixPattern(" my ")).toBe(" my ");
-    expect(toPrefixChoice(" my ")).toMatchObject({ chosen: { selection: { prefix: " my " } } });
+    expect(toSelectablePrefix(" my ")).toMatchObject({ chosen: { selection: { prefix: " my " } } });
     expect(parsePrefixPattern("che?kout/*")).toBeNull();
   });
 });
 
 describe("the selection", () => {
   it("contains each item once, and only from one snapshot", () => {
-    choose("s-1", policy);
-    choose("s-1", policy);
-    expect(getChosenItems("s-1")).toEqual([policy]);
-    expect(getChosenItems("s-2")).toEqual([]);
-    choose("s-2", policy);
-    expect(getChosenItems("s-1")).toEqual([]);
+    selectSnapshotItem("s-1", policy);
+    selectSnapshotItem("s-1", policy);
+    expect(getSelectedItems("s-1")).toEqual([policy]);
+    expect(getSelectedItems("s-2")).toEqual([]);
+    selectSnapshotItem("s-2", policy);
+    expect(getSelectedItems("s-1")).toEqual([]);
     deselectItem("s-2", policy.id);
-    expect(getChosenItems("s-2")).toEqual([]);
+    expect(getSelectedItems("s-2")).toEqual([]);
   });
 
   it("is limited to the maximum of a plan", () => {
     expect(selectionsMax).toBe(contractSelectionsMax);
     for (let number = 0; number <= selectionsMax; number++) {
-      choose("s-1", toRecordChoice("acl-policy", `p-${number}`, ""));
+      selectSnapshotItem("s-1", toSelectedRecord("acl-policy", `p-${number}`, ""));
     }
-    expect(getChosenItems("s-1")).toHaveLength(selectionsMax);
+    expect(getSelectedItems("s-1")).toHaveLength(selectionsMax);
   });
 });

@@ -7,7 +7,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
 import { createDefaultGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
-import { PasswordShown } from "./password-shown.tsx";
+import { OneTimePasswordResult } from "./password-shown.tsx";
 
 type Props = { provider: string | null; opened: boolean; onClose: () => void };
 
@@ -32,7 +32,7 @@ export function AddUserDialog({ provider, opened, onClose }: Props) {
       hint="You'll get a one-time password in the next step."
       onAct={() => create.mutate({ name, grants: toGrants(grants), breakGlass })}
       onClose={onClose}
-      result={made && <PasswordShown made={made} onClose={onClose} />}
+      result={made && <OneTimePasswordResult made={made} onClose={onClose} />}
     >
       <TextInput
         label="Username"

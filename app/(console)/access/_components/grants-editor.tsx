@@ -6,14 +6,18 @@ import { isRoleValidInScope } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
-import { type Grantable, roleNames, roleWords } from "../_lib/role-names.ts";
+import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-names.ts";
 import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
 /** A row of the editor. `key` distinguishes rows with equal values. */
 export type GrantDraft = { key: number; role: Role; scope: string };
 
-export const newDraft = (role: Role, scope = ""): GrantDraft => ({ key: allocateDraftKey(), role, scope });
+export const createGrantDraftRow = (role: Role, scope = ""): GrantDraft => ({
+  key: allocateDraftKey(),
+  role,
+  scope,
+});
 
 let lastKey = 0;
 function allocateDraftKey(): number {
@@ -31,7 +35,7 @@ type Props = {
   value: readonly GrantDraft[];
   onChange: (value: GrantDraft[]) => void;
   /** The roles that the user can assign. If unset, all. */
-  grantable?: Grantable;
+  grantable?: GrantableScopesByRole;
   error?: string | undefined;
 };
 
@@ -96,23 +100,23 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
 }
 
 /** The weakest assignable role, with an allowed scope. */
-export function createDefaultGrantDraft(grantable?: Grantable): GrantDraft {
+export function createDefaultGrantDraft(grantable?: GrantableScopesByRole): GrantDraft {
   const role = roleNames.find((name) => grantable === undefined || grantable[name]?.length !== 0) ?? "viewer";
   return createGrantDraft(role, grantable);
 }
 
 /** A role with an allowed scope. */
-export const createGrantDraft = (role: Role, grantable?: Grantable): GrantDraft =>
-  newDraft(role, chooseAllowedScope(role, "", grantable));
+export const createGrantDraft = (role: Role, grantable?: GrantableScopesByRole): GrantDraft =>
+  createGrantDraftRow(role, chooseAllowedScope(role, "", grantable));
 
 /** The selected scope, or the first one that is allowed for this role. */
-function chooseAllowedScope(role: Role, scope: string, grantable: Grantable | undefined): string {
+function chooseAllowedScope(role: Role, scope: string, grantable: GrantableScopesByRole | undefined): string {
   if (mayGrant(role, scope, grantable)) return scope;
   const first = grantable?.[role]?.[0];
   return first === undefined ? "" : encodeScopeOption(first);
 }
 
-function mayGrant(role: Role, scope: string, grantable: Grantable | undefined): boolean {
+function mayGrant(role: Role, scope: string, grantable: GrantableScopesByRole | undefined): boolean {
   const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
   return scopes.some((grantableScope) => isRoleValidInScope(grantableScope, parseScopeOption(scope)));
@@ -121,7 +125,7 @@ function mayGrant(role: Role, scope: string, grantable: Grantable | undefined): 
 type RoleProps = {
   draft: GrantDraft;
   number: number;
-  grantable: Grantable | undefined;
+  grantable: GrantableScopesByRole | undefined;
   onChange: (role: Role) => void;
 };
 
@@ -141,7 +145,7 @@ function RoleSelect({ draft, number, grantable, onChange }: RoleProps) {
           <span className="med">{option.label}</span>
           <br />
           <span className="fs12 t3">
-            {option.disabled === true ? "higher than your own role" : roleWords[toRole(option.value)]}
+            {option.disabled === true ? "higher than your own role" : roleTexts[toRole(option.value)]}
           </span>
         </span>
       )}
@@ -156,7 +160,7 @@ type ScopeProps = {
   draft: GrantDraft;
   number: number;
   clusters: readonly ClusterScopes[];
-  grantable: Grantable | undefined;
+  grantable: GrantableScopesByRole | undefined;
   onChange: (scope: string) => void;
 };
 

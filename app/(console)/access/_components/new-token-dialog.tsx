@@ -9,8 +9,8 @@ import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { buildBackupCommands } from "../_lib/backup-script.ts";
-import type { Grantable } from "../_lib/role-names.ts";
-import { buildCurlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";
+import type { GrantableScopesByRole } from "../_lib/role-names.ts";
+import { buildCurlExample, defaultTokenLifetimeDays, tokenLifetimeOptions } from "../_lib/token-words.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import { createToken } from "../actions.ts";
 import css from "./access.module.css";
@@ -18,7 +18,7 @@ import { DoneFooter } from "./done-footer.tsx";
 import { createDefaultGrantDraft, createGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
-type Props = { grantable: Grantable; opened: boolean; onClose: () => void };
+type Props = { grantable: GrantableScopesByRole; opened: boolean; onClose: () => void };
 type Made = { token: TokenView; text: string };
 
 const fields = ["name", "grants", "lifeDays"] as const;
@@ -27,7 +27,7 @@ export function NewTokenDialog({ grantable, opened, onClose }: Props) {
   const [made, setMade] = useState<Made | null>(null);
   const [name, setName] = useState("");
   const [grants, setGrants] = useState(() => [createDefaultGrantDraft(grantable)]);
-  const [lifeDays, setLifeDays] = useState<number | null>(lifeDaysDefault);
+  const [lifeDays, setLifeDays] = useState<number | null>(defaultTokenLifetimeDays);
   const create = useAction(createToken, setMade);
   const errors = pickFieldErrors(create.error, fields);
   return (
@@ -94,8 +94,10 @@ function LifeField({ value, onChange, error }: LifeProps) {
         <SegmentedControl
           aria-labelledby={id}
           value={String(value)}
-          data={lives.map(({ days, label }) => ({ value: String(days), label }))}
-          onChange={(chosen) => onChange(lives.find(({ days }) => String(days) === chosen)?.days ?? null)}
+          data={tokenLifetimeOptions.map(({ days, label }) => ({ value: String(days), label }))}
+          onChange={(chosen) =>
+            onChange(tokenLifetimeOptions.find(({ days }) => String(days) === chosen)?.days ?? null)
+          }
         />
       </div>
     </Input.Wrapper>

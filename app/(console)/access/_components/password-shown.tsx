@@ -3,7 +3,7 @@ import { DoneFooter } from "./done-footer.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
 /** For a new user and after a password reset. */
-export function PasswordShown({ made, onClose }: { made: OneTimePassword; onClose: () => void }) {
+export function OneTimePasswordResult({ made, onClose }: { made: OneTimePassword; onClose: () => void }) {
   return (
     <>
       <OneTimeSecret label="One-time password" text={made.password}>

@@ -8,7 +8,7 @@ import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
-import { formatMinutesOrHours, scopeWords } from "../_lib/policy-words.ts";
+import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-words.ts";
 import { getSignInPolicy, setSignInPolicy } from "../actions.ts";
 
 type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; onClose: () => void };
@@ -46,7 +46,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
       <Select
         label="Two-factor authentication"
         description="The restorer, administrator and backup roles have access to secrets. Affected users must set up two-factor authentication before they can continue, even if they are already signed in."
-        data={twoFactorScopes.map((value) => ({ value, label: scopeWords[value] }))}
+        data={twoFactorScopes.map((value) => ({ value, label: policyScopeLabels[value] }))}
         value={policy.twoFactor}
         onChange={(value) =>
           setPolicy({

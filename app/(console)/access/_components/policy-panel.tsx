@@ -5,13 +5,13 @@ import { lazy } from "react";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
-import { formatMinutesOrHours, scopeWords } from "../_lib/policy-words.ts";
+import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-words.ts";
 import { policyQuery } from "../queries.ts";
 
 const PolicyDialog = lazy(() =>
@@ -33,7 +33,7 @@ export function PolicyPanel({ provider }: { provider: string | null }) {
     <Panel>
       <PanelHeader title="Sign-in policy" actions={change} />
       <PanelBody>
-        {policy !== undefined && <Facts facts={toPolicyFacts(policy)} />}
+        {policy !== undefined && <FactList facts={toPolicyFacts(policy)} />}
         {policy === undefined && error === null && <SkeletonList rows={3} />}
         {policy === undefined && error !== null && (
           <ErrorNote title="Could not load the sign-in policy." error={error} />
@@ -48,7 +48,7 @@ export function PolicyPanel({ provider }: { provider: string | null }) {
 
 function toPolicyFacts({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinutes }: SignInPolicy) {
   return [
-    { label: "Two-factor authentication", value: scopeWords[twoFactor] },
+    { label: "Two-factor authentication", value: policyScopeLabels[twoFactor] },
     ...(providerEnforcesTwoFactor
       ? [
           {

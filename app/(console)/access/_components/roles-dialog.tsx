@@ -13,7 +13,7 @@ import {
   createDefaultGrantDraft,
   type GrantDraft,
   GrantsEditor,
-  newDraft,
+  createGrantDraftRow,
   toGrants,
 } from "./grants-editor.tsx";
 
@@ -60,7 +60,7 @@ export function RolesDialog({ user, ...common }: Props) {
 function toGrantDrafts(user: UserView): GrantDraft[] {
   return user.grants.flatMap((grant) => {
     const role = roleNames.find((name) => name === grant.role);
-    return role === undefined ? [] : [newDraft(role, encodeScopeOption(grant))];
+    return role === undefined ? [] : [createGrantDraftRow(role, encodeScopeOption(grant))];
   });
 }
 

@@ -1,17 +1,17 @@
 import { IconCheck } from "@tabler/icons-react";
 import { Panel, PanelFooter } from "#app/_ui/layout/panel.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
 import { permissionsOfRole, type Role, roles } from "#core/platform/access/contract.ts";
 import { groupPermissions } from "../_lib/permission-words.ts";
-import { roleWords } from "../_lib/role-names.ts";
+import { roleTexts } from "../_lib/role-names.ts";
 import { AccessFrame } from "./access-frame.tsx";
 import css from "./roles-matrix.module.css";
 
 type Line = ReturnType<typeof groupPermissions>[number]["permissions"][number];
 
-const permissionColumn: Column<Line> = {
+const permissionColumn: TableColumn<Line> = {
   head: "Permission",
   rowHead: true,
   wraps: true,
@@ -27,7 +27,7 @@ const permissionColumn: Column<Line> = {
   ),
 };
 
-const createRoleColumn = (role: Role, isMine: boolean): Column<Line> => ({
+const createRoleColumn = (role: Role, isMine: boolean): TableColumn<Line> => ({
   head: role,
   afterHead: isMine && <span className={css.note}>yours</span>,
   columnClass: css.role,
@@ -54,7 +54,7 @@ export function RolesMatrix({ grants }: { grants: readonly Grant[] }) {
         />
         <PanelFooter>
           <span>
-            An auditor {roleWords.auditor}. Roles are additive: a user can be auditor for all clusters and
+            An auditor {roleTexts.auditor}. Roles are additive: a user can be auditor for all clusters and
             operator for one. Unknown roles grant no permissions.
           </span>
         </PanelFooter>

@@ -1,4 +1,4 @@
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -18,7 +18,7 @@ export function SignInFacts({ offer, callbackUrl }: { offer: SignInOffer; callba
           <Panel>
             <PanelHeader title="Current settings" sub="from environment variables" />
             <PanelBody>
-              <Facts
+              <FactList
                 facts={[
                   { label: "Identity provider", value: offer.provider ?? <span className="t3">none</span> },
                   { label: "Local accounts", value: describeLocalAccounts(offer) },

@@ -3,19 +3,19 @@ import { IconTrash } from "@tabler/icons-react";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import { isExpiringSoon, isOver } from "../_lib/token-words.ts";
+import { isExpiringSoon, isTokenInactive } from "../_lib/token-words.ts";
 import { GrantList } from "./grant-list.tsx";
 
 type Props = { tokens: readonly TokenView[]; onRevoke: (token: TokenView) => void };
 
 const formatRoles = ({ grants }: TokenView): string => grants.map(({ role }) => role).join(" ");
 
-const columns: readonly Column<TokenView>[] = [
+const columns: readonly TableColumn<TokenView>[] = [
   { head: "Name", className: "med", cell: ({ name }) => name, sortBy: ({ name }) => name },
   { head: "Prefix", className: "mono", phone: "value", cell: ({ prefix }) => `${prefix}…` },
   {
@@ -69,7 +69,7 @@ export function TokenTable({ tokens, onRevoke }: Props) {
         label: "Filter tokens",
         text: (token) => `${token.name} ${token.prefix} ${token.makerName} ${formatRoles(token)}`,
       }}
-      look={(token) => ({ tone: isOver(token) ? "muted" : undefined })}
+      look={(token) => ({ tone: isTokenInactive(token) ? "muted" : undefined })}
       actions={(token) => <TokenMenu token={token} onRevoke={onRevoke} />}
     />
   );

@@ -17,8 +17,8 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import type { Grantable } from "../_lib/role-names.ts";
-import { isOver } from "../_lib/token-words.ts";
+import type { GrantableScopesByRole } from "../_lib/role-names.ts";
+import { isTokenInactive } from "../_lib/token-words.ts";
 import { tokensQuery } from "../queries.ts";
 import css from "./access.module.css";
 import { AccessFrame } from "./access-frame.tsx";
@@ -34,14 +34,14 @@ const RevokeDialog = lazy(() =>
 type Open = { act: "new"; token: null } | { act: "revoke"; token: TokenView };
 
 /** API tokens: all of them for users who manage access, otherwise the user's own. */
-export function TokensView({ grantable }: { grantable: Grantable }) {
+export function TokensView({ grantable }: { grantable: GrantableScopesByRole }) {
   const can = useCan("token.make");
   const tokens = useQuery({ ...tokensQuery, enabled: can.allowed });
   const dialog = useDialog<Open>();
   const [withOver, setWithOver] = useState(false);
   const allTokens = tokens.data?.tokens;
-  const inactiveCount = allTokens?.filter(isOver).length ?? 0;
-  const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isOver(token));
+  const inactiveCount = allTokens?.filter(isTokenInactive).length ?? 0;
+  const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isTokenInactive(token));
   const make = (
     <CreateTokenButton
       refusal={can.allowed ? null : can.reason}

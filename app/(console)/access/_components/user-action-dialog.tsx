@@ -14,7 +14,7 @@ import {
   resetSecondFactor,
   setBreakGlass,
 } from "../actions.ts";
-import { PasswordShown } from "./password-shown.tsx";
+import { OneTimePasswordResult } from "./password-shown.tsx";
 
 const calls: Record<UserAction, (id: string) => Promise<ActionResult<{ id: string }>>> = {
   password: (id) => resetPassword({ id }),
@@ -44,7 +44,7 @@ export function UserActionDialog({ act, user, opened, onClose }: Props) {
       danger={words.danger}
       onAct={() => run.mutate(user.id)}
       onClose={onClose}
-      result={made && <PasswordShown made={made} onClose={onClose} />}
+      result={made && <OneTimePasswordResult made={made} onClose={onClose} />}
     >
       {words.lines.map((line, index) => (
         <p key={line} className={index === 0 ? undefined : "t2"}>

@@ -2,12 +2,12 @@
 import { IconBan, IconKey } from "@tabler/icons-react";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { describeSignInMethods, describeTwoFactor, isWeaklyGuarded } from "../_lib/user-words.ts";
+import { describeSignInMethods, describeTwoFactor, isAdminWithOnlyPassword } from "../_lib/user-words.ts";
 import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";
 import { type UserMenuAction, UserRowMenu } from "./user-row-menu.tsx";
@@ -19,7 +19,7 @@ type Props = {
 
 const formatRoles = ({ grants }: UserView): string => grants.map(({ role }) => role).join(" ");
 
-const columns: readonly Column<UserView>[] = [
+const columns: readonly TableColumn<UserView>[] = [
   { head: "Name", cell: (user) => <UserName user={user} />, sortBy: ({ name }) => name },
   {
     head: "Roles",
@@ -90,7 +90,7 @@ function UserName({ user }: { user: UserView }) {
 function SecondFactor({ user }: { user: UserView }) {
   const words = describeTwoFactor(user.ways);
   if (words !== null) return <span className="t2">{words}</span>;
-  return isWeaklyGuarded(user) ? (
+  return isAdminWithOnlyPassword(user) ? (
     <StateText state="warning" word="none" small />
   ) : (
     <span className="t3">none</span>

@@ -1,7 +1,7 @@
 import type { Permission } from "#core/kernel/permission.ts";
 
-export type PermissionWords = { permission: Permission; does: string; note?: string };
-export type PermissionGroup = { title: string; permissions: readonly PermissionWords[] };
+export type PermissionDescription = { permission: Permission; does: string; note?: string };
+export type PermissionGroup = { title: string; permissions: readonly PermissionDescription[] };
 
 /** A description of each permission. Because of the type, a permission without one doesn't compile. */
 const words: Record<Permission, { group: string; does: string; note?: string }> = {
@@ -76,7 +76,7 @@ const words: Record<Permission, { group: string; does: string; note?: string }> 
 
 /** The permissions in their order on the page, under their headings. */
 export function groupPermissions(): PermissionGroup[] {
-  const groups = new Map<string, PermissionWords[]>();
+  const groups = new Map<string, PermissionDescription[]>();
   for (const [permission, { group, ...rest }] of Object.entries(words)) {
     groups.set(group, [...(groups.get(group) ?? []), { permission: permission as Permission, ...rest }]);
   }

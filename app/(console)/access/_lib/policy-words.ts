@@ -1,6 +1,6 @@
 import type { TwoFactorScope } from "#core/platform/access/names.ts";
 
-export const scopeWords: Record<TwoFactorScope, string> = {
+export const policyScopeLabels: Record<TwoFactorScope, string> = {
   off: "Optional",
   secrets: "Required for roles with access to secrets",
   everyone: "Required for everyone",

@@ -1,7 +1,7 @@
 import type { Role } from "#core/platform/access/contract.ts";
 
 /** The roles in the order of the select field, without importing the contract. A new role must be added here, too. */
-export const roleWords = {
+export const roleTexts = {
   viewer: "can view clusters, snapshots and their contents, except values",
   operator: "can also take, upload, pin and delete snapshots",
   restorer: "can also read values, reveal secrets, download archives and restore",
@@ -10,8 +10,8 @@ export const roleWords = {
   backup: "can only take a snapshot and receive its archive, for backup scripts",
 } as const satisfies Record<Role, string>;
 
-export const roleNames = Object.keys(roleWords) as readonly Role[];
+export const roleNames = Object.keys(roleTexts) as readonly Role[];
 
 /** Where a user can assign each role. null: everywhere; an empty list: nowhere. */
-export type Grantable = Record<Role, readonly GrantableScope[] | null>;
+export type GrantableScopesByRole = Record<Role, readonly GrantableScope[] | null>;
 export type GrantableScope = { clusterId: string | null; datacenter: string | null };

@@ -2,13 +2,13 @@ import { quoteForShell } from "#core/kernel/words.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 
 /** The lifetime of a new token in days. null: no expiry, which is never the default. */
-export const lives = [
+export const tokenLifetimeOptions = [
   { days: 30, label: "30 days" },
   { days: 90, label: "90 days" },
   { days: 365, label: "1 year" },
   { days: null, label: "Never" },
 ] as const;
-export const lifeDaysDefault = 90;
+export const defaultTokenLifetimeDays = 90;
 
 const soonMs = 14 * 24 * 3_600_000;
 
@@ -19,7 +19,8 @@ export function isExpiringSoon(token: TokenView, now: number): boolean {
 }
 
 /** Invalid tokens, which are hidden by default. */
-export const isOver = (token: TokenView): boolean => token.state === "revoked" || token.state === "expired";
+export const isTokenInactive = (token: TokenView): boolean =>
+  token.state === "revoked" || token.state === "expired";
 
 /** A command to test a token, which stays out of the shell's history. */
 export function buildCurlExample(origin: string): string {

@@ -12,7 +12,7 @@ export type UserAction =
   | "enable"
   | "remove";
 
-export type ActWords = {
+export type UserActionTexts = {
   title: string;
   /** What the user loses, and then what stays. */
   lines: readonly string[];
@@ -41,7 +41,7 @@ function describeTokenEffect({ tokens }: UserView, singular: string, plural: str
 }
 
 /** The texts of the confirmation dialog: what happens, and what doesn't. */
-export function describeUserAction(action: UserAction, user: UserView): ActWords {
+export function describeUserAction(action: UserAction, user: UserView): UserActionTexts {
   const { name } = user;
   switch (action) {
     case "password":

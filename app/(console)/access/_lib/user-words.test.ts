@@ -4,7 +4,7 @@ import {
   describeSignInMethods,
   describeTwoFactor,
   explainBlockedUserActions,
-  isWeaklyGuarded,
+  isAdminWithOnlyPassword,
 } from "./user-words.ts";
 
 const local = { password: true, code: false, passkeys: 0, provider: null };
@@ -47,9 +47,11 @@ describe("describeTwoFactor", () => {
 
 describe("the warning about a weak sign-in", () => {
   it("warns only about administrators with nothing but a password", () => {
-    expect(isWeaklyGuarded(user({ role: "administrator" }))).toBe(true);
-    expect(isWeaklyGuarded(user({ role: "operator" }))).toBe(false);
-    expect(isWeaklyGuarded(user({ role: "administrator", ways: { ...local, code: true } }))).toBe(false);
+    expect(isAdminWithOnlyPassword(user({ role: "administrator" }))).toBe(true);
+    expect(isAdminWithOnlyPassword(user({ role: "operator" }))).toBe(false);
+    expect(isAdminWithOnlyPassword(user({ role: "administrator", ways: { ...local, code: true } }))).toBe(
+      false,
+    );
   });
 });
 

@@ -18,7 +18,7 @@ export function describeTwoFactor({ code, passkeys, password, provider }: UserVi
 }
 
 /** An administrator with only a password. */
-export function isWeaklyGuarded(user: UserView): boolean {
+export function isAdminWithOnlyPassword(user: UserView): boolean {
   return user.role === "administrator" && describeTwoFactor(user.ways) === null;
 }
 

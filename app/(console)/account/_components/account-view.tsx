@@ -7,14 +7,14 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { accountQuery } from "../queries.ts";
 import css from "./account.module.css";
-import { AppPanel } from "./app-panel.tsx";
+import { AuthenticatorAppPanel } from "./app-panel.tsx";
 import { PasskeysPanel } from "./passkeys-panel.tsx";
 import { PasswordPanel } from "./password-panel.tsx";
 import { SessionsPanel } from "./sessions-panel.tsx";
-import { WhoPanel } from "./who-panel.tsx";
+import { ProfilePanel } from "./who-panel.tsx";
 
 /** The user's own roles, sign-in methods and sessions. */
-export function AccountView() {
+export function AccountPageView() {
   const account = useQuery(accountQuery);
   return (
     <>
@@ -35,11 +35,11 @@ export function AccountView() {
       {account.data !== undefined && (
         <div className={css.columns}>
           <div>
-            <WhoPanel account={account.data} />
+            <ProfilePanel account={account.data} />
             <PasswordPanel account={account.data} />
           </div>
           <div>
-            <AppPanel account={account.data} />
+            <AuthenticatorAppPanel account={account.data} />
             <PasskeysPanel account={account.data} />
           </div>
         </div>

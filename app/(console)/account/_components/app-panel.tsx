@@ -24,7 +24,7 @@ type Open = "set-up" | "codes" | "remove";
 const fewCodes = 3;
 
 /** The second factor of a password: an app that shows a code every half minute. */
-export function AppPanel({ account }: { account: OwnAccountView }) {
+export function AuthenticatorAppPanel({ account }: { account: OwnAccountView }) {
   const dialog = useDialog<Open>();
   const { code, password, provider } = account.ways;
   return (

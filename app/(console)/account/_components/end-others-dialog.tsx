@@ -6,7 +6,7 @@ import { endOtherSessions } from "../actions.ts";
 
 type Props = { others: number; opened: boolean; onClose: () => void };
 
-export function EndOthersDialog({ others, ...common }: Props) {
+export function EndOtherSessionsDialog({ others, ...common }: Props) {
   const end = useAction(endOtherSessions, common.onClose);
   const words = pluralize(others, "other session");
   return (

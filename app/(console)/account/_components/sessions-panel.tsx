@@ -9,7 +9,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
@@ -19,7 +19,7 @@ import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";
 
 const EndOtherSessionsDialog = lazy(() =>
-  import("./end-others-dialog.tsx").then((module) => ({ default: module.EndOthersDialog })),
+  import("./end-others-dialog.tsx").then((module) => ({ default: module.EndOtherSessionsDialog })),
 );
 
 /** All browsers in which the user is signed in. */
@@ -67,7 +67,7 @@ export function SessionsPanel() {
 
 type Acts = { onEnd: (id: string) => void; ending: string | null };
 
-const columns: readonly Column<SessionView>[] = [
+const columns: readonly TableColumn<SessionView>[] = [
   {
     head: "Browser",
     cell: (session) => <BrowserName session={session} />,

@@ -1,13 +1,13 @@
 "use client";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { GrantList } from "#app/(console)/access/index.ts";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 
 /** The user's name and roles, and where the roles come from. */
-export function WhoPanel({ account }: { account: OwnAccountView }) {
+export function ProfilePanel({ account }: { account: OwnAccountView }) {
   return (
     <Panel>
       <PanelHeader
@@ -19,7 +19,7 @@ export function WhoPanel({ account }: { account: OwnAccountView }) {
         }
       />
       <PanelBody>
-        <Facts
+        <FactList
           align="left"
           facts={[
             {

@@ -12,10 +12,10 @@ import { PendingApprovals } from "#app/(console)/schedules/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { ChannelsPanel, type OpenChannelDialog } from "./channels-panel.tsx";
-import { OpenPanel } from "./open-panel.tsx";
+import { OpenAlertsPanel } from "./open-panel.tsx";
 import { SilenceButton } from "./silence-button.tsx";
 import { SilenceNotes } from "./silence-notes.tsx";
-import { WatchedPanel } from "./watched-panel.tsx";
+import { AlertConditionsPanel } from "./watched-panel.tsx";
 
 /** The current alerts, all conditions that can raise one, and the notification channels. */
 export function AlertsView() {
@@ -52,12 +52,12 @@ export function AlertsView() {
         goesOn="This doesn't affect alert notifications."
         shape={[[1, 72]]}
       >
-        {({ alarms: alerts }) => <OpenPanel alerts={alerts} />}
+        {({ alarms: alerts }) => <OpenAlertsPanel alerts={alerts} />}
       </ListFrame>
       {mayManage && (
         <>
           <ChannelsPanel dialog={dialog} />
-          <WatchedPanel />
+          <AlertConditionsPanel />
         </>
       )}
       <TakeHost />

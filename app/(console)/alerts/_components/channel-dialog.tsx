@@ -15,12 +15,12 @@ import type {
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
-import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
+import { isHeartbeatChannelKind, channelKindTexts } from "../_lib/channel-words.ts";
 import { useSaveChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
-import { ConfigFields } from "./config-fields.tsx";
-import { TryChannel } from "./try-channel.tsx";
+import { ChannelConfigFields } from "./config-fields.tsx";
+import { ChannelTestButton } from "./try-channel.tsx";
 
 type Props = {
   saved: ChannelView | null;
@@ -88,7 +88,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           disabled={saved !== null}
           data={channelKinds.map((channelKind) => ({
             value: channelKind,
-            label: kindWords[channelKind].name,
+            label: channelKindTexts[channelKind].name,
           }))}
           onChange={(next) => {
             const chosen = channelKinds.find((channelKind) => channelKind === next) ?? kind;
@@ -105,8 +105,8 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           onChange={(event) => updateDraft({ name: event.currentTarget.value })}
         />
       </div>
-      <p className="t2">{kindWords[kind].help}</p>
-      <ConfigFields
+      <p className="t2">{channelKindTexts[kind].help}</p>
+      <ChannelConfigFields
         kind={kind}
         typed={typed}
         secrets={saved?.secrets ?? []}
@@ -114,12 +114,12 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         onChange={(config) => updateDraft({ config })}
       />
       <DatacenterSelect
-        label={isHeartbeat(kind) ? "Datacenters to monitor" : "Datacenters"}
+        label={isHeartbeatChannelKind(kind) ? "Datacenters to monitor" : "Datacenters"}
         value={dc}
         onChange={(choice) => updateDraft({ scope: choice })}
         none="All datacenters"
       />
-      {!isHeartbeat(kind) && (
+      {!isHeartbeatChannelKind(kind) && (
         <Select
           label="Severity"
           value={leastSeverity}
@@ -132,7 +132,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           }
         />
       )}
-      {!isHeartbeat(kind) && (
+      {!isHeartbeatChannelKind(kind) && (
         <AlertFilterFields
           conditions={conditions}
           only={only}
@@ -145,7 +145,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         onChange={(event) => updateDraft({ enabled: event.currentTarget.checked })}
       />
       {missing.length === 0 && (
-        <TryChannel
+        <ChannelTestButton
           saved={isTyped ? null : saved}
           draft={{ name, ...scope, config: toChannelConfig(kind, typed) }}
         />

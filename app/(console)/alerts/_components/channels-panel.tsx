@@ -18,7 +18,7 @@ import { lazy } from "react";
 import { pickPanelError } from "#app/_client/staleness.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
@@ -53,7 +53,7 @@ const icons: Record<ChannelKind, Icon> = {
 };
 
 /** The notification channels and their last results. */
-export function ChannelsPanel({ dialog }: { dialog: Dialog<OpenChannelDialog> }) {
+export function ChannelsPanel({ dialog }: { dialog: DialogController<OpenChannelDialog> }) {
   const query = useQuery(channelsQuery);
   const test = useAction((id: string) => testChannel({ id }));
   const channels = query.data?.channels;

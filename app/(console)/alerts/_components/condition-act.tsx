@@ -2,13 +2,13 @@
 import { Button } from "@mantine/core";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { openTake, showTakeProgress } from "#app/(console)/snapshots/index.ts";
+import { openTakeDialog, showTakeProgress } from "#app/(console)/snapshots/index.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 
 type Props = { alert: Pick<AlertView, "action" | "clusterId" | "datacenter">; primary?: boolean };
 
 /** The button that helps with an alert. Its page needs a `TakeHost`. */
-export function ConditionAct({ alert: { action, clusterId, datacenter }, primary = false }: Props) {
+export function AlertActionButton({ alert: { action, clusterId, datacenter }, primary = false }: Props) {
   if (action === null) return null;
   if (action.kind === "link") {
     return (
@@ -27,7 +27,7 @@ export function ConditionAct({ alert: { action, clusterId, datacenter }, primary
       variant={primary ? "primary" : "default"}
       // If a snapshot just failed because there is no leader, this opens what the servers still respond.
       onClick={() =>
-        failedId === null ? openTake({ clusterId, datacenter, mode }) : showTakeProgress(failedId)
+        failedId === null ? openTakeDialog({ clusterId, datacenter, mode }) : showTakeProgress(failedId)
       }
     >
       {label}

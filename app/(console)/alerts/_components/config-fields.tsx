@@ -2,7 +2,7 @@
 import { Select, TextInput } from "@mantine/core";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { type ChannelKind, channelFields, pagerdutyUrl } from "#core/monitoring/channels/names.ts";
-import { fieldWords } from "../_lib/channel-words.ts";
+import { channelFieldTexts } from "../_lib/channel-words.ts";
 import css from "./alerts.module.css";
 
 type Props = {
@@ -29,7 +29,7 @@ const choices: Record<string, { value: string; label: string }[]> = {
 };
 
 /** The settings of one kind of channel. */
-export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props) {
+export function ChannelConfigFields({ kind, typed, secrets, missing, onChange }: Props) {
   return (
     <div className={kind === "email" ? css.two : "stack"} style={{ gap: 12 }}>
       {channelFields[kind].map((field) => {
@@ -39,7 +39,7 @@ export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props)
           return (
             <Select
               key={field}
-              label={fieldWords[field]?.label ?? field}
+              label={channelFieldTexts[field]?.label ?? field}
               value={typed[field] ?? data[0]?.value ?? null}
               allowDeselect={false}
               data={data}
@@ -47,7 +47,7 @@ export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props)
             />
           );
         }
-        const words = fieldWords[field];
+        const words = channelFieldTexts[field];
         const Input = words?.secret ? SecretInput : TextInput;
         const isPreset = kind === "pagerduty" && field === "url";
         return (

@@ -10,7 +10,7 @@ import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
@@ -21,7 +21,7 @@ import { deliveriesQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 
 /** Past alerts, and every notification that was sent. */
-export function HistoryView() {
+export function AlertHistoryView() {
   const alerts = useQuery(alertsQuery);
   const mayManage = useCan("alert.manage", everywhere).allowed;
   return (
@@ -95,7 +95,7 @@ const formatDeliveryTitle = ({ kind, title }: Delivery): string => `${kinds[kind
 const describeDeliveryDetails = ({ attempts, text }: Delivery): string =>
   [attempts > 1 ? `${pluralize(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
 
-const columns: readonly Column<Delivery>[] = [
+const columns: readonly TableColumn<Delivery>[] = [
   createStateColumn(toDeliveryBadge),
   {
     head: "Sent",

@@ -14,14 +14,14 @@ import { everywhere } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
-import { isHeartbeat } from "../_lib/channel-words.ts";
+import { isHeartbeatChannelKind } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
-import { ConditionAct } from "./condition-act.tsx";
+import { AlertActionButton } from "./condition-act.tsx";
 import { SilenceButton } from "./silence-button.tsx";
 
 /** The open alerts: when they started, who was notified, and the action that helps. */
-export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
+export function OpenAlertsPanel({ alerts }: { alerts: readonly AlertView[] }) {
   const open = mergeAlertsByCause(alerts.filter(({ endedAt }) => endedAt === null));
   // The count in the navigation leaves notices out, too.
   const notices = open.filter(({ severity }) => severity === "notice").length;
@@ -58,7 +58,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
               </small>
             </div>
             <div className={css.act}>
-              <ConditionAct alert={alert} primary={index === 0 && alert.severity === "critical"} />
+              <AlertActionButton alert={alert} primary={index === 0 && alert.severity === "critical"} />
               {alert.silence === null && <SilenceButton alerts={[alert]} />}
             </div>
           </li>
@@ -100,7 +100,7 @@ function NotifiedChannels({ alert: { told } }: { alert: AlertView }) {
 function NothingOpen() {
   const isManager = useCan("alert.manage", everywhere).allowed;
   const { data } = useQuery({ ...channelsQuery, enabled: isManager });
-  const count = data?.channels.filter(({ enabled, kind }) => enabled && !isHeartbeat(kind)).length;
+  const count = data?.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatChannelKind(kind)).length;
   return (
     <AnswerPanel tone={count === 0 ? "warn" : "good"} title="No open alerts">
       {count === 0

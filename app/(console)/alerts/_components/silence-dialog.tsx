@@ -4,9 +4,9 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { useMay } from "#app/_client/viewer.tsx";
+import { usePermissionCheck } from "#app/_client/viewer.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
@@ -46,7 +46,7 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
   const [reason, setReason] = useState("");
   const nowMs = useNow(10_000);
   const save = useAction(createSilence, (output) => {
-    sayIfWaiting(output);
+    toastIfAwaitingApproval(output);
     onClose();
   });
   const scope = choices.find((choice) => choice.label === label)?.scope;
@@ -116,7 +116,7 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
 
 /** The narrowest choice first, and only those that the user has the permission for. */
 function useSilenceChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
-  const may = useMay();
+  const may = usePermissionCheck();
   const fixedScope = alerts === undefined ? scope : findCommonAlertScope(alerts);
   const { data } = useQuery({ ...datacentersQuery, enabled: fixedScope === undefined });
   const scopes = fixedScope

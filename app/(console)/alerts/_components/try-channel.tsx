@@ -13,7 +13,7 @@ type Props = {
 };
 
 /** Sends a test from the form, before anything is saved. */
-export function TryChannel({ saved, draft }: Props) {
+export function ChannelTestButton({ saved, draft }: Props) {
   const attempt = useAction<object>(() =>
     saved === null ? tryChannel(draft) : testChannel({ id: saved.id }),
   );

@@ -6,23 +6,23 @@ import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { getStateSpec } from "#app/_ui/status/states.ts";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
-import { isChannelNotified, isHeartbeat } from "../_lib/channel-words.ts";
+import { isChannelNotified, isHeartbeatChannelKind } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 
 type Watched = ChannelList["conditions"][number];
 
 /** Every condition that raises an alert, and the channels that are notified of it. */
-export function WatchedPanel() {
+export function AlertConditionsPanel() {
   const { data } = useQuery(channelsQuery);
   if (data === undefined) return null;
-  const channels = data.channels.filter(({ enabled, kind }) => enabled && !isHeartbeat(kind));
+  const channels = data.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatChannelKind(kind));
   const conditions = [...data.conditions].sort(compareBySeverity);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
@@ -45,7 +45,7 @@ export function WatchedPanel() {
   );
 }
 
-const buildColumns = (channels: readonly ChannelView[]): Column<Watched>[] => [
+const buildColumns = (channels: readonly ChannelView[]): TableColumn<Watched>[] => [
   { head: "Alert", className: "med", cell: ({ label }) => label, sortBy: ({ label }) => label },
   {
     head: "Severity",

@@ -1,5 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import type { Shown, StateName } from "#app/_ui/status/states.ts";
+import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
@@ -12,7 +12,7 @@ type Words = {
   help: string;
 };
 
-export const kindWords = {
+export const channelKindTexts = {
   email: { name: "Email", help: "Sent through your SMTP server. Separate multiple addresses with commas." },
   slack: { name: "Slack", help: "URL of a Slack incoming webhook." },
   teams: {
@@ -33,7 +33,7 @@ export const kindWords = {
 } as const satisfies Record<ChannelKind, Words>;
 
 type Field = { label: string; secret?: true; optional?: true; placeholder?: string };
-export const fieldWords: Record<string, Field> = {
+export const channelFieldTexts: Record<string, Field> = {
   host: { label: "SMTP server", placeholder: "smtp.example.com" },
   port: { label: "Port", placeholder: "587" },
   encryption: { label: "Encryption" },
@@ -63,14 +63,15 @@ const deliveryStates = {
 } as const satisfies Record<DeliveryState, readonly [StateName, string]>;
 
 /** @param text a problem of the delivery. If a sent message has one, it didn't reach all recipients. */
-export function toDeliveryBadge({ state, text }: { state: DeliveryState; text: string | null }): Shown {
+export function toDeliveryBadge({ state, text }: { state: DeliveryState; text: string | null }): BadgeSpec {
   const [usual, word] = deliveryStates[state];
   const name = state === "sent" && text !== null ? "warning" : usual;
   return { name, word, tone: states[name].tone };
 }
 
 /** Heartbeat channels get no alerts, but a message every minute while all is well. */
-export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
+export const isHeartbeatChannelKind = (kind: ChannelKind): boolean =>
+  kind === "heartbeat" || kind === "consul";
 
 /** Whether a channel is notified of a condition at its highest severity. */
 export const isChannelNotified = (

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import type { EveryField } from "#app/_client/every-field.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import type { ChannelView, SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { saveChannel, testChannel } from "../actions.ts";
@@ -21,7 +21,7 @@ export function useSaveChannel(
     await check.assertUnchanged();
     const result = await saveChannel({ ...input, ...saved });
     // Until the approval, a test would go to the old recipient.
-    if (!result.ok || sayIfWaiting(result.data) || !tests) return result;
+    if (!result.ok || toastIfAwaitingApproval(result.data) || !tests) return result;
     const channel = { id: result.data.id };
     setSaved(channel);
     const [test, current] = await Promise.all([

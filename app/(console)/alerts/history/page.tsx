@@ -2,17 +2,17 @@ import type { Metadata } from "next";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { listParams } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
-import { HistoryView } from "../_components/history-view.tsx";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { AlertHistoryView } from "../_components/history-view.tsx";
 import { deliveriesQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "Alert history" };
 
-export default async function AlertHistoryPage(props: Search) {
-  const { cursor } = await readUrl(listParams, props);
+export default async function AlertHistoryPage(props: PageSearchProps) {
+  const { cursor } = await readSearchParams(listParams, props);
   return (
     <Prefetch queries={[alertsQuery, deliveriesQuery(cursor === null ? {} : { cursor })]}>
-      <HistoryView />
+      <AlertHistoryView />
     </Prefetch>
   );
 }

@@ -1,12 +1,12 @@
 import { IconChevronRight } from "@tabler/icons-react";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import type { EndpointView } from "../_lib/reference.ts";
-import type { Content } from "../_lib/schema-fields.ts";
+import type { ApiBodyContent } from "../_lib/schema-fields.ts";
 import { FieldList } from "./field-list.tsx";
 import css from "./reference.module.css";
 
 /** An endpoint of the API with its description and input. The details fold open. */
-export function Endpoint({ endpoint }: { endpoint: EndpointView }) {
+export function EndpointEntry({ endpoint }: { endpoint: EndpointView }) {
   const { method, path, summary, permission, parameters, body, answer, curl } = endpoint;
   const locations = new Map(parameters.map((parameter) => [parameter.name, parameter.location]));
   return (
@@ -43,7 +43,13 @@ export function Endpoint({ endpoint }: { endpoint: EndpointView }) {
   );
 }
 
-type PartProps = { title: string; words?: string; content: Content; label: string; isAnswer?: boolean };
+type PartProps = {
+  title: string;
+  words?: string;
+  content: ApiBodyContent;
+  label: string;
+  isAnswer?: boolean;
+};
 
 function Part({ title, words, content, label, isAnswer = false }: PartProps) {
   return (

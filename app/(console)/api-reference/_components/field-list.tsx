@@ -1,14 +1,14 @@
 import { IconChevronRight } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { Field } from "../_lib/schema-fields.ts";
+import type { ApiSchemaField } from "../_lib/schema-fields.ts";
 import css from "./reference.module.css";
 
 type Props = {
-  fields: readonly Field[];
+  fields: readonly ApiSchemaField[];
   label: string;
   /** Fields of a response are always present unless marked. Most fields of a request are optional. */
   isAnswer?: boolean;
-  describeLocation?: (field: Field) => string;
+  describeLocation?: (field: ApiSchemaField) => string;
 };
 
 /** Fields with their types. Nested fields fold open. */
@@ -39,7 +39,7 @@ export function FieldList({ fields, label, isAnswer = false, describeLocation }:
   );
 }
 
-function Name({ field, children }: { field: Field; children?: ReactNode }) {
+function Name({ field, children }: { field: ApiSchemaField; children?: ReactNode }) {
   return (
     <span className={css.name}>
       <code>{field.name}</code>
@@ -48,7 +48,7 @@ function Name({ field, children }: { field: Field; children?: ReactNode }) {
   );
 }
 
-type WhatProps = { field: Field; isAnswer: boolean; location: string | undefined };
+type WhatProps = { field: ApiSchemaField; isAnswer: boolean; location: string | undefined };
 
 function What({ field, isAnswer, location }: WhatProps) {
   const need = isAnswer ? (field.required ? undefined : "optional") : field.required ? "needed" : undefined;

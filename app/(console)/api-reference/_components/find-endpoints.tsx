@@ -11,7 +11,7 @@ export type SearchableEndpoint = { id: string; words: string; node: ReactNode };
 type Props = { sections: readonly { tag: string; endpoints: readonly SearchableEndpoint[] }[] };
 
 /** Each typed word must occur in an endpoint's method, path, summary or permission. */
-export function FindEndpoints({ sections }: Props) {
+export function EndpointSearch({ sections }: Props) {
   const [text, setText] = useState("");
   const searchWords = text.toLowerCase().split(/\s+/).filter(Boolean);
   const matchingSections = sections

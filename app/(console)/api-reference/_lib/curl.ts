@@ -1,12 +1,12 @@
 import { quoteForShell } from "#core/kernel/words.ts";
-import type { Content, Field } from "./schema-fields.ts";
+import type { ApiBodyContent, ApiSchemaField } from "./schema-fields.ts";
 
 type Given = {
   method: string;
   url: string;
-  parameters: (Field & { location: "path" | "query" })[];
-  body: Content | null;
-  answer: Content;
+  parameters: (ApiSchemaField & { location: "path" | "query" })[];
+  body: ApiBodyContent | null;
+  answer: ApiBodyContent;
 };
 
 /** The request as a shell command. Placeholders are in capitals or an ellipsis. */
@@ -28,12 +28,12 @@ export function buildEndpointCurl({ method, url, parameters, body, answer }: Giv
 const toUpperSnakeCase = (name: string): string =>
   name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
 
-function buildMethodFlags(method: string, body: Content | null): string[] {
+function buildMethodFlags(method: string, body: ApiBodyContent | null): string[] {
   if (method === "head") return ["-I"];
   return method === "get" || (method === "post" && body !== null) ? [] : ["-X", method.toUpperCase()];
 }
 
-function buildBodyFlags(body: Content | null): string[] {
+function buildBodyFlags(body: ApiBodyContent | null): string[] {
   if (body === null) return [];
   if (!body.types.includes("application/json")) {
     return [`-H "Content-Type: ${body.types[0] ?? ""}"`, "--data-binary @backup.snap"];
@@ -45,10 +45,10 @@ function buildBodyFlags(body: Content | null): string[] {
   return ['-H "Content-Type: application/json"', `-d ${quoteForShell(example)}`];
 }
 
-const isBinaryContent = ({ types }: Content): boolean =>
+const isBinaryContent = ({ types }: ApiBodyContent): boolean =>
   types.length > 0 && !types.includes("application/json");
 
-function buildExampleValue({ type, children }: Field): unknown {
+function buildExampleValue({ type, children }: ApiSchemaField): unknown {
   const [first] = children;
   if (first !== undefined) {
     const fields = first.name === "either" ? first.children : children;

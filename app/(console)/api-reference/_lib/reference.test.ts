@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { toSections } from "./reference.ts";
-import type { Json } from "./schema-fields.ts";
+import { toApiReferenceSections } from "./reference.ts";
+import type { JsonSchemaObject } from "./schema-fields.ts";
 
 const string = { type: "string" };
-const json = (schema: Json) => ({ content: { "application/json": { schema } } });
+const json = (schema: JsonSchemaObject) => ({ content: { "application/json": { schema } } });
 const token = '-H "Authorization: Bearer $SNAPKEEP_TOKEN"';
 
-const document: Json = {
+const document: JsonSchemaObject = {
   servers: [{ url: "https://keep.example/api/v1" }],
   paths: {
     "/snapshots": {
@@ -46,7 +46,7 @@ const document: Json = {
 };
 
 describe("the sections of the API reference", () => {
-  const sections = toSections(document);
+  const sections = toApiReferenceSections(document);
   const curl = (id: string) =>
     sections.flatMap(({ endpoints }) => endpoints).find((endpoint) => endpoint.id === id)?.curl;
 

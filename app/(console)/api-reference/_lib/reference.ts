@@ -1,12 +1,12 @@
 import { isRecord } from "#core/kernel/is-record.ts";
 import { buildEndpointCurl } from "./curl.ts";
 import {
-  type Content,
-  type Field,
-  type Json,
+  type ApiBodyContent,
+  type ApiSchemaField,
+  type JsonSchemaObject,
   toArrayOrEmpty,
-  toField,
-  toFields,
+  toApiSchemaField,
+  listApiSchemaFields,
   toObjectOrEmpty,
   toStringOrEmpty,
 } from "./schema-fields.ts";
@@ -19,17 +19,17 @@ export type EndpointView = {
   summary: string;
   /** null: for all signed-in callers. */
   permission: string | null;
-  parameters: (Field & { location: "path" | "query" })[];
-  body: Content | null;
-  answer: Content & { status: string; words: string };
+  parameters: (ApiSchemaField & { location: "path" | "query" })[];
+  body: ApiBodyContent | null;
+  answer: ApiBodyContent & { status: string; words: string };
   curl: string;
 };
-export type Section = { tag: string; endpoints: EndpointView[] };
+export type ApiReferenceSection = { tag: string; endpoints: EndpointView[] };
 
 const methods = ["get", "head", "post", "put", "delete"] as const;
 
 /** Converts the OpenAPI document for the page, grouped by tag. */
-export function toSections(document: Json): Section[] {
+export function toApiReferenceSections(document: JsonSchemaObject): ApiReferenceSection[] {
   const base = toStringOrEmpty(toObjectOrEmpty(toArrayOrEmpty(document.servers)[0]).url);
   const sections = new Map<string, EndpointView[]>();
   for (const [path, item] of Object.entries(toObjectOrEmpty(document.paths))) {
@@ -46,9 +46,14 @@ export function toSections(document: Json): Section[] {
   return [...sections].map(([tag, endpoints]) => ({ tag, endpoints }));
 }
 
-type Around = { base: string; document: Json };
+type Around = { base: string; document: JsonSchemaObject };
 
-function toEndpoint(method: string, path: string, operation: Json, { base, document }: Around): EndpointView {
+function toEndpoint(
+  method: string,
+  path: string,
+  operation: JsonSchemaObject,
+  { base, document }: Around,
+): EndpointView {
   const parameters = toArrayOrEmpty(operation.parameters).map((value) =>
     toParameter(toObjectOrEmpty(value), document),
   );
@@ -67,8 +72,11 @@ function toEndpoint(method: string, path: string, operation: Json, { base, docum
   };
 }
 
-function toParameter(value: Json, document: Json): EndpointView["parameters"][number] {
-  const field = toField(
+function toParameter(
+  value: JsonSchemaObject,
+  document: JsonSchemaObject,
+): EndpointView["parameters"][number] {
+  const field = toApiSchemaField(
     toStringOrEmpty(value.name),
     toObjectOrEmpty(value.schema),
     value.required === true,
@@ -77,13 +85,13 @@ function toParameter(value: Json, document: Json): EndpointView["parameters"][nu
   return { ...field, location: value.in === "path" ? "path" : "query" };
 }
 
-function toContentView(holder: Json, document: Json): Content {
+function toContentView(holder: JsonSchemaObject, document: JsonSchemaObject): ApiBodyContent {
   const content = toObjectOrEmpty(holder.content);
   const schema = toObjectOrEmpty(toObjectOrEmpty(content["application/json"]).schema);
-  return { types: Object.keys(content), fields: toFields(schema, document) };
+  return { types: Object.keys(content), fields: listApiSchemaFields(schema, document) };
 }
 
-function toResponseView(responses: Json, document: Json): EndpointView["answer"] {
+function toResponseView(responses: JsonSchemaObject, document: JsonSchemaObject): EndpointView["answer"] {
   const status = Object.keys(responses).find((name) => name !== "default") ?? "200";
   const response = toObjectOrEmpty(responses[status]);
   return { status, words: toStringOrEmpty(response.description), ...toContentView(response, document) };

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { type Field, type Json, toFields } from "./schema-fields.ts";
+import { type ApiSchemaField, type JsonSchemaObject, listApiSchemaFields } from "./schema-fields.ts";
 
-const listFields = (schema: z.ZodType): Field[] => toFields(z.toJSONSchema(schema, { io: "input" }) as Json);
+const listFields = (schema: z.ZodType): ApiSchemaField[] =>
+  listApiSchemaFields(z.toJSONSchema(schema, { io: "input" }) as JsonSchemaObject);
 
 describe("the list of a schema's fields", () => {
   it("gives each field's type, limits and default, and whether it is required", () => {
@@ -46,7 +47,7 @@ describe("the list of a schema's fields", () => {
       Any: { anyOf: [{ type: "string" }, { type: "array", items: { $ref: "#/Any" } }] },
       body: { type: "object", properties: { value: { $ref: "#/Any" } } },
     };
-    expect(toFields(document.body, document)[0]?.type).toBe("string or list of the same");
+    expect(listApiSchemaFields(document.body, document)[0]?.type).toBe("string or list of the same");
   });
 
   it("ends for a recursive schema", () => {

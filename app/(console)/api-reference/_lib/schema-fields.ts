@@ -1,9 +1,9 @@
 import { isRecord } from "#core/kernel/is-record.ts";
 
 /** `fields` is empty for bytes, and for JSON that has none. */
-export type Content = { types: string[]; fields: Field[] };
+export type ApiBodyContent = { types: string[]; fields: ApiSchemaField[] };
 /** A field of a body, a response or the query, in words. */
-export type Field = {
+export type ApiSchemaField = {
   name: string;
   /** `string`, `integer or null`, `list of objects`, `"consistent" | "stale"`. */
   type: string;
@@ -11,53 +11,61 @@ export type Field = {
   /** `at most 200 characters`, `5000 by default`. */
   notes: string[];
   /** The fields of an object, or of the objects in a list. */
-  children: Field[];
+  children: ApiSchemaField[];
 };
 
-export type Json = Record<string, unknown>;
+export type JsonSchemaObject = Record<string, unknown>;
 
 /** Deeper than any response. Ends recursive schemas. */
 const depthMax = 8;
 
-export const toObjectOrEmpty = (value: unknown): Json => (isRecord(value) ? value : {});
+export const toObjectOrEmpty = (value: unknown): JsonSchemaObject => (isRecord(value) ? value : {});
 export const toArrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 export const toStringOrEmpty = (value: unknown): string => (typeof value === "string" ? value : "");
 
 /** The fields of an object's JSON schema, or an empty list for other types. */
-export function toFields(schema: Json, root: Json = schema, depth = 0): Field[] {
+export function listApiSchemaFields(
+  schema: JsonSchemaObject,
+  root: JsonSchemaObject = schema,
+  depth = 0,
+): ApiSchemaField[] {
   const target = resolveSchemaRef(schema, root);
   if (depth > depthMax || !isRecord(target.properties)) return [];
   const required = toArrayOrEmpty(target.required);
   return Object.entries(target.properties).map(([name, value]) =>
-    toField(name, toObjectOrEmpty(value), required.includes(name), root, depth),
+    toApiSchemaField(name, toObjectOrEmpty(value), required.includes(name), root, depth),
   );
 }
 
-export function toField(
+export function toApiSchemaField(
   name: string,
-  schema: Json,
+  schema: JsonSchemaObject,
   required: boolean,
-  root: Json = schema,
+  root: JsonSchemaObject = schema,
   depth = 0,
-): Field {
+): ApiSchemaField {
   const target = resolveSchemaRef(schema, root);
   const inner = listInnerObjects(schema, root);
   const [only] = inner;
   const children =
     inner.length <= 1 || depth >= depthMax
-      ? toFields(only ?? {}, root, depth + 1)
+      ? listApiSchemaFields(only ?? {}, root, depth + 1)
       : inner.map((alternative, index) => ({
           name: index === 0 ? "either" : "or",
           type: "object",
           required: false,
           notes: [],
-          children: toFields(alternative, root, depth + 1),
+          children: listApiSchemaFields(alternative, root, depth + 1),
         }));
   return { name, type: describeType(schema, root), required, notes: describeConstraints(target), children };
 }
 
 /** The objects in a field: itself, the items of a list, or all alternatives. */
-function listInnerObjects(schema: Json, root: Json, ancestors: readonly unknown[] = []): Json[] {
+function listInnerObjects(
+  schema: JsonSchemaObject,
+  root: JsonSchemaObject,
+  ancestors: readonly unknown[] = [],
+): JsonSchemaObject[] {
   if (ancestors.includes(schema.$ref ?? schema)) return [];
   const inside = [...ancestors, schema.$ref ?? schema];
   const target = resolveSchemaRef(schema, root);
@@ -70,23 +78,27 @@ function listInnerObjects(schema: Json, root: Json, ancestors: readonly unknown[
     : [];
 }
 
-const listAlternatives = (schema: Json): Json[] =>
+const listAlternatives = (schema: JsonSchemaObject): JsonSchemaObject[] =>
   [...toArrayOrEmpty(schema.anyOf), ...toArrayOrEmpty(schema.oneOf)].filter(isRecord);
 
 /** Resolves a reference within the schema. An invalid one allows any value. */
-function resolveSchemaRef(schema: Json, root: Json): Json {
+function resolveSchemaRef(schema: JsonSchemaObject, root: JsonSchemaObject): JsonSchemaObject {
   const { $ref } = schema;
   if (typeof $ref !== "string") return schema;
   return $ref
     .split("/")
     .slice(1)
-    .reduce<Json>((at, part) => toObjectOrEmpty(at[part]), root);
+    .reduce<JsonSchemaObject>((at, part) => toObjectOrEmpty(at[part]), root);
 }
 
 /** A recursive type is only described once. */
 const recursiveTypeText = "the same";
 
-function describeType(schema: Json, root: Json, ancestors: readonly unknown[] = []): string {
+function describeType(
+  schema: JsonSchemaObject,
+  root: JsonSchemaObject,
+  ancestors: readonly unknown[] = [],
+): string {
   if (ancestors.includes(schema.$ref ?? schema)) return recursiveTypeText;
   const inside = [...ancestors, schema.$ref ?? schema];
   const target = resolveSchemaRef(schema, root);
@@ -106,7 +118,11 @@ function describeType(schema: Json, root: Json, ancestors: readonly unknown[] = 
   return toStringOrEmpty(target.type) || "anything";
 }
 
-function describeArrayType(target: Json, root: Json, ancestors: readonly unknown[]): string {
+function describeArrayType(
+  target: JsonSchemaObject,
+  root: JsonSchemaObject,
+  ancestors: readonly unknown[],
+): string {
   const parts = toArrayOrEmpty(target.prefixItems).filter(isRecord);
   if (parts.length > 0) return `[${parts.map((part) => describeType(part, root, ancestors)).join(", ")}]`;
   return `list of ${pluralizeType(describeType(toObjectOrEmpty(target.items), root, ancestors))}`;
@@ -117,7 +133,7 @@ const pluralizeType = (type: string): string =>
 
 const patternCharsMax = 40;
 
-function describeConstraints(schema: Json): string[] {
+function describeConstraints(schema: JsonSchemaObject): string[] {
   const getNumber = (name: string) => (typeof schema[name] === "number" ? (schema[name] as number) : null);
   const notes: string[] = [];
   const min = getNumber("minimum");

@@ -13,11 +13,11 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { resolveReportPeriod } from "#core/monitoring/evidence/names.ts";
 import { toReportDayRange } from "../_lib/filtered-days.ts";
-import { parseTime } from "../_lib/time-range.ts";
+import { parseAuditTimeRange } from "../_lib/time-range.ts";
 import { verifyChain } from "../actions.ts";
 import { auditFacetsQuery, chainQuery } from "../queries.ts";
 import css from "./audit-head.module.css";
-import { BrokenNote, ChainBadge, ChainFacts } from "./chain-badge.tsx";
+import { BrokenChainNote, ChainBadge, ChainFacts } from "./chain-badge.tsx";
 import { ExportMenu } from "./export-menu.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
@@ -65,7 +65,7 @@ export function AuditHead({ url }: { url: AuditUrl }) {
         </Note>
       )}
       {report?.broken != null && (
-        <BrokenNote broken={report.broken} readError={report.readError} onOpen={url.open} />
+        <BrokenChainNote broken={report.broken} readError={report.readError} onOpen={url.open} />
       )}
     </>
   );
@@ -83,7 +83,7 @@ const EvidenceDialog = lazy(() =>
 function EvidenceButton({ url }: { url: AuditUrl }) {
   const dialog = useDialog<null>();
   const installedAt = useQuery(auditFacetsQuery).data?.beginsAt ?? null;
-  const days = toReportDayRange(parseTime(url.filters.time, url.nowMs), installedAt, useTimes());
+  const days = toReportDayRange(parseAuditTimeRange(url.filters.time, url.nowMs), installedAt, useTimes());
   return (
     <>
       <Button leftSection={<IconFileCertificate size={16} aria-hidden />} onClick={() => dialog.open(null)}>

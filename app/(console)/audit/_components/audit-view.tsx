@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense } from "react";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { useWide } from "#app/_client/use-wide.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -11,11 +11,11 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { noFilters } from "../_lib/filters.ts";
+import { emptyAuditFilters } from "../_lib/filters.ts";
 import { auditListQuery } from "../queries.ts";
 import { AuditHead } from "./audit-head.tsx";
 import { EntriesPanel } from "./entries-panel.tsx";
-import { FilterBar } from "./filter-bar.tsx";
+import { AuditFilterBar } from "./filter-bar.tsx";
 import { useAuditUrl } from "./use-audit-url.ts";
 
 const EntryDrawer = lazy(() =>
@@ -43,13 +43,13 @@ function Closed({ reason }: { reason: string }) {
 
 function AuditLog() {
   const url = useAuditUrl();
-  const wide = useWide();
+  const wide = useIsWideScreen();
   const list = useQuery(auditListQuery(url.input));
   const page = list.data;
   return (
     <>
       <AuditHead url={url} />
-      <FilterBar url={url} page={page} />
+      <AuditFilterBar url={url} page={page} />
       {list.isError && page === undefined ? (
         <ErrorPanel
           title="Could not load the audit log"
@@ -63,7 +63,7 @@ function AuditLog() {
           page={page}
           stale={list.isPlaceholderData}
           url={url}
-          onClear={() => url.change(noFilters)}
+          onClear={() => url.change(emptyAuditFilters)}
         />
       )}
       {url.entry !== null && (

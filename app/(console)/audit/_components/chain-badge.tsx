@@ -75,7 +75,7 @@ export function ChainFacts({ report }: { report: ChainReport }) {
 type BrokenProps = { broken: BrokenEntry; readError: string | null; onOpen: (entry: number) => void };
 
 /** A manipulated log is the most serious message of this page. */
-export function BrokenNote({ broken, readError, onOpen }: BrokenProps) {
+export function BrokenChainNote({ broken, readError, onOpen }: BrokenProps) {
   return (
     <Note
       tone="bad"

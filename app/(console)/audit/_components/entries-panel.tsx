@@ -10,7 +10,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import css from "./entries.module.css";
 import { EntriesTable } from "./entries-table.tsx";
-import { Pager } from "./pager.tsx";
+import { AuditPager } from "./pager.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
 type Props = {
@@ -36,7 +36,7 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
   return (
     <Panel ref={area} className={`${pageFill} ${css.panel}`} aria-label="Entries" aria-busy={stale}>
       <EntriesTable {...rows} />
-      <Pager page={page} shownRows={rows.rows.length} onPage={url.page} />
+      <AuditPager page={page} shownRows={rows.rows.length} onPage={url.page} />
     </Panel>
   );
 }

@@ -2,18 +2,18 @@
 
 import { useMemo } from "react";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
-import { groupByDay } from "../_lib/days.ts";
+import { groupAuditRowsByDay } from "../_lib/days.ts";
 import { truncateAuditDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
 import { EntryLink } from "./entry-link.tsx";
-import { Reason, Sentence, SentSecrets } from "./sentence.tsx";
+import { AuditEntryReason, AuditEntrySentence, SentSecrets } from "./sentence.tsx";
 
 type Props = {
   rows: readonly AuditRow[];
@@ -33,7 +33,7 @@ export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
       density="compact"
       columns={columns}
       stale={stale}
-      groups={groupByDay(rows, times).map(({ day, rows }) => ({
+      groups={groupAuditRowsByDay(rows, times).map(({ day, rows }) => ({
         key: day,
         head: <b>{times.dayHeading(rows[0]?.at)}</b>,
         rows,
@@ -44,7 +44,7 @@ export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
   );
 }
 
-const buildColumns = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] => [
+const buildColumns = (onOpen: Props["onOpen"], times: Times): TableColumn<AuditRow>[] => [
   {
     head: "Entry",
     phone: "fact",
@@ -114,14 +114,14 @@ function ActionCell({ row }: { row: AuditRow }) {
   return (
     <span className={css.parts}>
       <span>
-        <Sentence entry={row} />
+        <AuditEntrySentence entry={row} />
       </span>{" "}
       {row.action === "restore.send" && <SentSecrets mentions={row.mentions} />}
       {reason && (
         <span className="t2">
           Reason:{" "}
           <bdi>
-            <Reason entry={row} />
+            <AuditEntryReason entry={row} />
           </bdi>{" "}
         </span>
       )}

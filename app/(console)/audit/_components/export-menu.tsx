@@ -8,7 +8,7 @@ import { unwrapAsync } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import type { ExportFormat } from "#core/platform/audit/contract.ts";
 import { exportEntries } from "../actions.ts";
 import type { AuditUrl } from "./use-audit-url.ts";
@@ -73,6 +73,6 @@ function useExport(url: AuditUrl) {
       startDownload(ticket);
       void client.invalidateQueries({ queryKey: ["audit"] });
     },
-    onError: sayFailed("Could not start the export"),
+    onError: createFailureToastHandler("Could not start the export"),
   });
 }

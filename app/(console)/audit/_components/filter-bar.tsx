@@ -12,12 +12,12 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { restoreActions, secretActions } from "#core/platform/audit/names.ts";
-import { filterOutcomes, noFilters } from "../_lib/filters.ts";
-import { parseTime, timePresets } from "../_lib/time-range.ts";
+import { filterOutcomes, emptyAuditFilters } from "../_lib/filters.ts";
+import { parseAuditTimeRange, timePresets } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";
 import { MoreFilters } from "./more-filters.tsx";
-import { SearchField } from "./search-field.tsx";
+import { AuditSearchField } from "./search-field.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
 const outcomeOptions = filterOutcomes.map((outcome) => ({
@@ -27,13 +27,13 @@ const outcomeOptions = filterOutcomes.map((outcome) => ({
 }));
 
 /** The filters of the log, all of which are in the URL. */
-export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | undefined }) {
+export function AuditFilterBar({ url, page }: { url: AuditUrl; page: AuditPage | undefined }) {
   const { filters, change, filtered } = url;
   const { clusters, actors, actions } = useFilterOptions(page);
   const creator = useQuery(auditFacetsQuery).data?.tokenCreators.find((name) => name === filters.actor);
   return (
     <search className={`${bar.bar} ${css.bar}`} aria-label="Filter entries">
-      <SearchField value={filters.q} onChange={(q) => change({ q })} />
+      <AuditSearchField value={filters.q} onChange={(q) => change({ q })} />
       <ToggleChip
         label="Users only"
         on={filters.kind === "person"}
@@ -70,7 +70,7 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
         </Button>
       )}
       {filtered && (
-        <Button size="xs" variant="ghost" onClick={() => change(noFilters)}>
+        <Button size="xs" variant="ghost" onClick={() => change(emptyAuditFilters)}>
           Clear filters
         </Button>
       )}
@@ -123,7 +123,7 @@ function TimeChip({ value, nowMs, onChange }: Props) {
       label="Time"
       title="Time range"
       value={value}
-      range={parseTime(value, nowMs)}
+      range={parseAuditTimeRange(value, nowMs)}
       presets={presets}
       onChange={onChange}
     />

@@ -10,7 +10,7 @@ import type { PageCursor } from "./use-audit-url.ts";
 type Props = { page: AuditPage; shownRows: number; onPage: (cursor: PageCursor) => void };
 
 /** Says what the page shows, and leads to the pages beside it. */
-export function Pager({ page, shownRows, onPage }: Props) {
+export function AuditPager({ page, shownRows, onPage }: Props) {
   const newer = getNewerPageCursor(page);
   const older = getOlderPageCursor(page);
   return (

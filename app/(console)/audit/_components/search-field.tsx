@@ -5,7 +5,7 @@ import css from "#app/_ui/controls/filter-bar.module.css";
 
 type Props = { value: string; onChange: (q: string) => void };
 
-export function SearchField({ value, onChange }: Props) {
+export function AuditSearchField({ value, onChange }: Props) {
   return (
     <span className={css.search}>
       <IconSearch size={14} aria-hidden />

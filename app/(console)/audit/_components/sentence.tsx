@@ -11,7 +11,7 @@ const classes = { name: "med", code: "mono" } as const;
 type Props = { entry: Pick<AuditRow, "sentence" | "token" | "deletedSnapshot" | "mentions"> };
 
 /** Who did what. Each text from a user is isolated, so that its writing direction can't reorder the sentence. */
-export function Sentence({ entry: { sentence, token, deletedSnapshot, mentions } }: Props) {
+export function AuditEntrySentence({ entry: { sentence, token, deletedSnapshot, mentions } }: Props) {
   return (
     <>
       {sentence.map(({ text, kind }, index) => (
@@ -59,7 +59,11 @@ function TextWithSnapshotLinks({ text, className, snapshots, hasNoun }: NamedPro
 }
 
 /** The reason of an entry, in which a restore is a link. */
-export function Reason({ entry: { reason, mentions } }: { entry: Pick<AuditRow, "reason" | "mentions"> }) {
+export function AuditEntryReason({
+  entry: { reason, mentions },
+}: {
+  entry: Pick<AuditRow, "reason" | "mentions">;
+}) {
   return <SnapshotNote row={{ note: reason ?? "", noteRestoredTo: mentions.restoredTo ?? undefined }} />;
 }
 

@@ -4,7 +4,13 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { type AuditFilters, isFiltered, toFilterInput, toListInput, urlParams } from "../_lib/filters.ts";
+import {
+  type AuditFilters,
+  hasAuditFilter,
+  toAuditFilterInput,
+  toAuditListInput,
+  auditUrlParams,
+} from "../_lib/filters.ts";
 import { timeStepMs } from "../_lib/time-range.ts";
 
 /** A page of the list, identified by its cursor. The newest one has none. */
@@ -15,7 +21,7 @@ const toPage = (cursor: PageCursor) => ({ before: null, newer: null, ...cursor }
 
 /** The state of the page in the URL. */
 export function useAuditUrl() {
-  const [state, setState] = useUrlState(urlParams);
+  const [state, setState] = useUrlState(auditUrlParams);
   const nowMs = useNow(timeStepMs);
   // The field updates immediately, but the request waits until the user pauses.
   const [q] = useDebouncedValue(state.q, typingPauseMs);
@@ -32,14 +38,14 @@ export function useAuditUrl() {
 
   return {
     filters: state satisfies AuditFilters,
-    filtered: isFiltered(state),
+    filtered: hasAuditFilter(state),
     /** A filter for one action or for its start shows both of its entries. */
     showsBeginnings: state.correlation !== null || state.outcome === "intent",
     entry: state.entry,
-    input: toListInput({ ...state, q }, nowMs),
+    input: toAuditListInput({ ...state, q }, nowMs),
     nowMs,
     /** The filter of the visible rows, without the page. */
-    exportInput: () => toFilterInput(state, nowMs),
+    exportInput: () => toAuditFilterInput(state, nowMs),
     /** A cursor is only valid for its filter. Typing in the search adds no history entries. */
     change(next: Partial<AuditFilters & { entry: null }>) {
       const typing = Object.keys(next).length === 1 && "q" in next;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { diffFields } from "./change-diff.ts";
+import { diffAuditFields } from "./change-diff.ts";
 import { toFieldLines } from "./change-lines.ts";
 
 const before = {
@@ -11,7 +11,7 @@ const before = {
 const after = { ...before, retention: { ...before.retention, hourly: 48, weekly: 12 } };
 
 const shown = (record: object | null, other: object | null) =>
-  diffFields(record as Record<string, unknown> | null, other as Record<string, unknown> | null)
+  diffAuditFields(record as Record<string, unknown> | null, other as Record<string, unknown> | null)
     .hunks.flatMap((hunk) => hunk.lines)
     .map(
       ({ kind, beforeLine, afterLine, parts }) =>
@@ -75,7 +75,7 @@ describe("the difference of two records", () => {
       ". 7 +  weekly: «12»",
       "8 8  destinations: [local, s3-backups]",
     ]);
-    expect(diffFields(before, after).changed).toBe(2);
+    expect(diffAuditFields(before, after).changed).toBe(2);
   });
 
   it("keeps the lines of two adjacent changed fields together", () => {
@@ -90,11 +90,11 @@ describe("the difference of two records", () => {
   it("shows a new or deleted object as completely added or removed", () => {
     expect(shown(null, { a: 1 })).toEqual([". 1 +a: 1"]);
     expect(shown({ a: 1 }, null)).toEqual(["1 . -a: 1"]);
-    expect(diffFields(null, { a: 1, b: { c: 2 } }).changed).toBe(2);
+    expect(diffAuditFields(null, { a: 1, b: { c: 2 } }).changed).toBe(2);
   });
 
   it("is empty if they are equal", () => {
-    expect(diffFields(before, before).changed).toBe(0);
-    expect(diffFields(null, null)).toEqual({ hunks: [], changed: 0 });
+    expect(diffAuditFields(before, before).changed).toBe(0);
+    expect(diffAuditFields(null, null)).toEqual({ hunks: [], changed: 0 });
   });
 });

@@ -12,7 +12,7 @@ type Run = { removed: FieldLine[]; added: FieldLine[] };
 type Parts = TextDiffLine["parts"];
 
 /** Compares two records line by line. Their fields have the same order, so changed ones are adjacent. */
-export function diffFields(before: Fields | null, after: Fields | null): ChangeDiff {
+export function diffAuditFields(before: Fields | null, after: Fields | null): ChangeDiff {
   const a = toFieldLines(before);
   const b = toFieldLines(after);
   const lines: TextDiffLine[] = [];

@@ -4,7 +4,7 @@ import type { AuditRow } from "#core/platform/audit/contract.ts";
 export type AuditDay = { day: string; rows: AuditRow[] };
 
 /** Groups rows by day and keeps their order. */
-export function groupByDay(rows: readonly AuditRow[], times: Times): AuditDay[] {
+export function groupAuditRowsByDay(rows: readonly AuditRow[], times: Times): AuditDay[] {
   const days: AuditDay[] = [];
   for (const row of rows) {
     const day = times.dayKey(row.at);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createTimes } from "#app/_ui/text/times.ts";
 import { toReportDayRange } from "./filtered-days.ts";
-import { parseTime } from "./time-range.ts";
+import { parseAuditTimeRange } from "./time-range.ts";
 
 it.each([
   ["2026-03-01..2026-03-31", { from: "2026-03-01", to: "2026-03-31" }],
@@ -14,6 +14,10 @@ it.each([
 ])("with the time filter %s, a report has the days %j", (filter, days) => {
   const nowMs = Date.parse("2026-12-24T04:00:00Z");
   expect(
-    toReportDayRange(parseTime(filter, nowMs), "2026-02-10T09:00:00Z", createTimes("Europe/Berlin", nowMs)),
+    toReportDayRange(
+      parseAuditTimeRange(filter, nowMs),
+      "2026-02-10T09:00:00Z",
+      createTimes("Europe/Berlin", nowMs),
+    ),
   ).toEqual(days);
 });

@@ -3,10 +3,10 @@ import { auditListInput, auditOutcomes, exportInput } from "#core/platform/audit
 import {
   type AuditFilters,
   filterOutcomes,
-  isFiltered,
-  noFilters,
-  toFilterInput,
-  toListInput,
+  hasAuditFilter,
+  emptyAuditFilters,
+  toAuditFilterInput,
+  toAuditListInput,
 } from "./filters.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
@@ -25,7 +25,7 @@ const fullFilters: AuditFilters = {
 
 describe("the filter in the URL", () => {
   it("becomes valid API input with all its fields", () => {
-    const input = toListInput({ ...fullFilters, before: "cursor", newer: null }, now);
+    const input = toAuditListInput({ ...fullFilters, before: "cursor", newer: null }, now);
     expect(auditListInput.parse(input)).toEqual({
       q: "10.44",
       actor: "night-shift",
@@ -41,23 +41,30 @@ describe("the filter in the URL", () => {
       before: "cursor",
       limit: 100,
     });
-    expect(exportInput.safeParse({ ...toFilterInput(fullFilters, now), format: "csv" }).success).toBe(true);
+    expect(exportInput.safeParse({ ...toAuditFilterInput(fullFilters, now), format: "csv" }).success).toBe(
+      true,
+    );
   });
 
   it("sends nothing that isn't set", () => {
-    expect(toFilterInput(noFilters, now)).toEqual({});
-    expect(toListInput({ ...noFilters, before: null, newer: null }, now)).toEqual({ limit: 100 });
+    expect(toAuditFilterInput(emptyAuditFilters, now)).toEqual({});
+    expect(toAuditListInput({ ...emptyAuditFilters, before: null, newer: null }, now)).toEqual({
+      limit: 100,
+    });
   });
 
   it("never sends two cursors", () => {
-    expect(toListInput({ ...noFilters, before: "b", newer: "n" }, now)).toEqual({ before: "b", limit: 100 });
+    expect(toAuditListInput({ ...emptyAuditFilters, before: "b", newer: "n" }, now)).toEqual({
+      before: "b",
+      limit: 100,
+    });
   });
 
   it("counts as active if any one of its fields is set", () => {
-    expect(isFiltered(noFilters)).toBe(false);
-    expect(isFiltered({ ...noFilters, q: "  " })).toBe(false);
+    expect(hasAuditFilter(emptyAuditFilters)).toBe(false);
+    expect(hasAuditFilter({ ...emptyAuditFilters, q: "  " })).toBe(false);
     for (const name of Object.keys(fullFilters) as (keyof AuditFilters)[]) {
-      expect(isFiltered({ ...noFilters, [name]: fullFilters[name] }), name).toBe(true);
+      expect(hasAuditFilter({ ...emptyAuditFilters, [name]: fullFilters[name] }), name).toBe(true);
     }
   });
 

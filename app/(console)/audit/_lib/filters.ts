@@ -2,7 +2,7 @@ import { createEnumParam, fieldParam, numberParam, textParam } from "#app/_clien
 import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
 import type { AuditListInput, AuditOutcome, ExportInput } from "#core/platform/audit/contract.ts";
 import { actorKinds } from "#core/platform/audit/names.ts";
-import { parseTime } from "./time-range.ts";
+import { parseAuditTimeRange } from "./time-range.ts";
 
 /** The outcomes in the filter, with the start of actions last. */
 export const filterOutcomes = [
@@ -14,7 +14,7 @@ export const filterOutcomes = [
 ] as const satisfies readonly AuditOutcome[];
 
 /** The filter, the page and the open entry in the URL, so that a link shows the same view. */
-export const urlParams = {
+export const auditUrlParams = {
   q: fieldParam,
   cluster: textParam,
   actor: textParam,
@@ -50,7 +50,7 @@ export type AuditUrlState = AuditFilters & {
   entry: number | null;
 };
 
-export const noFilters: AuditFilters = {
+export const emptyAuditFilters: AuditFilters = {
   q: "",
   cluster: null,
   actor: null,
@@ -63,11 +63,11 @@ export const noFilters: AuditFilters = {
   correlation: null,
 };
 
-export const rowsPerPage = 100;
+export const auditRowsPerPage = 100;
 
 /** Leaves out empty fields, because an empty text would be a filter, too. */
-export function toFilterInput(filters: AuditFilters, nowMs: number): Omit<ExportInput, "format"> {
-  const range = parseTime(filters.time, nowMs);
+export function toAuditFilterInput(filters: AuditFilters, nowMs: number): Omit<ExportInput, "format"> {
+  const range = parseAuditTimeRange(filters.time, nowMs);
   const q = filters.q.trim();
   return {
     ...(q === "" ? {} : { q }),
@@ -83,17 +83,17 @@ export function toFilterInput(filters: AuditFilters, nowMs: number): Omit<Export
   };
 }
 
-export function toListInput(state: Omit<AuditUrlState, "entry">, nowMs: number): AuditListInput {
+export function toAuditListInput(state: Omit<AuditUrlState, "entry">, nowMs: number): AuditListInput {
   return {
-    ...toFilterInput(state, nowMs),
+    ...toAuditFilterInput(state, nowMs),
     ...(state.before === null ? {} : { before: state.before }),
     ...(state.newer === null || state.before !== null ? {} : { newer: state.newer }),
-    limit: rowsPerPage,
+    limit: auditRowsPerPage,
   };
 }
 
 /** Whether a filter is active, so that an empty list doesn't mean an empty log. */
-export function isFiltered(filters: AuditFilters): boolean {
+export function hasAuditFilter(filters: AuditFilters): boolean {
   const { q, cluster, actor, kind, action, outcome, time, target, snapshot, correlation } = filters;
   return (
     q.trim() !== "" ||

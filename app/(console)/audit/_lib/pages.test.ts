@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
-import { rowsPerPage } from "./filters.ts";
+import { auditRowsPerPage } from "./filters.ts";
 import { describeAuditPage, findAdjacentEntry, getNewerPageCursor, getOlderPageCursor } from "./pages.ts";
 
 const row = (entry: number): AuditRow => ({
@@ -55,8 +55,8 @@ describe("the previous and the next page", () => {
 
   it("are requested by cursor, except for the first page", () => {
     expect(getOlderPageCursor(page({ nextCursor: "n" }))).toEqual({ before: "n" });
-    expect(getNewerPageCursor(page({ previousCursor: "p", offset: rowsPerPage }))).toBeNull();
-    expect(getNewerPageCursor(page({ previousCursor: "p", offset: rowsPerPage + 1 }))).toEqual({
+    expect(getNewerPageCursor(page({ previousCursor: "p", offset: auditRowsPerPage }))).toBeNull();
+    expect(getNewerPageCursor(page({ previousCursor: "p", offset: auditRowsPerPage + 1 }))).toEqual({
       newer: "p",
     });
   });

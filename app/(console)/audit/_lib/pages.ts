@@ -1,7 +1,7 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
-import { rowsPerPage } from "./filters.ts";
+import { auditRowsPerPage } from "./filters.ts";
 
 type Cursor = { before: string } | { newer: string } | null;
 
@@ -16,7 +16,7 @@ export function getOlderPageCursor(page: AuditPage): Cursor | undefined {
  */
 export function getNewerPageCursor(page: AuditPage): Cursor | undefined {
   if (page.previousCursor === null) return undefined;
-  return page.offset <= rowsPerPage ? null : { newer: page.previousCursor };
+  return page.offset <= auditRowsPerPage ? null : { newer: page.previousCursor };
 }
 
 export type EntryStep = { entry: number } | { cursor: Cursor; take: "first" | "last" } | null;

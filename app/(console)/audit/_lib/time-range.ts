@@ -1,4 +1,4 @@
-import { readRange, type TimeRange } from "#app/_ui/text/time-range.ts";
+import { parseUrlTimeRange, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 
 /** The period in the URL: `24h`, or what `parseUrlTimeRange` reads. */
@@ -14,11 +14,11 @@ export const timePresets = [
 export const timeStepMs = 5 * 60_000;
 
 /** Reads the URL's text. Text that can't be read means any time, as an edited URL should still show something. */
-export function parseTime(text: string | null, nowMs: number): TimeRange | null {
+export function parseAuditTimeRange(text: string | null, nowMs: number): TimeRange | null {
   if (text === null) return null;
   const preset = timePresets.find((candidate) => candidate.value === text);
   if (preset !== undefined) {
     return { fromMs: Math.floor(nowMs / timeStepMs) * timeStepMs - preset.hours * hourMs, toMs: null };
   }
-  return readRange(text);
+  return parseUrlTimeRange(text);
 }

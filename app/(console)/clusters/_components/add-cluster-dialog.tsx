@@ -4,7 +4,7 @@ import { useState } from "react";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { PlanFields, usePlan } from "../../schedules/index.ts";
+import { BackupPlanFields, useBackupPlan } from "../../schedules/index.ts";
 import { ConnectionForm } from "./connection-form.tsx";
 import { useClusterForm } from "./use-cluster-form.ts";
 
@@ -32,7 +32,7 @@ function Connect({ onSaved, onClose }: Closable & { onSaved: (cluster: ClusterVi
 
 function Plan({ cluster, onClose }: Closable & { cluster: ClusterView }) {
   const client = useQueryClient();
-  const plan = usePlan(cluster, () => {
+  const plan = useBackupPlan(cluster, () => {
     onClose();
     void client.invalidateQueries();
   });
@@ -46,7 +46,7 @@ function Plan({ cluster, onClose }: Closable & { cluster: ClusterView }) {
       onAct={plan.finish.mutate}
       onClose={onClose}
     >
-      <PlanFields plan={plan} />
+      <BackupPlanFields plan={plan} />
     </ActionForm>
   );
 }

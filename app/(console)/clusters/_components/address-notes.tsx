@@ -9,12 +9,12 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { dismissMove } from "../actions.ts";
 import css from "./address-notes.module.css";
-import { useWhyAddressesFixed } from "./use-why-addresses-fixed.ts";
+import { useAddressChangeBlocker } from "./use-why-addresses-fixed.ts";
 
 /** The alerts about addresses that lead to other servers, which link here. */
 export function AddressNotes() {
@@ -57,7 +57,10 @@ function DismissButton({ dc }: { dc: Datacenter }) {
       scopes={[dc]}
       loading={dismiss.isPending}
       onClick={() =>
-        dismiss.mutate({ clusterId, datacenter }, { onError: sayFailed("Could not dismiss the alert") })
+        dismiss.mutate(
+          { clusterId, datacenter },
+          { onError: createFailureToastHandler("Could not dismiss the alert") },
+        )
       }
     >
       Dismiss
@@ -72,7 +75,7 @@ const ChooseSideDialog = lazy(() =>
 /** A button for each group of addresses. They look alike, because Snapkeep can't tell which is right. */
 function AddressSides({ cluster }: { cluster: ClusterView }) {
   const dialog = useDialog<AddressSide>();
-  const whyFixed = useWhyAddressesFixed(cluster);
+  const whyFixed = useAddressChangeBlocker(cluster);
   if (whyFixed !== null) return <p className={css.sides}>{whyFixed}</p>;
   return (
     <div className={css.sides}>

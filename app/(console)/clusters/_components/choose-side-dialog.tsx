@@ -1,11 +1,11 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import {
   fetchCluster,
   toClusterDraft,
-  toInput,
+  draftToClusterInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
 import { formatAndList } from "#core/kernel/words.ts";
@@ -19,9 +19,13 @@ export function ChooseSideDialog({ cluster, side, ...common }: Props) {
   const { addresses } = side;
   const save = useAction(
     async () =>
-      updateCluster({ ...toInput(toClusterDraft(await fetchCluster(cluster))), addresses, id: cluster.id }),
+      updateCluster({
+        ...draftToClusterInput(toClusterDraft(await fetchCluster(cluster))),
+        addresses,
+        id: cluster.id,
+      }),
     (output) => {
-      sayIfWaiting(output);
+      toastIfAwaitingApproval(output);
       common.onClose();
     },
   );

@@ -5,8 +5,8 @@ import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ApprovalField } from "./approval-field.tsx";
 import { ConnectionForm } from "./connection-form.tsx";
-import { ObjectiveField } from "./objective-field.tsx";
-import { RemovalFields } from "./removal-fields.tsx";
+import { RpoField } from "./objective-field.tsx";
+import { LossAlertFields } from "./removal-fields.tsx";
 import { useClusterForm } from "./use-cluster-form.ts";
 
 type Props = { saved: ClusterView; opened: boolean; onClose: () => void };
@@ -28,13 +28,13 @@ function ClusterForm({ saved, onClose }: { saved: ClusterView; onClose: () => vo
   const form = useClusterForm(saved, onClose);
   return (
     <ConnectionForm form={form} onClose={onClose}>
-      <ObjectiveField
+      <RpoField
         clusterId={saved.id}
         draft={form.draft}
         onChange={form.setDraft}
         error={form.fieldErrors.objectiveMinutes}
       />
-      <RemovalFields
+      <LossAlertFields
         clusterId={saved.id}
         draft={form.draft}
         onChange={form.setDraft}
@@ -68,13 +68,8 @@ function EnvironmentClusterForm({ saved, onClose }: { saved: ClusterView; onClos
         autoComplete="off"
         onChange={(event) => setDraft({ ...draft, name: event.currentTarget.value })}
       />
-      <ObjectiveField
-        clusterId={saved.id}
-        draft={draft}
-        onChange={setDraft}
-        error={fieldErrors.objectiveMinutes}
-      />
-      <RemovalFields clusterId={saved.id} draft={draft} onChange={setDraft} errors={fieldErrors} />
+      <RpoField clusterId={saved.id} draft={draft} onChange={setDraft} error={fieldErrors.objectiveMinutes} />
+      <LossAlertFields clusterId={saved.id} draft={draft} onChange={setDraft} errors={fieldErrors} />
     </ActionForm>
   );
 }

@@ -4,14 +4,14 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
-export type ClusterAct =
+export type ClusterDialogRequest =
   | { act: "edit" | "remove" | "test"; cluster: ClusterView }
   | { act: "removeDatacenter"; cluster: ClusterView; datacenter: string };
 
 type Props = {
   cluster: ClusterView;
   health: readonly DatacenterHealth[];
-  onAct: (act: ClusterAct) => void;
+  onAct: (act: ClusterDialogRequest) => void;
 };
 
 const fromEnvironment =

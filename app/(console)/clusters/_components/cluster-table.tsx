@@ -5,13 +5,13 @@ import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber, formatObjective, unknownText } from "#app/_ui/text/format.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { type ClusterAct, ClusterMenu } from "./cluster-menu.tsx";
+import { type ClusterDialogRequest, ClusterMenu } from "./cluster-menu.tsx";
 
-type Act = (act: ClusterAct) => void;
+type Act = (act: ClusterDialogRequest) => void;
 
 type Row = ClusterView & { health: readonly DatacenterHealth[]; isLoading: boolean };
 
@@ -20,7 +20,7 @@ const findConsulVersion = ({ health }: Row): string | null =>
 const toSearchText = ({ name, addresses, health }: Row): string =>
   [name, ...addresses, ...health.map(({ datacenter }) => datacenter)].join(" ");
 
-const columns: readonly Column<Row>[] = [
+const columns: readonly TableColumn<Row>[] = [
   { head: "Cluster", cell: (row) => <ClusterName cluster={row} />, sortBy: ({ name }) => name },
   {
     head: "Datacenters",

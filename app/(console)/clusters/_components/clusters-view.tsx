@@ -18,7 +18,7 @@ import { everywhere } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";
-import type { ClusterAct } from "./cluster-menu.tsx";
+import type { ClusterDialogRequest } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
 import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
@@ -36,10 +36,10 @@ const RemoveDatacenterDialog = lazy(() =>
   import("./remove-datacenter-dialog.tsx").then((module) => ({ default: module.RemoveDatacenterDialog })),
 );
 const ConnectionTestDialog = lazy(() =>
-  import("./test-dialog.tsx").then((module) => ({ default: module.TestDialog })),
+  import("./test-dialog.tsx").then((module) => ({ default: module.ConnectionTestDialog })),
 );
 
-type Open = { act: "add"; cluster: null } | ClusterAct;
+type Open = { act: "add"; cluster: null } | ClusterDialogRequest;
 /** The last opened dialog, which stays rendered while it fades out. */
 type Shown = { open: Open; opened: boolean; times: number };
 

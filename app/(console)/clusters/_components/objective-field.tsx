@@ -20,7 +20,7 @@ type Props = {
 };
 
 /** The maximum age of the latest good snapshot. */
-export function ObjectiveField(props: Props) {
+export function RpoField(props: Props) {
   const { clusterId, draft, onChange } = props;
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const clusterDatacenters = datacenters.filter((dc) => dc.clusterId === clusterId);

@@ -3,7 +3,7 @@ import { ActionIcon, Button, Input, Textarea } from "@mantine/core";
 import { IconFileCertificate, IconX } from "@tabler/icons-react";
 import { useId, useRef, useState } from "react";
 import css from "./cluster-form.module.css";
-import { tidyPem } from "./tidy-pem.ts";
+import { reformatPastedPem } from "./tidy-pem.ts";
 
 type Props = {
   label: string;
@@ -28,7 +28,7 @@ export function PemField({ label, value, onChange, hint, error }: Props) {
     if (text.trim() === "") return;
     setFileName(chosen.name);
     setPasting(false);
-    onChange(tidyPem(text));
+    onChange(reformatPastedPem(text));
   };
   if (pasting) {
     return (
@@ -42,7 +42,7 @@ export function PemField({ label, value, onChange, hint, error }: Props) {
         placeholder="-----BEGIN CERTIFICATE-----"
         classNames={{ input: css.pem ?? "" }}
         onBlur={() => setPasting(value === "" ? false : pasting)}
-        onChange={(event) => onChange(tidyPem(event.currentTarget.value))}
+        onChange={(event) => onChange(reformatPastedPem(event.currentTarget.value))}
       />
     );
   }

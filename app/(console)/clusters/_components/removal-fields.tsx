@@ -2,11 +2,11 @@
 import { Switch, Textarea } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useRef } from "react";
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import type { ClusterDraft } from "#app/(console)/_cluster-settings/index.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import css from "./cluster-form.module.css";
-import { SuggestedFolders } from "./suggested-folders.tsx";
+import { WatchedFolderSuggestions } from "./suggested-folders.tsx";
 import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
 type Props = {
@@ -20,13 +20,13 @@ type Props = {
 const typingPauseMs = 500;
 
 /** When missing records raise an alert. */
-export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
+export function LossAlertFields({ clusterId, draft, onChange, errors }: Props) {
   const { removalPercent, watchedFolders } = draft;
   const folders = useRef<HTMLTextAreaElement>(null);
   const [typedFolders] = useDebouncedValue(watchedFolders, typingPauseMs);
   return (
     <>
-      <WholeNumber
+      <WholeNumberInput
         label="Alert when records are removed"
         description={
           removalPercent === 0
@@ -57,7 +57,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
       />
       {clusterId !== undefined && <WatchedFolderNotes clusterId={clusterId} folders={typedFolders} />}
       {clusterId !== undefined && removalPercent > 0 && (
-        <SuggestedFolders
+        <WatchedFolderSuggestions
           field={folders}
           clusterId={clusterId}
           watched={watchedFolders}

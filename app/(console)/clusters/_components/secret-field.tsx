@@ -15,7 +15,7 @@ type Props = {
 };
 
 /** A stored secret is never shown. It can be kept, replaced or removed. */
-export function SecretField({ label, stored, value, onChange, error, placeholder = "None" }: Props) {
+export function StoredSecretField({ label, stored, value, onChange, error, placeholder = "None" }: Props) {
   const id = useId();
   if (value.act === "replace") {
     return (

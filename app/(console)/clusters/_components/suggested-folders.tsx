@@ -17,7 +17,7 @@ type Props = {
 };
 
 /** Offers to watch the folders whose loss a larger folder would hide. */
-export function SuggestedFolders({ clusterId, watched, onChange, field }: Props) {
+export function WatchedFolderSuggestions({ clusterId, watched, onChange, field }: Props) {
   const { data } = useQuery(
     apiQuery<SuggestedFoldersResponse>("clusters", "/suggested-folders", {
       input: { clusterId },

@@ -9,7 +9,7 @@ import { useConnectionTest } from "./use-connection-test.ts";
 type Props = { cluster: ClusterView; opened: boolean; onClose: () => void };
 
 /** Tests a saved connection with its stored secrets as soon as it opens. */
-export function TestDialog({ cluster, opened, onClose }: Props) {
+export function ConnectionTestDialog({ cluster, opened, onClose }: Props) {
   const { run, report, pending, error } = useConnectionTest();
   useEffect(() => {
     run(toSavedClusterTestInput(cluster)).catch(() => undefined);

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { rootCertificates } from "node:tls";
 import { expect, it } from "vitest";
-import { tidyPem } from "./tidy-pem.ts";
+import { reformatPastedPem } from "./tidy-pem.ts";
 
 const [first = "", second = ""] = rootCertificates
   .slice(0, 2)
@@ -16,13 +16,13 @@ it.each([
   ["one line", bundle.replaceAll("\n", " ")],
   ["a mail with empty lines", bundle.replaceAll("\n", "\n\n")],
 ])("reads two certificates from %s", (_, pasted) => {
-  expect(tidyPem(pasted)).toBe(bundle);
+  expect(reformatPastedPem(pasted)).toBe(bundle);
 });
 
 it("reads a certificate after the name of its setting", () => {
-  expect(new X509Certificate(tidyPem(`ca_pem = ${JSON.stringify(first)}`)).toString()).toBe(first);
+  expect(new X509Certificate(reformatPastedPem(`ca_pem = ${JSON.stringify(first)}`)).toString()).toBe(first);
 });
 
 it.each(["", "/etc/consul.d/ca.pem", first.slice(0, 60)])("leaves %j as it is", (text) => {
-  expect(tidyPem(text)).toBe(text);
+  expect(reformatPastedPem(text)).toBe(text);
 });

@@ -5,7 +5,7 @@ const block =
  * Gives each block of a PEM its own lines again. Users copy it from YAML, from JSON or from a chat, where it is indented,
  * escaped or on one line. Everything else stays, so that the server can reject it.
  */
-export function tidyPem(text: string): string {
+export function reformatPastedPem(text: string): string {
   return text
     .replace(block, (_all, begin: string, _label, body: string, end: string) => {
       const lines = body.replace(/\\[rn]|\s/g, "").match(/.{1,64}/g) ?? [];

@@ -4,15 +4,15 @@ import type { ActionResult } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import {
   type ClusterDraft,
   fetchCluster,
-  newDraft,
+  createEmptyClusterDraft,
   type SecretDraft,
   toClusterDraft,
-  toInput,
-  toTestInput,
+  draftToClusterInput,
+  toConnectionTestInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
 import type { ClusterView, ConnectionReport } from "#core/platform/clusters/contract.ts";
@@ -23,22 +23,22 @@ import { serializeTestInput, useConnectionTest } from "./use-connection-test.ts"
 /** The state of the form, its test and its save, for the dialog and for the first run. */
 export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: ClusterView) => void) {
   const [draft, setDraft] = useState<ClusterDraft>(() =>
-    opened === null ? newDraft() : toClusterDraft(opened),
+    opened === null ? createEmptyClusterDraft() : toClusterDraft(opened),
   );
   const { saved, assertUnchanged } = useClusterConflictCheck(opened, draft, setDraft);
   const testing = useConnectionTest();
   const save = useAction(
     (): Promise<ActionResult<ClusterView>> => {
-      const input = toInput(draft);
+      const input = draftToClusterInput(draft);
       return saved === null ? createCluster(input) : updateCluster({ ...input, id: saved.id });
     },
     (output) => {
-      sayIfWaiting(output);
+      toastIfAwaitingApproval(output);
       onSaved(output);
     },
     assertUnchanged,
   );
-  const input = toTestInput(draft, saved?.id ?? null);
+  const input = toConnectionTestInput(draft, saved?.id ?? null);
   const outdated = testing.testedKey !== undefined && testing.testedKey !== serializeTestInput(input);
   const tested = testing.report !== undefined && !outdated;
   const test = () => testing.run(input).catch(() => null);
@@ -87,8 +87,8 @@ function classifySecret(secret: SecretDraft): "saved" | "new" | "none" {
 
 const toComparableValues = (draft: ClusterDraft) => ({
   ...draft,
-  addresses: toInput(draft).addresses,
-  watchedFolders: toInput(draft).watchedFolders ?? [],
+  addresses: draftToClusterInput(draft).addresses,
+  watchedFolders: draftToClusterInput(draft).watchedFolders ?? [],
   token: classifySecret(draft.token),
   httpAuth: classifySecret(draft.httpAuth),
   clientKeyPem: classifySecret(draft.clientKeyPem),

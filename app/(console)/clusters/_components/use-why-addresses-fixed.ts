@@ -3,7 +3,7 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 
 /** Why this user can't save other addresses for a cluster, or null. */
-export function useWhyAddressesFixed({ id, source, fixed }: ClusterView): string | null {
+export function useAddressChangeBlocker({ id, source, fixed }: ClusterView): string | null {
   const can = useCan("cluster.manage", { clusterId: id, datacenter: null });
   if (source === "environment")
     return "To change the addresses, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";

@@ -19,29 +19,29 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
-import { countChosen } from "../_lib/difference-choice.ts";
-import { describeSelection, describeTitle } from "../_lib/difference-words.ts";
-import { type ChangeParams, type CompareParams, live } from "../_lib/params.ts";
-import type { Side } from "../_lib/side-words.ts";
+import { countSelectedDifferences } from "../_lib/difference-choice.ts";
+import { formatRestoreSelectionButton, formatComparisonTitle } from "../_lib/difference-words.ts";
+import { type UpdateCompareParams, type CompareParams, liveSideParam } from "../_lib/params.ts";
+import type { DisplayedSide } from "../_lib/side-words.ts";
 import { exportComparison } from "../actions.ts";
 import css from "./compare.module.css";
 import type { ComparisonState } from "./use-comparison.ts";
-import type { Differences } from "./use-differences.ts";
-import type { Restore } from "./use-restore.ts";
+import type { LoadedDifferences } from "./use-differences.ts";
+import type { DifferenceRestoreState } from "./use-restore.ts";
 
 const PlanTokenDialog = lazy(() =>
-  import("./token-dialog.tsx").then((module) => ({ default: module.TokenDialog })),
+  import("./token-dialog.tsx").then((module) => ({ default: module.PlanTokenDialog })),
 );
 
 type Props = {
   params: CompareParams;
   state: ComparisonState;
-  differences: Differences | null;
-  restore: Restore | null;
-  onChange: ChangeParams;
+  differences: LoadedDifferences | null;
+  restore: DifferenceRestoreState | null;
+  onChange: UpdateCompareParams;
   onAgain: () => void;
 };
 
@@ -51,7 +51,7 @@ export function CompareHead({ name, ...props }: Props & { name: string }) {
   const { differences, state } = props;
   const lostWrites = differences?.focus.view === "lost" ? differences.list : undefined;
   const title = differences?.outline
-    ? describeTitle(differences.comparison, differences.outline, lostWrites, times)
+    ? formatComparisonTitle(differences.comparison, differences.outline, lostWrites, times)
     : name;
   const { side } = state.a;
   return (
@@ -70,10 +70,10 @@ function Actions({
   snapshot,
   onChange,
   onAgain,
-}: Props & { snapshot: Side }) {
+}: Props & { snapshot: DisplayedSide }) {
   const download = useExport();
   const tokenDialog = useDialog<null>();
-  const isLive = params.b === live;
+  const isLive = params.b === liveSideParam;
   const target = restore?.target ?? (isLive ? state.liveDc : null);
   const scopes = target === null ? [snapshot] : [snapshot, target];
   const mayRestore = useCanAll("restore.run", scopes);
@@ -165,9 +165,9 @@ function Actions({
 }
 
 /** Creates the plan and opens it. It writes nothing. */
-function RestoreButton({ restore, unusable }: { restore: Restore; unusable: string | null }) {
+function RestoreButton({ restore, unusable }: { restore: DifferenceRestoreState; unusable: string | null }) {
   const { choice, groups, target, isAllowed } = restore;
-  const whyNothing = countChosen(choice, groups) === 0 ? "Select what to restore" : null;
+  const whyNothing = countSelectedDifferences(choice, groups) === 0 ? "Select what to restore" : null;
   return (
     <GuardedButton
       permission="restore.run"
@@ -178,7 +178,7 @@ function RestoreButton({ restore, unusable }: { restore: Restore; unusable: stri
       loading={restore.isPending}
       onClick={restore.planSelected}
     >
-      {isAllowed ? describeSelection(choice, groups) : "Restore…"}
+      {isAllowed ? formatRestoreSelectionButton(choice, groups) : "Restore…"}
     </GuardedButton>
   );
 }
@@ -188,6 +188,6 @@ function useExport() {
   return useMutation({
     mutationFn: (id: string) => unwrapAsync(exportComparison({ id })),
     onSuccess: startDownload,
-    onError: sayFailed("Could not start the export"),
+    onError: createFailureToastHandler("Could not start the export"),
   });
 }

@@ -10,32 +10,32 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import {
-  type ChangeParams,
+  type UpdateCompareParams,
   type CompareParams,
   compareParams,
   createCompareParams,
-  live,
+  liveSideParam,
 } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";
 import { DifferencesPanel } from "./panel/differences-panel.tsx";
-import { Sides } from "./sides.tsx";
+import { ComparisonSidesBar } from "./sides.tsx";
 import { type ComparisonState, useComparison } from "./use-comparison.ts";
-import { type Differences, useDifferences } from "./use-differences.ts";
-import { type Restore, useRestore } from "./use-restore.ts";
+import { type LoadedDifferences, useDifferences } from "./use-differences.ts";
+import { type DifferenceRestoreState, useDifferenceRestore } from "./use-restore.ts";
 
 const ComparisonNotReady = lazy(() =>
-  import("./not-ready.tsx").then((module) => ({ default: module.NotReady })),
+  import("./not-ready.tsx").then((module) => ({ default: module.ComparisonNotReady })),
 );
 const DatacenterField = lazy(() =>
   import("./datacenter-field.tsx").then((module) => ({ default: module.DatacenterField })),
 );
 const PlanTargetOptions = lazy(() =>
-  import("./restore-options.tsx").then((module) => ({ default: module.RestoreOptions })),
+  import("./restore-options.tsx").then((module) => ({ default: module.PlanTargetOptions })),
 );
 const SideNotes = lazy(() => import("./side-notes.tsx").then((module) => ({ default: module.SideNotes })));
 const OtherSideSuggestions = lazy(() =>
-  import("./other-side.tsx").then((module) => ({ default: module.OtherSide })),
+  import("./other-side.tsx").then((module) => ({ default: module.OtherSideSuggestions })),
 );
 const NothingDiffers = lazy(() =>
   import("./nothing-differs.tsx").then((module) => ({ default: module.NothingDiffers })),
@@ -45,24 +45,25 @@ const LostWritesNotes = lazy(() =>
 );
 
 /** Compares two snapshots, or one with the live cluster. The URL has everything but the checkboxes. */
-export function Compare() {
+export function ComparisonPageView() {
   const [params, setParams] = useUrlState(compareParams);
-  const change = useCallback<ChangeParams>(
+  const change = useCallback<UpdateCompareParams>(
     (next, historyMode = "replace") => setParams(next, historyMode),
     [setParams],
   );
   const setId = useCallback((id: string) => change({ id }), [change]);
   const state = useComparison(params, setId);
   const differences = useDifferences(state.comparison, params);
-  const restore = useRestore(differences);
+  const restore = useDifferenceRestore(differences);
   const pickSides = (a: string | null, b: string | null) => change(createCompareParams(a, b), "push");
   const compareAgain = () => {
     state.retry();
     // The live cluster at another time is another comparison.
-    if (params.b === live) change({ id: null, key: null });
+    if (params.b === liveSideParam) change({ id: null, key: null });
   };
   const sideWithDatacenter = [state.a.side, state.b.side].find((side) => side?.datacenter);
-  const name = params.view === "lost" ? "Lost writes" : params.b === live ? "Compare with now" : "Compare";
+  const name =
+    params.view === "lost" ? "Lost writes" : params.b === liveSideParam ? "Compare with now" : "Compare";
   return (
     <>
       <Crumbs
@@ -81,8 +82,8 @@ export function Compare() {
         onChange={change}
         onAgain={compareAgain}
       />
-      <Sides params={params} state={state} isForRestore={restore !== null} onPick={pickSides}>
-        {params.b === live && state.a.side?.clusterId === null && (
+      <ComparisonSidesBar params={params} state={state} isForRestore={restore !== null} onPick={pickSides}>
+        {params.b === liveSideParam && state.a.side?.clusterId === null && (
           <LazyControl>
             <DatacenterField
               label="Live datacenter"
@@ -93,12 +94,12 @@ export function Compare() {
             />
           </LazyControl>
         )}
-        {restore !== null && (params.b !== live || restore.hasOwnTarget || restore.token !== "") && (
+        {restore !== null && (params.b !== liveSideParam || restore.hasOwnTarget || restore.token !== "") && (
           <LazyControl>
-            <PlanTargetOptions restore={restore} isLive={params.b === live} />
+            <PlanTargetOptions restore={restore} isLive={params.b === liveSideParam} />
           </LazyControl>
         )}
-      </Sides>
+      </ComparisonSidesBar>
       {params.a === null || params.b === null ? (
         <LazyContent>
           <OtherSideSuggestions
@@ -137,10 +138,10 @@ const areGoodSidesOfOneDatacenter = ({ a: { side: a }, b: { side: b } }: Compari
   a.datacenter === b.datacenter;
 
 type ReadyProps = {
-  differences: Differences;
-  restore: Restore | null;
+  differences: LoadedDifferences;
+  restore: DifferenceRestoreState | null;
   params: CompareParams;
-  onChange: ChangeParams;
+  onChange: UpdateCompareParams;
 };
 
 function Ready(props: ReadyProps) {

@@ -12,8 +12,8 @@ import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { type CompareParams, live } from "../_lib/params.ts";
-import { describeSnapshot } from "../_lib/side-words.ts";
+import { type CompareParams, liveSideParam } from "../_lib/params.ts";
+import { describeSideSnapshot } from "../_lib/side-words.ts";
 import classes from "./compare.module.css";
 import type { ComparisonState } from "./use-comparison.ts";
 
@@ -25,11 +25,11 @@ type NotReadyProps = {
 };
 
 /** Why there are no differences yet. It shows its children while the comparison starts. */
-export function NotReady({ params, state, onAgain, children }: NotReadyProps) {
+export function ComparisonNotReady({ params, state, onAgain, children }: NotReadyProps) {
   const { comparison } = state;
   if (comparison?.state === "running") return <RunningPanel comparison={comparison} />;
   if (comparison?.state === "failed")
-    return <FailedPanel comparison={comparison} isLive={params.b === live} onAgain={onAgain} />;
+    return <FailedPanel comparison={comparison} isLive={params.b === liveSideParam} onAgain={onAgain} />;
   const sideError = state.a.error ?? state.b.error;
   if (sideError !== null) {
     return (
@@ -38,12 +38,12 @@ export function NotReady({ params, state, onAgain, children }: NotReadyProps) {
       </ErrorPanel>
     );
   }
-  if (params.b === live && params.id === null && state.a.side !== null && state.liveDc === null)
+  if (params.b === liveSideParam && params.id === null && state.a.side !== null && state.liveDc === null)
     return (
       <p className="t2">This file isn't assigned to a cluster, so you can compare it with any datacenter.</p>
     );
   if (state.error !== null) {
-    const wasLive = params.b === live && params.id !== null;
+    const wasLive = params.b === liveSideParam && params.id !== null;
     return (
       <ErrorPanel
         title={wasLive ? "This comparison has expired" : "Could not start the comparison"}
@@ -81,7 +81,7 @@ function FailedPanel({ comparison, isLive, onAgain }: Props) {
     >
       {broken === undefined
         ? `No data was changed. ${isLive ? "Try again with the current state of the cluster, or choose a stored snapshot instead." : "Choose another snapshot above, or try again."}`
-        : `${describeSnapshot(broken, times)} is damaged or missing, so its contents can't be compared. Choose another snapshot above.`}
+        : `${describeSideSnapshot(broken, times)} is damaged or missing, so its contents can't be compared. Choose another snapshot above.`}
     </ErrorPanel>
   );
 }

@@ -10,9 +10,13 @@ import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { churnText } from "../_lib/kinds.ts";
 import { buildEarlierSnapshotQueries } from "../_lib/listed.ts";
-import type { ChangeParams } from "../_lib/params.ts";
+import type { UpdateCompareParams } from "../_lib/params.ts";
 
-type Props = { comparison: Comparison /** The amount of churn. */; hidden: number; onChange: ChangeParams };
+type Props = {
+  comparison: Comparison /** The amount of churn. */;
+  hidden: number;
+  onChange: UpdateCompareParams;
+};
 
 /** Both sides are equal except for automatic changes. Shows since when, and suggests other comparisons. */
 export function NothingDiffers({ comparison, hidden, onChange }: Props) {

@@ -3,40 +3,45 @@
 import { Button } from "@mantine/core";
 import { IconBroadcast } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { isRestorable } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { live } from "../_lib/params.ts";
-import { describeSideDetails, formatSideName, type Side, toSide } from "../_lib/side-words.ts";
+import { liveSideParam } from "../_lib/params.ts";
+import {
+  describeSideDetails,
+  formatSideName,
+  type DisplayedSide,
+  toDisplayedSide,
+} from "../_lib/side-words.ts";
 import { otherSideSnapshotsQuery } from "../queries.ts";
 
 type Props = {
   a: string | null;
   b: string | null;
-  selectedSide: Side | null;
+  selectedSide: DisplayedSide | null;
   onPick: (a: string | null, b: string | null) => void;
 };
 
 const shownRows = 8;
 
 /** One side is selected. Suggests the latest other snapshots of its datacenter. The earlier one becomes A. */
-export function OtherSide({ a, b, selectedSide, onPick }: Props) {
+export function OtherSideSuggestions({ a, b, selectedSide, onPick }: Props) {
   const times = useTimes();
   const chosen = a ?? b;
   const list = useQuery({
     ...otherSideSnapshotsQuery(selectedSide),
     enabled: selectedSide !== null,
   });
-  const rows = (list.data?.rows ?? []).filter((row) => row.id !== chosen && isRestorable(row));
+  const rows = (list.data?.rows ?? []).filter((row) => row.id !== chosen && isSnapshotRestorable(row));
   const pickOtherSide = (row: SnapshotRow) => {
     const isEarlier =
       selectedSide !== null && selectedSide.takenAt !== null && row.takenAt < selectedSide.takenAt;
@@ -48,7 +53,9 @@ export function OtherSide({ a, b, selectedSide, onPick }: Props) {
       <PanelHeader
         title="Compare with"
         {...(selectedSide === null ? {} : { sub: `${formatSideName(selectedSide, times)} is selected` })}
-        actions={a !== null && <LiveButton selectedSide={selectedSide} onClick={() => onPick(a, live)} />}
+        actions={
+          a !== null && <LiveButton selectedSide={selectedSide} onClick={() => onPick(a, liveSideParam)} />
+        }
       />
       {list.data === undefined && <SkeletonList rows={6} />}
       {list.data !== undefined && rows.length === 0 && (
@@ -76,7 +83,7 @@ export function OtherSide({ a, b, selectedSide, onPick }: Props) {
   );
 }
 
-function LiveButton({ selectedSide, onClick }: { selectedSide: Side | null; onClick: () => void }) {
+function LiveButton({ selectedSide, onClick }: { selectedSide: DisplayedSide | null; onClick: () => void }) {
   return (
     <GuardedButton
       permission="snapshot.take"
@@ -90,7 +97,7 @@ function LiveButton({ selectedSide, onClick }: { selectedSide: Side | null; onCl
   );
 }
 
-const buildColumns = (times: Times): Column<SnapshotRow>[] => [
+const buildColumns = (times: Times): TableColumn<SnapshotRow>[] => [
   { head: "State", phone: "hidden", cell: ({ state }) => <StateText state={state} /> },
   {
     head: "Snapshot",
@@ -98,11 +105,16 @@ const buildColumns = (times: Times): Column<SnapshotRow>[] => [
     className: "tn",
     cell: (row) => (
       <>
-        <b className="med">{formatSideName(toSide(row), times)}</b>{" "}
+        <b className="med">{formatSideName(toDisplayedSide(row), times)}</b>{" "}
         <Ago at={row.takenAt} className="t3" suffix=" ago" />
       </>
     ),
   },
   { head: "Raft index", numeric: true, phone: "hidden", cell: ({ raftIndex }) => formatNumber(raftIndex) },
-  { head: "Details", className: "t3 fs12", phone: "hidden", cell: (row) => describeSideDetails(toSide(row)) },
+  {
+    head: "Details",
+    className: "t3 fs12",
+    phone: "hidden",
+    cell: (row) => describeSideDetails(toDisplayedSide(row)),
+  },
 ];

@@ -3,10 +3,10 @@
 import { ActionIcon } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { DatacenterField } from "./datacenter-field.tsx";
-import type { Restore } from "./use-restore.ts";
+import type { DifferenceRestoreState } from "./use-restore.ts";
 
 /** The target and the token of the plan. A comparison with the live data only names them if the user has chosen them. */
-export function RestoreOptions({ restore, isLive }: { restore: Restore; isLive: boolean }) {
+export function PlanTargetOptions({ restore, isLive }: { restore: DifferenceRestoreState; isLive: boolean }) {
   return (
     <>
       {(!isLive || restore.hasOwnTarget) && (

@@ -3,7 +3,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { describeSnapshot, type Side } from "../_lib/side-words.ts";
+import { describeSideSnapshot, type DisplayedSide } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
 /** An unlabelled upload can be from any cluster. */
@@ -40,8 +40,8 @@ export function SideNotes({ state, target }: { state: ComparisonState; target: D
   );
 }
 
-function Unsound({ side }: { side: Side }) {
-  const name = describeSnapshot(side, useTimes());
+function Unsound({ side }: { side: DisplayedSide }) {
+  const name = describeSideSnapshot(side, useTimes());
   if (side.state === "corrupt") {
     return (
       <Note tone="bad" title={`${name} is corrupt.`}>

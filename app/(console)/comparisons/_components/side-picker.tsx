@@ -5,7 +5,7 @@ import { IconBroadcast, IconCheck } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
+import { isArchiveExpected, isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import popup from "#app/_ui/popups/popup.module.css";
@@ -15,8 +15,13 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { live as liveChoice } from "../_lib/params.ts";
-import { describeSideDetails, formatSideName, type Side, toSide } from "../_lib/side-words.ts";
+import { liveSideParam as liveChoice } from "../_lib/params.ts";
+import {
+  describeSideDetails,
+  formatSideName,
+  type DisplayedSide,
+  toDisplayedSide,
+} from "../_lib/side-words.ts";
 import { toSameDatacenterFilter } from "../queries.ts";
 import classes from "./side-picker.module.css";
 
@@ -24,7 +29,7 @@ type Props = {
   name: "A" | "B";
   chosen: string | null;
   /** The other side. Its datacenter is suggested first. */
-  other: Side | null;
+  other: DisplayedSide | null;
   /** null: the user chooses the datacenter afterwards. */
   liveDc: Datacenter | null;
   onPick: (id: string) => void;
@@ -51,7 +56,8 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   const times = useTimes();
   const rows = (list.data?.rows ?? []).filter(
     (row) =>
-      isKept(row) && (!isTime || formatSideName(toSide(row), times).toLowerCase().includes(q.toLowerCase())),
+      isArchiveExpected(row) &&
+      (!isTime || formatSideName(toDisplayedSide(row), times).toLowerCase().includes(q.toLowerCase())),
   );
   // The field is rendered after its popup, which therefore can't focus it.
   const field = useRef<HTMLInputElement>(null);
@@ -104,10 +110,10 @@ type ChoiceProps = { row: SnapshotRow; checked: boolean; taken: boolean; onPick:
 
 function Choice({ row, checked, taken, onPick }: ChoiceProps) {
   const times = useTimes();
-  const side = toSide(row);
+  const side = toDisplayedSide(row);
   const disabledReason = taken
     ? "already selected"
-    : isRestorable(row)
+    : isSnapshotRestorable(row)
       ? null
       : getStateSpec(toSnapshotStateName(row)).word.toLowerCase();
   return (

@@ -9,7 +9,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
-import { type CompareParams, live } from "../_lib/params.ts";
+import { type CompareParams, liveSideParam } from "../_lib/params.ts";
 import { formatSideName } from "../_lib/side-words.ts";
 import css from "./compare.module.css";
 import type { ComparisonState, SideState } from "./use-comparison.ts";
@@ -26,7 +26,7 @@ type Props = {
 };
 
 /** The two sides, in the order of the value's columns. The snapshot that a restore writes is on the right. */
-export function Sides({ params: { a, b }, state, isForRestore, onPick, children }: Props) {
+export function ComparisonSidesBar({ params: { a, b }, state, isForRestore, onPick, children }: Props) {
   const { liveDc } = state;
   const sideA = (
     <SideButton
@@ -48,7 +48,7 @@ export function Sides({ params: { a, b }, state, isForRestore, onPick, children 
       onPick={(id) => onPick(a, id)}
     />
   );
-  const isSwapped = isForRestore || b === live;
+  const isSwapped = isForRestore || b === liveSideParam;
   return (
     <div className={css.sides}>
       {isSwapped ? sideB : sideA}
@@ -109,7 +109,7 @@ function SideButton({ name, chosen, own, other, liveDc, onPick }: SideProps) {
 function Face({ chosen, own: { side, error } }: Pick<SideProps, "chosen" | "own">) {
   const times = useTimes();
   if (chosen === null) return <span className="med">Choose a snapshot</span>;
-  if (chosen === live) {
+  if (chosen === liveSideParam) {
     return (
       <>
         <span className="med">Now</span>{" "}

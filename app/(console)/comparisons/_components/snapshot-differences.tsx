@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { type ChangeParams, type CompareParams, createCompareParams } from "../_lib/params.ts";
+import { type UpdateCompareParams, type CompareParams, createCompareParams } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { useComparison } from "./use-comparison.ts";
 import { useDifferences } from "./use-differences.ts";
@@ -33,7 +33,7 @@ export function SnapshotDifferences({ a, b, children }: Props) {
     cluster: null,
     datacenter: null,
   });
-  const change = useCallback<ChangeParams>(
+  const change = useCallback<UpdateCompareParams>(
     (next) =>
       setParams((current) => ({
         ...current,

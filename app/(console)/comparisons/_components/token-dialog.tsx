@@ -7,7 +7,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 type Props = { opened: boolean; onClose: () => void; onUse: (token: string) => void };
 
 /** The token stays in the page until the plan is created. */
-export function TokenDialog({ opened, onClose, onUse }: Props) {
+export function PlanTokenDialog({ opened, onClose, onUse }: Props) {
   const [token, setToken] = useState("");
   return (
     <ActionDialog

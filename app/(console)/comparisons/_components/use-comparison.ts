@@ -7,18 +7,18 @@ import { ApiError } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { pickPanelError } from "#app/_client/staleness.ts";
-import { useFollowed } from "#app/_client/use-followed.ts";
+import { useStreamedResults } from "#app/_client/use-followed.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartComparisonInput } from "#core/inspect/comparisons/contract.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { chooseLiveDatacenter, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
-import { type CompareParams, live } from "../_lib/params.ts";
-import { type Side, toSide } from "../_lib/side-words.ts";
+import { type CompareParams, liveSideParam } from "../_lib/params.ts";
+import { type DisplayedSide, toDisplayedSide } from "../_lib/side-words.ts";
 import { startComparison } from "../actions.ts";
 import { comparisonQuery } from "../queries.ts";
 
 export type SideState = {
-  side: Side | null;
+  side: DisplayedSide | null;
   error: Error | null;
 };
 
@@ -43,7 +43,7 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const liveDc = detailA.data === undefined ? null : chooseLiveDatacenter(params, detailA.data, datacenters);
   const input = toStartComparisonInput(params, detailA.data, detailB.data, liveDc);
-  const isLive = params.b === live;
+  const isLive = params.b === liveSideParam;
   const linkedId = isLive ? params.id : null;
   const started = useStartComparison(JSON.stringify(input), linkedId === null ? input : null);
   const id = linkedId ?? started.id;
@@ -91,7 +91,7 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 }
 
 function useSnapshot(id: string | null): UseQueryResult<SnapshotDetail> {
-  return useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null && id !== live });
+  return useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null && id !== liveSideParam });
 }
 
 function toStartComparisonInput(
@@ -100,8 +100,8 @@ function toStartComparisonInput(
   b: SnapshotDetail | undefined,
   liveDc: Datacenter | null,
 ): StartComparisonInput | null {
-  if (params.a === null || params.b === null || params.a === live) return null;
-  if (params.b !== live) {
+  if (params.a === null || params.b === null || params.a === liveSideParam) return null;
+  if (params.b !== liveSideParam) {
     // Only starts if both snapshots exist. The side's card shows a missing one.
     return a === undefined || b === undefined
       ? null
@@ -110,15 +110,18 @@ function toStartComparisonInput(
   return liveDc === null ? null : { a: { snapshotId: params.a }, b: liveDc };
 }
 
-function resolveSide(detail: UseQueryResult<SnapshotDetail>, compared: Side | undefined): Side | null {
-  if (detail.data !== undefined) return toSide(detail.data);
+function resolveSide(
+  detail: UseQueryResult<SnapshotDetail>,
+  compared: DisplayedSide | undefined,
+): DisplayedSide | null {
+  if (detail.data !== undefined) return toDisplayedSide(detail.data);
   return compared ?? null;
 }
 
 /** The live side before its snapshot is taken. */
 function createPendingLiveSide(
-  dc: Pick<Side, "clusterId" | "clusterName" | "datacenter"> | undefined,
-): Side | null {
+  dc: Pick<DisplayedSide, "clusterId" | "clusterName" | "datacenter"> | undefined,
+): DisplayedSide | null {
   if (dc === undefined) return null;
   return {
     snapshotId: null,
@@ -142,7 +145,7 @@ type ComparisonRequest = { pair: string; input: StartComparisonInput };
  * snapshot.
  */
 function useStartComparison(pair: string, input: StartComparisonInput | null) {
-  const { follow, followedId } = useFollowed();
+  const { follow, followedId } = useStreamedResults();
   const { mutate, reset, variables, data, error } = useMutation({
     mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),
     onSuccess: (started) => void follow(started),

@@ -9,10 +9,10 @@ import type {
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
 import { isForRestore, toOutlineInput } from "../_lib/listed.ts";
-import { type CompareParams, toFocus } from "../_lib/params.ts";
+import { type CompareParams, toDifferenceFocus } from "../_lib/params.ts";
 import { comparisonQuery, outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 
-export type Differences = {
+export type LoadedDifferences = {
   comparison: Comparison;
   /** Changes with the comparison, the focus and the purpose of the list, but not with its filter. */
   listId: string;
@@ -32,12 +32,12 @@ export type Differences = {
 export function useDifferences(
   comparison: Comparison | undefined,
   params: CompareParams,
-): Differences | null {
+): LoadedDifferences | null {
   const client = useQueryClient();
   const isReady = comparison?.state === "ready";
   const input = isReady ? toOutlineInput(comparison, params) : { id: "" };
   const restores = isReady && isForRestore(comparison, params);
-  const focus = restores ? toFocus(params) : {};
+  const focus = restores ? toDifferenceFocus(params) : {};
   const listId = JSON.stringify([input.id, restores, focus]);
   const outline = useQuery({
     ...outlineQuery(input),

@@ -16,9 +16,9 @@ import {
 } from "../_lib/difference-choice.ts";
 import { getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { planDifferences, planOneDifference } from "../actions.ts";
-import type { Differences } from "./use-differences.ts";
+import type { LoadedDifferences } from "./use-differences.ts";
 
-export type Restore = {
+export type DifferenceRestoreState = {
   groups: readonly DifferenceGroup[];
   choice: DifferenceChoice;
   setChoice: (choice: DifferenceChoice) => void;
@@ -33,7 +33,7 @@ export type Restore = {
   scopes: readonly Scope[];
   isAllowed: boolean;
   planSelected: () => void;
-  planOne: (selection: PartialRestoreSelection) => void;
+  planSingleDifference: (selection: PartialRestoreSelection) => void;
   isPending: boolean;
   error: Error | null;
 };
@@ -44,7 +44,7 @@ type Edit = { source: string; listId: string; groups: readonly DifferenceGroup[]
 const lastEdit = createStore<Edit | null>(null);
 
 /** The selection, and the plan that is made of it. null unless the page lists what can be restored. */
-export function useRestore(differences: Differences | null): Restore | null {
+export function useDifferenceRestore(differences: LoadedDifferences | null): DifferenceRestoreState | null {
   const router = useRouter();
   const edit = lastEdit.useValue((state) => state);
   const [ownTarget, setTarget] = useState<Datacenter | null>(null);
@@ -86,7 +86,7 @@ export function useRestore(differences: Differences | null): Restore | null {
       singlePlan.reset();
       if (destination !== null) plan.mutate({ id, ...destination, ...focus, ...toSelection(choice, groups) });
     },
-    planOne(selection) {
+    planSingleDifference(selection) {
       plan.reset();
       if (destination !== null && a.snapshotId !== null)
         singlePlan.mutate({ snapshotId: a.snapshotId, ...destination, selections: [selection] });

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { resolveDifferenceSelection } from "#core/restore/differences/select.ts";
 import {
-  countChosen,
-  countShownChosen,
+  countSelectedDifferences,
+  countVisibleSelectedDifferences,
   createPreselectedChoice,
   type DifferenceChoice,
   keepDeselections,
@@ -12,7 +12,7 @@ import {
   toggleItem,
   toSelection,
 } from "./difference-choice.ts";
-import { describeSelection } from "./difference-words.ts";
+import { formatRestoreSelectionButton } from "./difference-words.ts";
 
 /** Each group has three differences. Its list may name fewer. */
 const listItemIds = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);
@@ -93,7 +93,7 @@ it("plans and counts exactly what is ticked, after any clicks", () => {
         ticked = otherIds.length + ids.length === ticked.length ? otherIds : [...otherIds, ...ids];
       }
       expect(listPlannedIds(choice)).toEqual(ticked.toSorted((a, b) => a - b));
-      expect(countChosen(choice, groups)).toBe(ticked.length);
+      expect(countSelectedDifferences(choice, groups)).toBe(ticked.length);
     }),
   );
 });
@@ -106,7 +106,9 @@ it.each([
   const shown = groups.filter(({ id }) => id === groupId).map((filtered) => toShown(filtered, matching));
   const choice = toggleFolders(createPreselectedChoice(groups), shown, groups);
   expect(listPlannedIds(choice)).toEqual(expected);
-  expect(countShownChosen(choice, shown)).toBe(matching.filter((id) => expected.includes(id)).length);
+  expect(countVisibleSelectedDifferences(choice, shown)).toBe(
+    matching.filter((id) => expected.includes(id)).length,
+  );
 });
 
 it.each([
@@ -117,7 +119,9 @@ it.each([
   [[3], "Delete 3 keys…"],
 ])("the main button names the selection %j", (groupIds, label) => {
   const choice = { groups: new Set(groupIds), exceptions: new Set<number>() };
-  expect(describeSelection(choice, [...groups, group(4, 3, { kind: "config-entry" })])).toBe(label);
+  expect(formatRestoreSelectionButton(choice, [...groups, group(4, 3, { kind: "config-entry" })])).toBe(
+    label,
+  );
 });
 
 const createFolder = (id: number, labels: string): DifferenceGroup =>

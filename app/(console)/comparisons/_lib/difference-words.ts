@@ -11,7 +11,7 @@ import type {
   OutlineFolder,
   OutlineRow,
 } from "#core/restore/differences/contract.ts";
-import { countChosen, type DifferenceChoice } from "./difference-choice.ts";
+import { countSelectedDifferences, type DifferenceChoice } from "./difference-choice.ts";
 import { formatMinute, formatSideTimes } from "./side-words.ts";
 
 /** The word at the end of a row that a partial restore leaves out. */
@@ -47,24 +47,25 @@ const consulTexts = {
   replicated: "From the primary",
 } as const;
 
-export const describeRow = ({ change, byConsul }: OutlineRow, folder: OutlineFolder): string =>
+export const describeDifferenceRow = ({ change, byConsul }: OutlineRow, folder: OutlineFolder): string =>
   describeReason(folder) ?? (byConsul === null ? changeTitles[change] : consulTexts[byConsul.act]);
 
 /** `3 deleted, 260 changed` */
-export const describeChanges = ({ changes }: OutlineFolder): string =>
+export const formatFolderChangeCounts = ({ changes }: OutlineFolder): string =>
   (["removed", "changed", "added", "touched"] as const)
     .filter((change) => changes[change] > 0)
     .map((change) => `${formatNumber(changes[change])} ${changeTitles[change].toLowerCase()}`)
     .join(", ");
 
-export function describeFolder(folder: OutlineFolder): string {
+export function describeDifferenceFolder(folder: OutlineFolder): string {
   const reason = describeReason(folder);
-  const counts = reason === null ? describeChanges(folder) : `${formatNumber(folder.count)} · ${reason}`;
+  const counts =
+    reason === null ? formatFolderChangeCounts(folder) : `${formatNumber(folder.count)} · ${reason}`;
   return folder.count === folder.size ? counts : `${counts}, of ${formatNumber(folder.size)}`;
 }
 
 /** @param lostWrites the list, if the page shows lost writes. */
-export function describeTitle(
+export function formatComparisonTitle(
   comparison: Comparison,
   outline: DifferenceOutline,
   lostWrites: DifferenceList | undefined,
@@ -84,11 +85,14 @@ export function describeTitle(
 }
 
 /** The main button: `Restore 12 keys and 1 record…`, `Restore 12 keys, delete 1…` */
-export function describeSelection(choice: DifferenceChoice, groups: readonly DifferenceGroup[]): string {
+export function formatRestoreSelectionButton(
+  choice: DifferenceChoice,
+  groups: readonly DifferenceGroup[],
+): string {
   const describeAction = (action: DifferenceGroup["action"]) => {
     const acting = groups.filter((group) => group.action === action);
-    const total = countChosen(choice, acting);
-    const keys = countChosen(
+    const total = countSelectedDifferences(choice, acting);
+    const keys = countSelectedDifferences(
       choice,
       acting.filter(({ kind }) => kind === "kv"),
     );

@@ -1,10 +1,10 @@
 import type { OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
-import { countShownChosen, type DifferenceChoice } from "./difference-choice.ts";
-import type { Section } from "./sections.ts";
+import { countVisibleSelectedDifferences, type DifferenceChoice } from "./difference-choice.ts";
+import type { DifferenceListSection } from "./sections.ts";
 
 /** One line of the list. `parent` is the position of its folder or section. */
-export type Entry = { id: string; parent: number } & (
-  | { type: "section"; section: Section }
+export type DifferenceListEntry = { id: string; parent: number } & (
+  | { type: "section"; section: DifferenceListSection }
   | { type: "folder"; folder: OutlineFolder; isOpen: boolean; rows: readonly OutlineRow[] }
   | { type: "row"; folder: OutlineFolder; row: OutlineRow; isNested: boolean }
   | { type: "more"; folder: OutlineFolder; from: number }
@@ -17,8 +17,11 @@ type FolderState = {
 };
 
 /** Flattens the sections. A folder with one difference is only that row, so that a key never hides behind it. */
-export function toEntries(sections: readonly Section[], { isOpen, listRows }: FolderState): Entry[] {
-  const entries: Entry[] = [];
+export function toDifferenceEntries(
+  sections: readonly DifferenceListSection[],
+  { isOpen, listRows }: FolderState,
+): DifferenceListEntry[] {
+  const entries: DifferenceListEntry[] = [];
   for (const [number, section] of sections.entries()) {
     const sectionPosition = entries.length;
     entries.push({ type: "section", id: `section-${number}`, parent: -1, section });
@@ -46,18 +49,21 @@ export function toEntries(sections: readonly Section[], { isOpen, listRows }: Fo
   return entries;
 }
 
-export const countRows = (folders: readonly OutlineFolder[]): number =>
+export const countFolderRows = (folders: readonly OutlineFolder[]): number =>
   folders.reduce((sum, { count }) => sum + count, 0);
 
-export const listFolders = (entry: Entry): readonly OutlineFolder[] =>
+export const listEntryFolders = (entry: DifferenceListEntry): readonly OutlineFolder[] =>
   entry.type === "section" ? entry.section.folders : [entry.folder];
 
 /** `isFixed`: the row follows the checkbox of its folder. */
-export type Check = { state: boolean | "mixed"; isFixed: boolean };
+export type EntryCheckboxState = { state: boolean | "mixed"; isFixed: boolean };
 
 /** null if a restore can't have this entry. */
-export function findCheck(entry: Entry, choice: DifferenceChoice): Check | null {
-  const folders = listFolders(entry);
+export function getEntryCheckboxState(
+  entry: DifferenceListEntry,
+  choice: DifferenceChoice,
+): EntryCheckboxState | null {
+  const folders = listEntryFolders(entry);
   const groupId = folders[0]?.groupId;
   if (groupId === undefined || entry.type === "more") return null;
   if (entry.type === "row") {
@@ -65,6 +71,6 @@ export function findCheck(entry: Entry, choice: DifferenceChoice): Check | null 
     const isException = itemId !== undefined && choice.exceptions.has(itemId);
     return { state: choice.groups.has(groupId) !== isException, isFixed: itemId === undefined };
   }
-  const count = countShownChosen(choice, folders);
-  return { state: count > 0 && (count === countRows(folders) || "mixed"), isFixed: false };
+  const count = countVisibleSelectedDifferences(choice, folders);
+  return { state: count > 0 && (count === countFolderRows(folders) || "mixed"), isFixed: false };
 }

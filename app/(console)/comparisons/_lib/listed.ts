@@ -4,7 +4,7 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { OutlineInput } from "#core/restore/differences/contract.ts";
 import { outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 import { sumDifferences } from "./kinds.ts";
-import { type CompareParams, listedChanges, toFocus } from "./params.ts";
+import { type CompareParams, listedChanges, toDifferenceFocus } from "./params.ts";
 
 /** Whether the page lists what a restore of side A can write. The comparison of a preflight has no snapshot there. */
 export const isForRestore = ({ a, b }: Comparison, { restore, view }: CompareParams): boolean =>
@@ -16,7 +16,7 @@ export function toOutlineInput(comparison: Comparison, params: CompareParams): O
   const pattern = params.pattern.trim();
   return {
     id: comparison.id,
-    ...(isForRestore(comparison, params) && { by: "restore", ...toFocus(params) }),
+    ...(isForRestore(comparison, params) && { by: "restore", ...toDifferenceFocus(params) }),
     ...(kind !== undefined && { kind }),
     ...(changes.length < listedChanges.length && { changes: changes.join(",") }),
     ...(pattern !== "" && { pattern }),
@@ -48,7 +48,7 @@ export function buildEarlierSnapshotQueries({ a: { clusterId, datacenter, takenA
 /** What the page of a comparison shows after its end. */
 export function buildComparisonResultQueries(comparison: Comparison, params: CompareParams) {
   if (comparison.state !== "ready") return [];
-  const focus = toFocus(params);
+  const focus = toDifferenceFocus(params);
   const isSame = comparison.summary?.kinds.every(
     (counts) => counts.kind === "session" || sumDifferences(counts) === 0,
   );

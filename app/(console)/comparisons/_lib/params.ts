@@ -8,13 +8,13 @@ import {
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 
 /** null removes a parameter from the URL. */
-export type ChangeParams = (
+export type UpdateCompareParams = (
   next: { [Name in keyof CompareParams]?: CompareParams[Name] | null },
   how?: "push" | "replace",
 ) => void;
 
 /** The live cluster as a side. */
-export const live = "live";
+export const liveSideParam = "live";
 
 export const listedChanges = ["removed", "changed", "added"] as const;
 export type ListedChange = (typeof listedChanges)[number];
@@ -86,7 +86,7 @@ export function createCompareParams(
   };
 }
 
-export function toFocus({ within, changedIn, view }: CompareParams): DifferenceFocus {
+export function toDifferenceFocus({ within, changedIn, view }: CompareParams): DifferenceFocus {
   if (view !== null) return { view };
   return { ...(within !== null && { within }), ...(changedIn ? { changedIn } : {}) };
 }

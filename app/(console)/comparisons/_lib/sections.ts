@@ -1,7 +1,7 @@
 import type { DifferenceFocus, DifferenceGroup, OutlineFolder } from "#core/restore/differences/contract.ts";
 import { changeTitles } from "./difference-words.ts";
 
-export type Section = { title: string; hint: string; folders: readonly OutlineFolder[] };
+export type DifferenceListSection = { title: string; hint: string; folders: readonly OutlineFolder[] };
 type GroupSection = { title: string; hint: string; groups: readonly DifferenceGroup[] };
 
 /** A change can reach further than the folders that its row names, and restoring half of it must not look complete. */
@@ -103,10 +103,10 @@ const plainTitles = {
 };
 
 /** The sections that have rows. In each, the preselected folders come first. */
-export function toSections(
+export function toDifferenceSections(
   folders: readonly OutlineFolder[],
   groupSections: readonly GroupSection[],
-): Section[] {
+): DifferenceListSection[] {
   const offered = groupSections.map(({ title, hint, groups }) => {
     const selectFolders = (isPreselected: boolean) => {
       const ids = new Set(

@@ -7,10 +7,10 @@ import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts"
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 
-export type Side = Omit<ComparisonSide, "state"> & { state: StateName };
+export type DisplayedSide = Omit<ComparisonSide, "state"> & { state: StateName };
 
 /** A snapshot of the history as a side. */
-export function toSide(row: SnapshotRow | SnapshotDetail): Side {
+export function toDisplayedSide(row: SnapshotRow | SnapshotDetail): DisplayedSide {
   const { id, clusterId, clusterName, datacenter, takenAt, raftIndex, archiveBytes, byName, note, source } =
     row;
   return {
@@ -30,7 +30,7 @@ export function toSide(row: SnapshotRow | SnapshotDetail): Side {
 
 /** `dc1, 00:02:11`, with the date unless it is today; `dc1, now` for a live cluster that hasn't been read yet. */
 export function formatSideName(
-  side: Pick<Side, "clusterName" | "datacenter" | "takenAt">,
+  side: Pick<DisplayedSide, "clusterName" | "datacenter" | "takenAt">,
   times: Times,
 ): string {
   const datacenter = formatSnapshotDatacenter(side);
@@ -45,7 +45,7 @@ const sourceVerbs = new Map([
 ]);
 
 /** `Taken by ops-primary · “before checkout cutover” · 212.4 MB` */
-export function describeSideDetails(side: Side): string {
+export function describeSideDetails(side: DisplayedSide): string {
   const facts = [
     side.byName === "schedule" && side.source === "schedule"
       ? "Scheduled"
@@ -70,5 +70,5 @@ export function formatSideTimes({ a, b }: Pick<Comparison, "a" | "b">, times: Ti
 }
 
 /** `The 00:52:42 UTC snapshot` */
-export const describeSnapshot = ({ takenAt }: Pick<Side, "takenAt">, times: Times): string =>
+export const describeSideSnapshot = ({ takenAt }: Pick<DisplayedSide, "takenAt">, times: Times): string =>
   `The ${times.exact(takenAt)} snapshot`;

@@ -6,7 +6,7 @@ import { toScopeKey } from "#core/kernel/scope.ts";
 import { formatSideName, formatSideTimes } from "./side-words.ts";
 
 /** The two columns of a value. A restore replaces the left one with the right one. */
-export type Columns = {
+export type ValueColumnHeadings = {
   /** Whether side B is on the left. */
   isSwapped: boolean;
   headings: readonly [string, string];
@@ -14,7 +14,11 @@ export type Columns = {
   phrases: readonly [string, string];
 };
 
-export function describeColumns(comparison: Comparison, isForRestore: boolean, times: Times): Columns {
+export function buildValueColumnHeadings(
+  comparison: Comparison,
+  isForRestore: boolean,
+  times: Times,
+): ValueColumnHeadings {
   const { a, b } = comparison;
   if (a.snapshotId === null || b.snapshotId === null)
     return {
@@ -42,7 +46,7 @@ export function describeColumns(comparison: Comparison, isForRestore: boolean, t
 export function describeLockChanges(
   before: KeyEntry | null,
   after: KeyEntry | null,
-  [left, right]: Columns["phrases"],
+  [left, right]: ValueColumnHeadings["phrases"],
 ): string[] {
   if (before === null || after === null) return describeOneSidedEntry(after ?? before);
   const notes: string[] = [];
@@ -59,7 +63,10 @@ const describeLock = ({ session }: KeyEntry): string =>
   session === "" ? "unlocked" : `locked by session ${session}`;
 
 /** `48,251 now, 41,870 in the snapshot`. A side without the record is left out. */
-export function describeBoth(values: readonly (string | null)[], phrases: Columns["phrases"]): string {
+export function describeValuesOfBothSides(
+  values: readonly (string | null)[],
+  phrases: ValueColumnHeadings["phrases"],
+): string {
   return values
     .map((value, position) => (value === null ? "" : `${value} ${phrases[position]}`))
     .filter((part) => part !== "")

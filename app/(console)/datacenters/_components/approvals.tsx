@@ -10,7 +10,7 @@ import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/i
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** Everything that waits for this user's approval. */
-export function Approvals() {
+export function ApprovalsWaitingForUser() {
   const changes = useChangesToApprove();
   const restores = useRestoresToApprove();
   return (

@@ -1,56 +1,56 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { isGone } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/api.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { datacenterParams } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { WrittenAt } from "#app/_ui/text/local-times.tsx";
-import { ObjectiveNotes } from "#app/(console)/_cluster-settings/index.ts";
+import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
+import { UnmetRpoNotes } from "#app/(console)/_cluster-settings/index.ts";
 import { SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { isIncident } from "../_lib/incident.ts";
 import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
-import { useChecks } from "../_lib/use-checks.ts";
-import { Approvals } from "./approvals.tsx";
-import { FiveFacts } from "./five-facts.tsx";
-import { LateTryIt } from "./late-try-it.tsx";
-import { NotLoaded } from "./not-loaded.tsx";
+import { useFrequentDeletionChecks } from "../_lib/use-checks.ts";
+import { ApprovalsWaitingForUser } from "./approvals.tsx";
+import { SafeguardsPanel } from "./five-facts.tsx";
+import { LazyTryIt } from "./late-try-it.tsx";
+import { DatacenterPagePlaceholder } from "./not-loaded.tsx";
 import { PhraseText } from "./phrase-text.tsx";
 import { StatusActions } from "./status-actions.tsx";
 import { TimelineAndPick } from "./timeline-and-pick.tsx";
-import { VerdictHead } from "./verdict-head.tsx";
+import { StatusHead } from "./verdict-head.tsx";
 
 /** A datacenter's status, its five safeguards, and a timeline that ends with the live state. */
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
   const { data: page, error, dataUpdatedAt, refetch } = useQuery(datacenterPageQuery(dc));
   const [url] = useUrlState(datacenterParams);
-  useChecks(dc, page !== undefined);
-  if (page === undefined || isGone(error))
-    return <NotLoaded title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
+  useFrequentDeletionChecks(dc, page !== undefined);
+  if (page === undefined || isGoneError(error))
+    return <DatacenterPagePlaceholder title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
   const { verdict } = page;
   return (
-    <WrittenAt value={dataUpdatedAt}>
+    <WrittenAtContext value={dataUpdatedAt}>
       <LeftOutTokensProvider>
         <Crumbs items={[{ label: "Overview", href: "/" }, { label: formatDatacenterLabel(page) }]} />
-        <VerdictHead
+        <StatusHead
           tone={verdict.tone}
           headline={<PhraseText phrase={verdict.headlineParts} />}
           sentence={verdict.sentenceParts}
         >
           <StatusActions page={page} dc={dc} />
-        </VerdictHead>
-        <LateTryIt demo={demo} datacenters={[dc]} />
-        <Approvals />
+        </StatusHead>
+        <LazyTryIt demo={demo} datacenters={[dc]} />
+        <ApprovalsWaitingForUser />
         <SilenceNotes scope={dc} />
-        <ObjectiveNotes dc={dc} />
-        <FiveFacts row={page} isFolded={isIncident(page) || url.key !== ""} />
+        <UnmetRpoNotes dc={dc} />
+        <SafeguardsPanel row={page} isFolded={isIncident(page) || url.key !== ""} />
         <TimelineAndPick page={page} dc={dc} />
         <TakeHost />
       </LeftOutTokensProvider>
-    </WrittenAt>
+    </WrittenAtContext>
   );
 }

@@ -9,7 +9,7 @@ import { dismissOffer } from "../actions.ts";
 type Props = { snapshotId: string; isKept: boolean; dc: Datacenter; opened: boolean; onClose: () => void };
 
 /** Ends the offer of a snapshot with lost writes. */
-export function DismissDialog({ snapshotId, isKept, dc, ...common }: Props) {
+export function DismissOfferDialog({ snapshotId, isKept, dc, ...common }: Props) {
   const dismiss = useAction(dismissOffer, common.onClose);
   return (
     <ActionDialog

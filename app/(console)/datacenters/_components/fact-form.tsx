@@ -7,9 +7,9 @@ import { SettingsDialog } from "#app/(console)/schedules/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { SafeguardFormName } from "#core/monitoring/protection/names.ts";
 
-export type FormRequest = { form: SafeguardFormName | SettingsPart; isGap: boolean };
+export type SafeguardFormRequest = { form: SafeguardFormName | SettingsPart; isGap: boolean };
 
-type Props = FormRequest & {
+type Props = SafeguardFormRequest & {
   dc: Datacenter;
   opened: boolean;
   onClose: () => void;
@@ -20,7 +20,7 @@ type Props = FormRequest & {
 const offHost = { name: "Off-site", kind: "s3" } as const;
 
 /** The form that sets up a safeguard. For a missing one, it is prefilled with values that provide it. */
-export function FactForm({ form, isGap, dc, onDestination, ...common }: Props) {
+export function SafeguardForm({ form, isGap, dc, onDestination, ...common }: Props) {
   if (form === "destination")
     return <AddDestination {...common} suggestion={offHost} onAdded={onDestination} />;
   if (form === "channel") return <ChannelDialog {...common} saved={null} />;

@@ -17,26 +17,28 @@ import { Ago } from "#app/_ui/text/time.tsx";
 import { drillQuery } from "#app/(console)/drills/index.ts";
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
 import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
-import { stateOfFact } from "../_lib/tones.ts";
+import { stateNameBySafeguardState } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";
-import { looks } from "./action-button.tsx";
-import type { FormRequest } from "./fact-form.tsx";
+import { actionButtonLooks } from "./action-button.tsx";
+import type { SafeguardFormRequest } from "./fact-form.tsx";
 import { withFailureToast } from "./use-actions.tsx";
 import css from "./verdict.module.css";
 
 const SafeguardNotNeededDialog = lazy(() =>
-  import("./not-needed-dialog.tsx").then((module) => ({ default: module.NotNeededDialog })),
+  import("./not-needed-dialog.tsx").then((module) => ({ default: module.SafeguardNotNeededDialog })),
 );
-const SafeguardForm = lazy(() => import("./fact-form.tsx").then((module) => ({ default: module.FactForm })));
+const SafeguardForm = lazy(() =>
+  import("./fact-form.tsx").then((module) => ({ default: module.SafeguardForm })),
+);
 
-type OpenForm = (request: FormRequest) => void;
+type OpenForm = (request: SafeguardFormRequest) => void;
 
 /** The five safeguards. A missing one shows its action, and an administrator can mark it as not needed. */
-export function FiveFacts({ row, isFolded }: { row: DatacenterStatusRow; isFolded: boolean }) {
+export function SafeguardsPanel({ row, isFolded }: { row: DatacenterStatusRow; isFolded: boolean }) {
   const { clusterId, datacenter } = row;
   const mayMark = useCan("cluster.manage", { clusterId, datacenter: null }).allowed;
   const dialog = useDialog<Safeguard>();
-  const forms = useDialog<FormRequest>();
+  const forms = useDialog<SafeguardFormRequest>();
   const test = useAction(testDestination);
   const unmark = useAction(markNeeded);
   const gaps = row.facts.filter(({ state }) => state === "gap").map(({ title }) => title);
@@ -44,7 +46,7 @@ export function FiveFacts({ row, isFolded }: { row: DatacenterStatusRow; isFolde
     <ul className={css.facts}>
       {row.facts.map((fact) => (
         <li key={fact.name} data-state={fact.state}>
-          <StateIcon state={stateOfFact[fact.state]} />
+          <StateIcon state={stateNameBySafeguardState[fact.state]} />
           <b className="med">
             <Title fact={fact} onOpen={forms.open} />
           </b>
@@ -55,7 +57,7 @@ export function FiveFacts({ row, isFolded }: { row: DatacenterStatusRow; isFolde
             )}
             {mayMark && fact.state !== "ok" && (
               <Button
-                {...looks.link}
+                {...actionButtonLooks.link}
                 data-quiet
                 onClick={() =>
                   fact.state === "gap" ? dialog.open(fact) : unmark.mutate({ clusterId, fact: fact.name })
@@ -145,7 +147,12 @@ type GapProps = { action: NonNullable<Safeguard["action"]>; dc: Datacenter; onOp
 function FixSafeguardButton({ action, dc, onOpen }: GapProps) {
   const start = useAction(runDrill);
   const drill = useQuery({ ...drillQuery(start.data?.id ?? ""), enabled: start.isSuccess });
-  const common = { ...looks.link, permission: action.permission, scopes: [dc], children: action.label };
+  const common = {
+    ...actionButtonLooks.link,
+    permission: action.permission,
+    scopes: [dc],
+    children: action.label,
+  };
   if (action.kind === "drill") {
     const run = () =>
       start.mutate({ snapshotId: action.snapshotId }, withFailureToast("Could not start the drill"));

@@ -18,7 +18,7 @@ type Props = {
 };
 
 /** Ends the warning about records that were removed on purpose. */
-export function IntendedDialog({ action: { id, count, what }, dc, ...common }: Props) {
+export function IntendedDeletionDialog({ action: { id, count, what }, dc, ...common }: Props) {
   const [reason, setReason] = useState("");
   const mark = useAction(markIntended, ({ waiting }) => {
     common.onClose();

@@ -5,19 +5,19 @@ import { lazy, useState } from "react";
 import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
-import { usePlan } from "../_lib/use-plan.ts";
+import { usePlanPartialRestore } from "../_lib/use-plan.ts";
 import css from "./picked.module.css";
 import split from "./split.module.css";
 
 const MissingRecordGroups = lazy(() =>
-  import("./pick-groups.tsx").then((module) => ({ default: module.Groups })),
+  import("./pick-groups.tsx").then((module) => ({ default: module.MissingRecordGroups })),
 );
 
 type Props = {
@@ -29,11 +29,16 @@ type Props = {
 };
 
 /** What Snapkeep knows without a comparison: the missing names. */
-export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose, preselects }: Props) {
+export function MissingRecordsForm({
+  picked: { snapshot, comesBack, note },
+  dc,
+  onChoose,
+  preselects,
+}: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const { accessorIds: leftOutTokens, toggle: toggleLeftOut } = useLeftOutTokens();
   const [token, setToken] = useState("");
-  const plan = usePlan();
+  const plan = usePlanPartialRestore();
   const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? (preselects && isPreselected);
   const toggle = (group: PickGroup) => {
     setChoices(new Map(choices).set(group.id, !isChosen(group)));
@@ -83,7 +88,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
           {(token !== "" ||
             selections.some((selection) => "kind" in selection && isAclKind(selection.kind))) && (
             <div>
-              <OwnToken value={token} onChange={setToken} purpose="this plan" />
+              <OneOffTokenField value={token} onChange={setToken} purpose="this plan" />
             </div>
           )}
           {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}

@@ -13,7 +13,7 @@ const dc: Datacenter = { clusterId: environmentClusterId, datacenter: "dc1" };
 type Props = { demo: string | null; datacenters: readonly Scope[]; isAfterRestore?: boolean };
 
 /** Shows *Try it* if the page has the demo's datacenter. An installation never loads its code. */
-export function LateTryIt({ demo, datacenters, isAfterRestore = false }: Props) {
+export function LazyTryIt({ demo, datacenters, isAfterRestore = false }: Props) {
   if (demo === null || !datacenters.some((scope) => toScopeKey(scope) === toScopeKey(dc))) return null;
   return (
     <LazyContent>

@@ -19,7 +19,7 @@ const sections: Record<OutageStep["name"], string> = {
 };
 
 /** What to do without a leader, from the least harmful step to the last resort. */
-export function NextSteps({ steps, dc }: { steps: readonly OutageStep[]; dc: Datacenter }) {
+export function NoLeaderSteps({ steps, dc }: { steps: readonly OutageStep[]; dc: Datacenter }) {
   return (
     <section aria-label="Next steps">
       <header className={split.tools}>

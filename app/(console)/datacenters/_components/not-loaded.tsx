@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { isGone } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/api.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
@@ -8,7 +8,7 @@ import { SkeletonPanels } from "#app/_ui/status/skeleton-rows.tsx";
 type Props = { title: string; error: Error | null; onRetry: () => void };
 
 /** Replaces the overview or the page of a datacenter while it loads, or if it can't be loaded. */
-export function NotLoaded({ title, error, onRetry }: Props) {
+export function DatacenterPagePlaceholder({ title, error, onRetry }: Props) {
   if (error === null) {
     return (
       <>
@@ -33,11 +33,13 @@ export function NotLoaded({ title, error, onRetry }: Props) {
       <PageHead title={title} />
       <ErrorPanel
         title={
-          isGone(error) ? `Datacenter ${title} was not found in this cluster` : "Could not load this page"
+          isGoneError(error)
+            ? `Datacenter ${title} was not found in this cluster`
+            : "Could not load this page"
         }
         error={error}
         actions={snapshots}
-        {...(isGone(error) ? {} : { onRetry })}
+        {...(isGoneError(error) ? {} : { onRetry })}
       >
         This doesn't affect stored archives or running jobs.
       </ErrorPanel>

@@ -10,7 +10,7 @@ import { markNotNeeded } from "../actions.ts";
 
 type Props = { fact: Safeguard; row: DatacenterStatusRow; opened: boolean; onClose: () => void };
 
-export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...common }: Props) {
+export function SafeguardNotNeededDialog({ fact, row: { clusterId, clusterName }, ...common }: Props) {
   const [reason, setReason] = useState("");
   const mark = useAction(markNotNeeded, common.onClose);
   return (

@@ -1,6 +1,6 @@
 import { IconActivity } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { shouldHighlightStaleness } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -8,7 +8,7 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtcInPhrase } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { TimelineLiveState, ServerState, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
@@ -29,7 +29,7 @@ function Row({ children }: { children: ReactNode }) {
 type NowProps = { now: TimelineLiveState; href: string; isOnlyLosses: boolean };
 
 /** The stored result of the deletion check with its age, and Consul's health. */
-export function Now({ now, href, isOnlyLosses }: NowProps) {
+export function TimelineNowRow({ now, href, isOnlyLosses }: NowProps) {
   const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
   const hasLink = isOnlyLosses || losses.recent + losses.older > 0;
   return (
@@ -87,7 +87,7 @@ function Server({ server }: { server: ServerState }) {
       {lastContactMs !== null && lastContactMs > 0 && (
         <span className={css.contact}>
           Last contact with a leader{" "}
-          {isContactLoud(server) ? <StateBadge state="stale" word={contact} /> : contact}
+          {shouldHighlightStaleness(server) ? <StateBadge state="stale" word={contact} /> : contact}
         </span>
       )}
     </li>
@@ -97,7 +97,7 @@ function Server({ server }: { server: ServerState }) {
 type KeyProps = { searchedKey: NonNullable<TimelinePage["key"]>; onFind: (name: string) => void };
 
 /** Whether the searched key exists now, and similar names. */
-export function KeyNow({ searchedKey: { textParts, similar }, onFind }: KeyProps) {
+export function KeyNowRow({ searchedKey: { textParts, similar }, onFind }: KeyProps) {
   return (
     <Row>
       <b className={`med ${css.text}`} role="status">
@@ -108,7 +108,7 @@ export function KeyNow({ searchedKey: { textParts, similar }, onFind }: KeyProps
           {similar.map((name) => (
             <li key={name}>
               <button type="button" className={`link ${css.plain}`} onClick={() => onFind(name)}>
-                <KeyName text={name} className="" />
+                <KeyNameText text={name} className="" />
               </button>
             </li>
           ))}

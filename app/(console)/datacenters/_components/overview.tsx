@@ -2,28 +2,31 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { verdictsQuery } from "#app/_client/verdict-queries.ts";
+import { datacenterStatusesQuery } from "#app/_client/verdict-queries.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
-import { WrittenAt } from "#app/_ui/text/local-times.tsx";
-import { hasCards } from "../_lib/has-cards.ts";
+import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
+import { fitsOverviewCards } from "../_lib/has-cards.ts";
 import { findSoleDatacenter } from "../_lib/only-datacenter.ts";
-import { NotLoaded } from "./not-loaded.tsx";
+import { DatacenterPagePlaceholder } from "./not-loaded.tsx";
 
 // Loaded on demand, because an installation shows only one of the three overviews.
 const DatacenterCardsOverview = lazy(() =>
-  import("./cards/cards.tsx").then((module) => ({ default: module.Cards })),
+  import("./cards/cards.tsx").then((module) => ({ default: module.DatacenterCardsOverview })),
 );
-const FleetOverview = lazy(() => import("./fleet/fleet.tsx").then((module) => ({ default: module.Fleet })));
+const FleetOverview = lazy(() =>
+  import("./fleet/fleet.tsx").then((module) => ({ default: module.FleetOverview })),
+);
 const DatacenterView = lazy(() =>
   import("./datacenter-view.tsx").then((module) => ({ default: module.DatacenterView })),
 );
 
 /** The page of the only datacenter, cards for a few, or else the fleet's table. */
 export function Overview({ demo }: { demo: string | null }) {
-  const { data: list, error, dataUpdatedAt, refetch } = useQuery(verdictsQuery);
-  if (list === undefined) return <NotLoaded title="Overview" error={error} onRetry={() => void refetch()} />;
+  const { data: list, error, dataUpdatedAt, refetch } = useQuery(datacenterStatusesQuery);
+  if (list === undefined)
+    return <DatacenterPagePlaceholder title="Overview" error={error} onRetry={() => void refetch()} />;
   if (list.datacenters.length + list.unreached.length === 0)
     return (
       <>
@@ -32,10 +35,10 @@ export function Overview({ demo }: { demo: string | null }) {
       </>
     );
   const soleDatacenter = findSoleDatacenter(list);
-  const Several = hasCards(list) ? DatacenterCardsOverview : FleetOverview;
-  const placeholder = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
+  const Several = fitsOverviewCards(list) ? DatacenterCardsOverview : FleetOverview;
+  const placeholder = <DatacenterPagePlaceholder title="Overview" error={null} onRetry={refetch} />;
   return (
-    <WrittenAt value={dataUpdatedAt}>
+    <WrittenAtContext value={dataUpdatedAt}>
       <LazyContent fallback={placeholder}>
         {soleDatacenter === null ? (
           <Several list={list} demo={demo} />
@@ -43,6 +46,6 @@ export function Overview({ demo }: { demo: string | null }) {
           <DatacenterView dc={soleDatacenter} demo={demo} />
         )}
       </LazyContent>
-    </WrittenAt>
+    </WrittenAtContext>
   );
 }

@@ -1,6 +1,6 @@
 import { Fragment } from "react";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 
 /** A text from the server, with the names of keys and records as code. */
@@ -8,7 +8,7 @@ export function PhraseText({ phrase }: { phrase: Phrase }) {
   return phrase.map(({ text, isName }, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity
     <Fragment key={index}>
-      {isName ? <KeyName text={text} charsMax={80} className="" /> : <LocalTimes text={text} />}
+      {isName ? <KeyNameText text={text} charsMax={80} className="" /> : <LocalTimes text={text} />}
     </Fragment>
   ));
 }

@@ -4,7 +4,7 @@ import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useState } from "react";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { formatRecordNames } from "#core/inspect/changes/names.ts";
 import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
@@ -23,7 +23,7 @@ const hasOnlyTokens = ({ selections }: PickGroup): boolean =>
   selections.length > 0 &&
   selections.every((selection) => "kind" in selection && selection.kind === "acl-token");
 
-export function Groups({
+export function MissingRecordGroups({
   title,
   label,
   groups,
@@ -94,7 +94,7 @@ function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }
   return (
     <ul className={`${css.more} ${css.names}`}>
       {visibleNames.map((name, index) => {
-        const label = <KeyName text={labels[index] ?? name} className="" />;
+        const label = <KeyNameText text={labels[index] ?? name} className="" />;
         return (
           <li key={name}>
             {hasBoxes ? (

@@ -15,7 +15,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { pickQuery } from "../queries.ts";
-import { looks } from "./action-button.tsx";
+import { actionButtonLooks } from "./action-button.tsx";
 import css from "./picked.module.css";
 import { RestoreChoices } from "./restore-choices.tsx";
 import split from "./split.module.css";
@@ -32,7 +32,7 @@ type Props = {
 };
 
 /** What a restore of the picked snapshot would do. */
-export function Picked({ dc, id, url, focus, onKeep, onSteps }: Props) {
+export function PickedSnapshotPanel({ dc, id, url, focus, onKeep, onSteps }: Props) {
   const times = useTimes();
   const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, url));
   const row = data?.snapshot;
@@ -42,11 +42,11 @@ export function Picked({ dc, id, url, focus, onKeep, onSteps }: Props) {
       <header className={split.tools}>
         <h2>{row === undefined ? "Snapshot" : `Snapshot from ${times.exact(row.takenAt)}`}</h2>
         {onSteps !== null && (
-          <Button {...looks.link} onClick={onSteps}>
+          <Button {...actionButtonLooks.link} onClick={onSteps}>
             Next steps
           </Button>
         )}
-        <Button {...looks.link} component={Link} href={`/snapshots/${encodeURIComponent(id)}`}>
+        <Button {...actionButtonLooks.link} component={Link} href={`/snapshots/${encodeURIComponent(id)}`}>
           Details
         </Button>
       </header>

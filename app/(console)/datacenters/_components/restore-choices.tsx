@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
-import { KnownParts } from "./known-parts.tsx";
+import { MissingRecordsForm } from "./known-parts.tsx";
 import css from "./picked.module.css";
 
 type Props = { picked: PickedSnapshot; dc: Datacenter; focus: DifferenceFocus; onChoose: () => void };
@@ -26,7 +26,7 @@ export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
   const unusable = explainNotRestorable(snapshot);
   return (
     <>
-      <KnownParts preselects={focus.view !== "lost"} picked={picked} dc={dc} onChoose={onChoose} />
+      <MissingRecordsForm preselects={focus.view !== "lost"} picked={picked} dc={dc} onChoose={onChoose} />
       <div className={css.way}>
         <p>{describeComparison(focus)}</p>
         <GuardedButton

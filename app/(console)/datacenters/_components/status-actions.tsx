@@ -9,7 +9,7 @@ import { SilenceDialog } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
-import { useActions } from "./use-actions.tsx";
+import { useDatacenterActions } from "./use-actions.tsx";
 
 const StatusMenu = lazy(() => import("./status-menu.tsx").then((module) => ({ default: module.StatusMenu })));
 
@@ -22,7 +22,7 @@ const isOptional = ({ verdict: { kind, actions }, steps }: DatacenterPage): bool
 /** The status's one button, and a menu with its other actions. */
 export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [main] = page.verdict.actions;
-  const { resolveEffect, isPlanning, dialogs } = useActions(dc);
+  const { resolveEffect, isPlanning, dialogs } = useDatacenterActions(dc);
   const silence = useDialog<null>();
   return (
     <>

@@ -1,21 +1,21 @@
 "use client";
 
-import { useDecide } from "#app/_client/viewer.tsx";
+import { useAccessDecider } from "#app/_client/viewer.tsx";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { DatacenterAction, DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
-import type { Effect } from "./use-actions.tsx";
+import type { DatacenterActionBehavior } from "./use-actions.tsx";
 
 type Props = {
   page: DatacenterPage;
-  resolveEffect: (action: DatacenterAction) => Effect;
+  resolveEffect: (action: DatacenterAction) => DatacenterActionBehavior;
   onSilence: () => void;
   close: () => void;
 };
 
 /** The status's actions after the main one, and the items for its alerts. */
 export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
-  const decide = useDecide();
-  const toItem = (label: string, { permission, run }: Effect): MenuAction => {
+  const decide = useAccessDecider();
+  const toItem = (label: string, { permission, run }: DatacenterActionBehavior): MenuAction => {
     const decision = decide(permission, page);
     return {
       label,

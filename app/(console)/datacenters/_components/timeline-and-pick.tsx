@@ -6,7 +6,7 @@ import { lazy, useRef, useState } from "react";
 import { buildTimelineHref, datacenterParams } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import input from "#app/_ui/theme/input.module.css";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -15,15 +15,15 @@ import { isIncident } from "../_lib/incident.ts";
 import { chooseDifferenceFocus } from "../_lib/picked-focus.ts";
 import { chooseShownSnapshotId } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
-import { Picked } from "./picked.tsx";
+import { PickedSnapshotPanel } from "./picked.tsx";
 import css from "./split.module.css";
-import { Timeline } from "./timeline.tsx";
+import { TimelinePanel } from "./timeline.tsx";
 
 const KeyVersionsPanel = lazy(() =>
-  import("./versions/key-versions.tsx").then((module) => ({ default: module.KeyVersions })),
+  import("./versions/key-versions.tsx").then((module) => ({ default: module.KeyVersionsPanel })),
 );
 const NoLeaderSteps = lazy(() =>
-  import("./next-steps.tsx").then((module) => ({ default: module.NextSteps })),
+  import("./next-steps.tsx").then((module) => ({ default: module.NoLeaderSteps })),
 );
 const BothSnapshots = lazy(() =>
   import("#app/_ui/restores/both-snapshots.tsx").then((module) => ({ default: module.BothSnapshots })),
@@ -54,7 +54,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   if (keyMatch?.versions !== undefined) {
     return (
       <LazyContent>
-        <WrittenAt value={list.dataUpdatedAt}>
+        <WrittenAtContext value={list.dataUpdatedAt}>
           <KeyVersionsPanel
             dc={dc}
             name={url.key}
@@ -66,7 +66,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
             selectedId={url.row}
             onSelect={(row) => setUrl({ row, snapshot: null })}
           />
-        </WrittenAt>
+        </WrittenAtContext>
       </LazyContent>
     );
   }
@@ -82,7 +82,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   };
   return (
     <div className={css.split}>
-      <Timeline
+      <TimelinePanel
         page={page}
         list={list}
         view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: pick }}
@@ -93,7 +93,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
       <div className={css.side} data-first={(isIncident(page) && url.key === "") || undefined}>
         <div ref={side} className={css.sticky}>
           {pickedId !== null && (
-            <Picked
+            <PickedSnapshotPanel
               dc={dc}
               id={pickedId}
               url={url}

@@ -16,7 +16,7 @@ import {
 } from "@tabler/icons-react";
 import type { MouseEvent } from "react";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
-import { isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { shouldHighlightStaleness } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
@@ -55,7 +55,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
   lostWrites: IconHistory,
 };
 
-export function Row({ row, view }: Props) {
+export function TimelineListRow({ row, view }: Props) {
   const times = useTimes();
   const { snapshot, snapshotId } = row;
   if (snapshot === null || snapshotId === null) return <EventRow row={row} view={view} />;
@@ -79,7 +79,9 @@ export function Row({ row, view }: Props) {
         </span>
         <span className={css.text}>
           <PhraseText phrase={row.title} />{" "}
-          {isContactLoud(snapshot) && <StateBadge state="stale" word={formatStalenessBadge(snapshot)} />}{" "}
+          {shouldHighlightStaleness(snapshot) && (
+            <StateBadge state="stale" word={formatStalenessBadge(snapshot)} />
+          )}{" "}
           <span className={css.detail}>{row.detail}</span>
         </span>
         <span className={css.end}>{snapshot.keys !== null && pluralize(snapshot.keys, "key")}</span>

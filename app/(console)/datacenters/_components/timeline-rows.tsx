@@ -9,7 +9,7 @@ import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./timeline.module.css";
-import { Row, type TimelineView } from "./timeline-row.tsx";
+import { TimelineListRow, type TimelineView } from "./timeline-row.tsx";
 
 type Props = {
   rows: readonly TimelineRow[];
@@ -27,7 +27,7 @@ export function TimelineRows({ rows, view, after }: Props) {
         <li className={css.day}>{times.dayHeading(row.at)}</li>
       )}
       {row.cursor === null ? (
-        <Row row={row} view={view} />
+        <TimelineListRow row={row} view={view} />
       ) : (
         <FoldedSnapshotsRow row={row} cursor={row.cursor} view={view} />
       )}

@@ -3,18 +3,18 @@
 import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { buildTimelineHref, type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { buildTimelineHref, type DatacenterUrl, timelinePeriods } from "#app/_client/datacenter-url.ts";
 import { pickPanelError } from "#app/_client/staleness.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
-import { looks } from "./action-button.tsx";
-import { KeyNow, Now } from "./now.tsx";
+import { actionButtonLooks } from "./action-button.tsx";
+import { KeyNowRow, TimelineNowRow } from "./now.tsx";
 import split from "./split.module.css";
 import css from "./timeline.module.css";
 import type { TimelineView } from "./timeline-row.tsx";
@@ -38,14 +38,14 @@ function describeTimelineCount(
 ): string {
   if (key !== null) return `${pluralize(snapshots, "snapshot")} searched`;
   if (only === "losses") return pluralize(rows.length, "open loss", "open losses");
-  return `${pluralize(snapshots, "snapshot")} in the last ${formatPeriod(since ?? periods[0])}`;
+  return `${pluralize(snapshots, "snapshot")} in the last ${formatPeriod(since ?? timelinePeriods[0])}`;
 }
 
 /** What happened in a datacenter, or to one of its keys, newest first. */
-export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
+export function TimelinePanel({ page, list, view, search, onFind, onUrl }: Props) {
   const times = useTimes();
   const { dc, url } = view;
-  const since = url.since ?? periods[0];
+  const since = url.since ?? timelinePeriods[0];
   const pages = list.data?.pages ?? [];
   const [first] = pages;
   return (
@@ -57,7 +57,7 @@ export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
         {search}
         {url.key === "" && (
           <fieldset className={split.periods} aria-label="Period">
-            {periods.map((period) => (
+            {timelinePeriods.map((period) => (
               <button
                 key={period}
                 type="button"
@@ -72,27 +72,31 @@ export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
       </header>
       <ol className={css.rows} aria-busy={list.isPlaceholderData}>
         {first?.key == null && (
-          <Now
+          <TimelineNowRow
             now={page.now}
             isOnlyLosses={url.only === "losses"}
             href={buildTimelineHref(dc, { since: url.since, only: url.only === "losses" ? null : "losses" })}
           />
         )}
-        <WrittenAt value={list.dataUpdatedAt}>
-          {first?.key != null && <KeyNow searchedKey={first.key} onFind={onFind} />}
+        <WrittenAtContext value={list.dataUpdatedAt}>
+          {first?.key != null && <KeyNowRow searchedKey={first.key} onFind={onFind} />}
           <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
-        </WrittenAt>
+        </WrittenAtContext>
       </ol>
       {list.isPending && <SkeletonList rows={8} height={32} />}
       {pickPanelError(list) !== null && <ErrorNote title="Could not load the timeline." error={list.error} />}
       <footer className={split.foot}>
         <span className="grow">{first !== undefined && describeTimelineCount(first, url)}</span>
         {list.hasNextPage && (
-          <Button {...looks.link} loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
+          <Button
+            {...actionButtonLooks.link}
+            loading={list.isFetchingNextPage}
+            onClick={() => void list.fetchNextPage()}
+          >
             Show earlier
           </Button>
         )}
-        <Button {...looks.link} component={Link} href={withQuery("/snapshots", dc)}>
+        <Button {...actionButtonLooks.link} component={Link} href={withQuery("/snapshots", dc)}>
           All snapshots
         </Button>
       </footer>

@@ -7,14 +7,14 @@ import { useAction } from "#app/_client/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction, DatacenterStatusView } from "#core/monitoring/datacenters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { openUpload } from "../../snapshots/index.ts";
+import { openUploadDialog } from "../../snapshots/index.ts";
 import { planPart } from "../actions.ts";
-import { isLoss } from "./fleet/alert-lines.ts";
+import { isLossKind } from "./fleet/alert-lines.ts";
 import css from "./try-it.module.css";
 
 type Loss = { headline: string; action: Extract<DatacenterAction, { kind: "restorePart" }> };
@@ -26,7 +26,7 @@ export const findRestorableLoss = ({
   headline,
   actions: [action],
 }: DatacenterStatusView): Loss | null =>
-  isLoss(kind) && action?.kind === "restorePart" ? { headline, action } : null;
+  isLossKind(kind) && action?.kind === "restorePart" ? { headline, action } : null;
 
 const aboutTheWeek = "The demo has a week of sample data.";
 /** The key that the last deploy of the demo's story overwrites. */
@@ -74,7 +74,7 @@ export function renderDemoSteps(
       <p>
         Save a snapshot with curl, and{" "}
         {may("snapshot.upload") ? (
-          <Link className="link" href="/snapshots" onClick={openUpload}>
+          <Link className="link" href="/snapshots" onClick={openUploadDialog}>
             upload it
           </Link>
         ) : (
@@ -120,7 +120,7 @@ function RestoreButton({
 }) {
   const router = useRouter();
   const plan = useAction(planPart, ({ id }) => router.push(`/recoveries/${id}?reason=Trying+the+demo`));
-  const onError = sayFailed("Could not create the plan");
+  const onError = createFailureToastHandler("Could not create the plan");
   return (
     <GuardedButton
       size="xs"

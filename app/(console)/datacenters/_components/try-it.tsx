@@ -3,9 +3,9 @@
 import { ActionIcon, Button } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useStored } from "#app/_client/use-stored.ts";
+import { useLocalStorageValue } from "#app/_client/use-stored.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
-import { useMay } from "#app/_client/viewer.tsx";
+import { usePermissionCheck } from "#app/_client/viewer.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import css from "./try-it.module.css";
@@ -15,7 +15,7 @@ type Position = number | "closed";
 
 /** The next demo has other servers, so it starts at the first step again. */
 function usePosition(servers: string): [Position | null, (position: Position) => void] {
-  const [position, store] = useStored<[string, Position] | null>("snapkeep.try-it", (stored) =>
+  const [position, store] = useLocalStorageValue<[string, Position] | null>("snapkeep.try-it", (stored) =>
     Array.isArray(stored) && stored[0] === servers
       ? [servers, typeof stored[1] === "number" ? stored[1] : "closed"]
       : null,
@@ -33,7 +33,7 @@ type Props = {
 
 /** Things to try in the demo, one at a time. */
 export function TryIt({ demo, dc, isAfterRestore }: Props) {
-  const may = useMay();
+  const may = usePermissionCheck();
   const [remove = "", save = "", pause = "", resume = ""] = demo.split("\n");
   const [chosen, choose] = usePosition(pause);
   const { data: page } = useQuery(datacenterPageQuery(dc));

@@ -5,43 +5,43 @@ import { lazy } from "react";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
-import { openTake } from "#app/(console)/snapshots/index.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
+import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
-import { usePlan } from "../_lib/use-plan.ts";
+import { usePlanPartialRestore } from "../_lib/use-plan.ts";
 
 const IntendedDeletionDialog = lazy(() =>
-  import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDialog })),
+  import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDeletionDialog })),
 );
 const DismissOfferDialog = lazy(() =>
-  import("./dismiss-dialog.tsx").then((module) => ({ default: module.DismissDialog })),
+  import("./dismiss-dialog.tsx").then((module) => ({ default: module.DismissOfferDialog })),
 );
 
 /** What an action needs and does, as a button or in a menu. */
-export type Effect = {
+export type DatacenterActionBehavior = {
   permission: Permission;
   icon?: Icon;
   run: { href: string } | { onClick: () => void };
 };
 
-export const withFailureToast = (title: string) => ({ onError: sayFailed(title) });
+export const withFailureToast = (title: string) => ({ onError: createFailureToastHandler(title) });
 
 /** Runs the actions that the server offers. The caller renders `dialogs`, and its page needs a `TakeHost`. */
-export function useActions(dc: Datacenter) {
-  const plan = usePlan();
+export function useDatacenterActions(dc: Datacenter) {
+  const plan = usePlanPartialRestore();
   const leftOutTokens = useLeftOutTokens().accessorIds;
   // The dialog keeps the losses or the snapshot that the user saw, even if the next check finds others.
   const dialog = useDialog<Extract<DatacenterAction, { kind: "intended" | "dismiss" }>>();
 
-  function resolveEffect(action: DatacenterAction): Effect {
+  function resolveEffect(action: DatacenterAction): DatacenterActionBehavior {
     switch (action.kind) {
       case "link":
         return { permission: "snapshot.read", run: { href: action.href } };
       case "take": {
-        const onClick = () => openTake({ ...dc, mode: action.mode });
+        const onClick = () => openTakeDialog({ ...dc, mode: action.mode });
         return { permission: "snapshot.take", icon: IconCamera, run: { onClick } };
       }
       case "restoreAll": {

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import type { Phrase, DatacenterTone } from "#core/monitoring/datacenters/contract.ts";
-import { toneOf } from "../_lib/tones.ts";
+import { uiToneByStatusTone } from "../_lib/tones.ts";
 import css from "./verdict.module.css";
 
 const icons = {
@@ -13,17 +13,17 @@ const icons = {
   bad: IconCircleX,
 };
 
-export function VerdictGlyph({ tone }: { tone: DatacenterTone }) {
-  return <Glyph tone={toneOf[tone]} icon={icons[tone]} size="lg" />;
+export function StatusGlyph({ tone }: { tone: DatacenterTone }) {
+  return <Glyph tone={uiToneByStatusTone[tone]} icon={icons[tone]} size="lg" />;
 }
 
 type Props = { tone: DatacenterTone; headline: ReactNode; sentence: string | Phrase; children?: ReactNode };
 
 /** The status as the header of the page, with its buttons. Screen readers announce a new headline. */
-export function VerdictHead({ tone, headline, sentence, children }: Props) {
+export function StatusHead({ tone, headline, sentence, children }: Props) {
   return (
     <section className={css.head} aria-label="Summary">
-      <VerdictGlyph tone={tone} />
+      <StatusGlyph tone={tone} />
       <div className={css.words}>
         <h1 aria-live="polite">{headline}</h1>
         <p className="t2">

@@ -13,7 +13,7 @@ const everyMs = 15_000;
  * Tells the server that the page is visible, so that it checks the live state more often. This is no server action:
  * those run one after the other, and a button must not wait for servers that don't respond.
  */
-export function useChecks({ clusterId, datacenter }: Datacenter, isWanted: boolean): void {
+export function useFrequentDeletionChecks({ clusterId, datacenter }: Datacenter, isWanted: boolean): void {
   const client = useQueryClient();
   useEffect(() => {
     if (!isWanted) return;

@@ -5,7 +5,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { planPart } from "../actions.ts";
 
 /** Creates the plan of a partial restore, which writes nothing, and opens it. */
-export function usePlan() {
+export function usePlanPartialRestore() {
   const router = useRouter();
   return useAction(planPart, ({ id }) => router.push(`/recoveries/${id}`));
 }

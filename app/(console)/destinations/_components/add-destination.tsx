@@ -1,11 +1,11 @@
 "use client";
 import { useState } from "react";
 import { unwrapAsync } from "#app/_client/action-result.ts";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
 import { DestinationDialog, type DestinationSuggestion } from "./destination-dialog.tsx";
-import { type Enable, EncryptDialog } from "./encrypt-dialog.tsx";
+import { type EnableDestinationAction, EncryptDialog } from "./encrypt-dialog.tsx";
 
 type Props = {
   suggestion?: DestinationSuggestion;
@@ -17,10 +17,15 @@ type Props = {
 
 /** Adds a destination: its form, its recovery kit if it is encrypted, and a copy of the latest snapshots. */
 export function AddDestination({ suggestion, onAdded, ...common }: Props) {
-  const [unencrypted, setUnencrypted] = useState<{ destination: Destination; enable: Enable } | null>(null);
+  const [unencrypted, setUnencrypted] = useState<{
+    destination: Destination;
+    enable: EnableDestinationAction;
+  } | null>(null);
   const finish = ({ id }: Destination) => {
     common.onClose();
-    unwrapAsync(copyOlder({ id, onlyLatest: true })).catch(sayFailed("Could not copy the latest snapshot"));
+    unwrapAsync(copyOlder({ id, onlyLatest: true })).catch(
+      createFailureToastHandler("Could not copy the latest snapshot"),
+    );
     onAdded(id);
   };
   if (unencrypted !== null) {

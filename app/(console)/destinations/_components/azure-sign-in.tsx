@@ -1,7 +1,7 @@
 import { Switch } from "@mantine/core";
 import { azureSasPermissions, azureRole } from "#core/engine/storage/names.ts";
 import { formatAndList } from "#core/kernel/words.ts";
-import { NeededRights } from "./key-policy.tsx";
+import { RequiredPermissions } from "./key-policy.tsx";
 
 type Props = { typed: Record<string, string>; onChange: (typed: Record<string, string>) => void };
 
@@ -35,11 +35,11 @@ function AzureRights({ typed }: { typed: { account?: string; container?: string 
     `--permissions ${letters} --https-only --expiry ${end} --output tsv`,
   ].join(" \\\n  ");
   return (
-    <NeededRights text={command} copy="Copy command">
+    <RequiredPermissions text={command} copy="Copy command">
       <p className="t3">
         Use a SAS for the container with permission to {formatAndList(words)}. An account key gives full
         access to the whole storage account.
       </p>
-    </NeededRights>
+    </RequiredPermissions>
   );
 }

@@ -6,14 +6,14 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
-import { copyState } from "#app/_ui/status/copy-state.ts";
+import { toCopyBadge } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { bringBack } from "../actions.ts";
-import { LockWords } from "./lock-words.tsx";
+import { CopyLockText } from "./lock-words.tsx";
 
 type Copy = CopyPage["rows"][number];
 type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string | null) => void };
@@ -25,14 +25,14 @@ export function CopiesPanel(props: Props) {
     mutationFn: (id: string) => unwrapAsync(bringBack({ id })),
     onSuccess: ({ snapshotId }) => router.push(`/snapshots/${snapshotId}`),
   });
-  const details: Column<Copy> = {
+  const details: TableColumn<Copy> = {
     head: "Details",
     className: "t2",
     wraps: true,
     phone: "line",
     cell: (copy) => (
       <>
-        {copy.text} <LockWords copy={copy} />
+        {copy.text} <CopyLockText copy={copy} />
         {canBringBack(copy) && (
           <BringBack
             copy={copy}
@@ -53,8 +53,8 @@ export function CopiesPanel(props: Props) {
   );
 }
 
-const columns: readonly Column<Copy>[] = [
-  createStateColumn(({ state }) => copyState(state)),
+const columns: readonly TableColumn<Copy>[] = [
+  createStateColumn(({ state }) => toCopyBadge(state)),
   {
     head: "Snapshot",
     sorted: "descending",

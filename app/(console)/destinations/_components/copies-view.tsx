@@ -4,8 +4,8 @@ import { copiesQuery } from "#app/_client/copy-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
-import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
+import { EmptyJobList } from "#app/_ui/lists/nothing-yet.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { CopiesPanel } from "./copies-panel.tsx";
 
@@ -17,12 +17,14 @@ export function CopiesView() {
       <Crumbs items={[{ label: "Destinations", href: "/destinations" }, { label: "Copies" }]} />
       <PageHead title="Copies" sub="newest first" />
       {snapshot !== null && (
-        <OnlyOfSnapshot what="copies" snapshotId={snapshot} href="/destinations/copies" />
+        <SnapshotFilterNote what="copies" snapshotId={snapshot} href="/destinations/copies" />
       )}
       <ListFrame list={copies} failed="Could not load copies" goesOn="This doesn't affect copying.">
         {(page) =>
           page.rows.length === 0 && cursor === null ? (
-            <NothingYet title="No copies yet">Add a destination to copy snapshots automatically.</NothingYet>
+            <EmptyJobList title="No copies yet">
+              Add a destination to copy snapshots automatically.
+            </EmptyJobList>
           ) : (
             <CopiesPanel page={page} cursor={cursor} onCursor={toCursor} />
           )

@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { copyState } from "#app/_ui/status/copy-state.ts";
+import { toCopyBadge } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
@@ -11,14 +11,14 @@ import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
-import { useRetry } from "./loss-answer.tsx";
+import { useRetryCopies } from "./loss-answer.tsx";
 
 type Props = { coverage: CopyCoverage; mayManage: boolean };
 
 /** Only the copies with problems. A link leads to all others. */
 export function CopyProblemsPanel({ coverage, mayManage }: Props) {
   const { troubles, destinations } = coverage;
-  const retry = useRetry();
+  const retry = useRetryCopies();
   return (
     <Panel>
       <PanelHeader
@@ -38,7 +38,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
       <ul className={`lines ${css.list}`} aria-label="Copies with problems">
         {troubles.map((problem) => (
           <li key={`${problem.destinationId}/${problem.clusterName}/${problem.datacenter}/${problem.state}`}>
-            <StateText state={copyState(problem.state).name} word={copyState(problem.state).word} />
+            <StateText state={toCopyBadge(problem.state).name} word={toCopyBadge(problem.state).word} />
             <div className="grow">
               <b className="med">{formatDatacenterOrUploads({ ...problem, clusterId: null })}</b>{" "}
               {problem.copies > 1 && `${pluralize(problem.copies, "snapshot")}, latest `}

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { chooseDatabase } from "../actions.ts";
@@ -20,7 +20,7 @@ export function DatabaseDialog({ destination, ...common }: Props) {
   const choice = useAction(
     () => chooseDatabase({ id, getsDatabase: answer === "yes" }),
     (output) => {
-      sayIfWaiting(output);
+      toastIfAwaitingApproval(output);
       common.onClose();
     },
   );

@@ -3,18 +3,18 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { lostWithWords } from "../_lib/copy-words.ts";
+import { notOffHostLabels } from "../_lib/copy-words.ts";
 import css from "./destinations.module.css";
 
 /** The first row, for the local archives. */
-export type Host = {
+export type SnapkeepHostRow = {
   id: "host";
   folder: string;
   count: number;
@@ -22,19 +22,20 @@ export type Host = {
   freeBytes: number | null;
 };
 
-export const isHost = (row: Destination | Host): row is Host => "folder" in row;
+export const isSnapkeepHostRow = (row: Destination | SnapkeepHostRow): row is SnapkeepHostRow =>
+  "folder" in row;
 
 type Props = { destination: Destination };
 
 function createColumn(
   head: string,
   Cell: (props: Props) => ReactNode,
-  renderHostCell: (host: Host) => ReactNode = () => null,
-): Column<Destination | Host> {
-  return { head, cell: (row) => (isHost(row) ? renderHostCell(row) : <Cell destination={row} />) };
+  renderHostCell: (host: SnapkeepHostRow) => ReactNode = () => null,
+): TableColumn<Destination | SnapkeepHostRow> {
+  return { head, cell: (row) => (isSnapkeepHostRow(row) ? renderHostCell(row) : <Cell destination={row} />) };
 }
 
-export const destinationColumns: readonly Column<Destination | Host>[] = [
+export const destinationColumns: readonly TableColumn<Destination | SnapkeepHostRow>[] = [
   {
     ...createColumn("Destination", DestinationName, ({ folder }) => (
       <Name icon={<IconDeviceFloppy aria-hidden />} location={folder}>
@@ -83,7 +84,7 @@ function DestinationName({ destination: { name, kind, location, lostWith, enable
       <b className="med">{name}</b>
       {!enabled && <b className="c-warn med"> Disabled</b>}
       {hold !== null && <b className="c-warn med"> {describeHoldReason(hold.reason)}</b>}
-      {lostWith !== null && <small className="c-late">{lostWithWords[lostWith]}</small>}
+      {lostWith !== null && <small className="c-late">{notOffHostLabels[lostWith]}</small>}
     </Name>
   );
 }

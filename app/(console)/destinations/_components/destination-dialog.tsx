@@ -9,7 +9,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { DatacenterSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import type { Destination, SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
@@ -17,12 +17,12 @@ import { saveDestination, tryDestination } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import { AddressingField } from "./addressing-field.tsx";
 import { AzureSignIn } from "./azure-sign-in.tsx";
-import type { Enable } from "./encrypt-dialog.tsx";
-import { type Keeping, KeepingFields } from "./keeping-fields.tsx";
+import type { EnableDestinationAction } from "./encrypt-dialog.tsx";
+import { type CopyRetentionDraft, CopyRetentionFields } from "./keeping-fields.tsx";
 import { KeyPolicy } from "./key-policy.tsx";
 import { LocationFields, rareFieldNames } from "./location-fields.tsx";
 import { LockDate } from "./lock-date.tsx";
-import { isLocked, LockFields } from "./lock-fields.tsx";
+import { hasObjectLockSetting, LockFields } from "./lock-fields.tsx";
 import { PrefixField } from "./prefix-field.tsx";
 import { RemoveLocalField } from "./remove-local-field.tsx";
 
@@ -34,12 +34,12 @@ type Props = {
   opened: boolean;
   onClose: () => void;
   /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
-  onAdded?: (destination: Destination, enable: Enable | null) => void;
+  onAdded?: (destination: Destination, enable: EnableDestinationAction | null) => void;
 };
 type Settings = EveryField<Omit<SaveDestinationInput, "id" | "config" | "placeChanges">>;
 type Config = NonNullable<SaveDestinationInput["config"]>;
 
-const toRetentionDraft = (saved: Destination | null): Keeping => ({
+const toRetentionDraft = (saved: Destination | null): CopyRetentionDraft => ({
   outliveDays: saved?.outliveDays ?? 30,
   rules: saved?.rules ?? null,
 });
@@ -100,7 +100,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
     onMerged: setDraft,
   });
   const { name, config: typed, scope: dc, giveUpDays, adopts, enabled } = draft;
-  const keeping: Keeping = { outliveDays: draft.outliveDays, rules: draft.rules };
+  const keeping: CopyRetentionDraft = { outliveDays: draft.outliveDays, rules: draft.rules };
   const updateDraft = (fields: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...fields }));
   const setTyped = (config: Record<string, string>) => updateDraft({ config });
   const [kind, setKind] = useState<DestinationKind>((saved ?? suggestion)?.kind ?? "folder");
@@ -128,10 +128,10 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
     testAndSave,
     async (output) => {
       const { id } = output;
-      if (sayIfWaiting(output) || saved !== null) return onClose();
+      if (toastIfAwaitingApproval(output) || saved !== null) return onClose();
       const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
       const added = destinations.find((destination) => destination.id === id);
-      const enableDestination: Enable = async () => {
+      const enableDestination: EnableDestinationAction = async () => {
         // Storing the recovery kit takes a while, in which someone can edit the destination.
         const current = await fetchDestination({ id });
         return saveDestination({ id, ...toSettings(current ? toDestinationDraft(current) : draft), enabled });
@@ -155,7 +155,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
     !enabled ||
     dc !== null ||
     keeping.rules !== null ||
-    isLocked(typed) ||
+    hasObjectLockSetting(typed) ||
     giveUpDays !== null ||
     (typed.addressingStyle ?? "auto") !== "auto" ||
     rareFieldNames.some((field) => typed[field]);
@@ -240,7 +240,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
             onChange={(event) => setEncrypts(event.currentTarget.checked)}
           />
         )}
-        <KeepingFields
+        <CopyRetentionFields
           id={saved?.id ?? null}
           value={keeping}
           onChange={updateDraft}

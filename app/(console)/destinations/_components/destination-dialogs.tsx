@@ -1,7 +1,7 @@
 "use client";
 import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { AddDestination } from "./later.ts";
 
@@ -24,15 +24,15 @@ const RemoveDestinationDialog = lazy(() =>
   import("./remove-destination-dialog.tsx").then((module) => ({ default: module.RemoveDestinationDialog })),
 );
 
-export type Act = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
-export type OpenDestinationDialog = { act: "add" } | { act: Act; destination: Destination };
+export type DestinationDialogName = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
+export type OpenDestinationDialog = { act: "add" } | { act: DestinationDialogName; destination: Destination };
 
 /** The dialogs of the page, each loaded when opened. */
 export function DestinationDialogs({
   dialog,
   onAdded,
 }: {
-  dialog: Dialog<OpenDestinationDialog>;
+  dialog: DialogController<OpenDestinationDialog>;
   onAdded: (id: string) => void;
 }) {
   return (

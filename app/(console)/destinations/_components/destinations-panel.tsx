@@ -5,7 +5,7 @@ import { type UseMutationResult, useQuery } from "@tanstack/react-query";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { pickPanelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -15,25 +15,31 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { destinationsQuery } from "../queries.ts";
-import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
-import type { Act, OpenDestinationDialog } from "./destination-dialogs.tsx";
+import { destinationColumns, type SnapkeepHostRow, isSnapkeepHostRow } from "./destination-columns.tsx";
+import type { DestinationDialogName, OpenDestinationDialog } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";
 import { NoDestinations } from "./no-destinations.tsx";
 
 type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess" | "mutate">;
 
 /** Lists the destinations with the number of copies, their protection, and problems. */
-export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestinationDialog>; test: Test }) {
+export function DestinationsPanel({
+  dialog,
+  test,
+}: {
+  dialog: DialogController<OpenDestinationDialog>;
+  test: Test;
+}) {
   const query = useQuery(destinationsQuery);
   const status = useQuery(snapshotStatusQuery).data;
-  const toHostRow = (folder: string): Host => ({
+  const toHostRow = (folder: string): SnapkeepHostRow => ({
     id: "host",
     folder,
     count: status?.storedCount ?? 0,
     bytes: status?.storedBytes,
     freeBytes: status?.freeBytes ?? null,
   });
-  const createDialogOpener = (destination: Destination) => (dialogName: Act) =>
+  const createDialogOpener = (destination: Destination) => (dialogName: DestinationDialogName) =>
     dialog.open({ act: dialogName, destination });
   const error = test.error ?? pickPanelError(query);
   return (
@@ -58,9 +64,9 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
           columns={destinationColumns}
           rows={[toHostRow(query.data.archivesFolder), ...query.data.destinations]}
           rowKey={({ id }) => id}
-          below={(row) => (isHost(row) ? null : listProblems(row, createDialogOpener(row)))}
+          below={(row) => (isSnapkeepHostRow(row) ? null : listProblems(row, createDialogOpener(row)))}
           actions={(row) =>
-            !isHost(row) && (
+            !isSnapkeepHostRow(row) && (
               <Menu destination={row} onTest={() => test.mutate(row.id)} onAsk={createDialogOpener(row)} />
             )
           }
@@ -72,10 +78,10 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
 }
 
 /** Why copies are missing, and what waits for a decision. */
-function listProblems(destination: Destination, onAsk: (dialogName: Act) => void) {
+function listProblems(destination: Destination, onAsk: (dialogName: DestinationDialogName) => void) {
   const { hold, fault, searchText, skippedFolders, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
-  const lines: { text: string; act?: Act; href?: string; label?: string }[] = [];
+  const lines: { text: string; act?: DestinationDialogName; href?: string; label?: string }[] = [];
   if (hold !== null && hold.reason !== "unreachable")
     lines.push({ text: hold.text, act: "confirm", label: "Confirm location…" });
   else if (problem !== null) lines.push({ text: problem });
@@ -120,7 +126,11 @@ function describeSkippedFolders(folders: readonly string[]): string {
   return `Snapkeep skips ${pluralize(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
 }
 
-type MenuProps = { destination: Destination; onTest: () => void; onAsk: (dialogName: Act) => void };
+type MenuProps = {
+  destination: Destination;
+  onTest: () => void;
+  onAsk: (dialogName: DestinationDialogName) => void;
+};
 
 function Menu({ destination: { name, isSealed, fixed, older }, onTest, onAsk }: MenuProps) {
   return (

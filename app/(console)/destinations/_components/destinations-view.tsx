@@ -8,7 +8,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
@@ -16,10 +16,10 @@ import { coverageQuery } from "../queries.ts";
 import { CopyProblemsPanel } from "./copy-problems-panel.tsx";
 import { DestinationDialogs, type OpenDestinationDialog } from "./destination-dialogs.tsx";
 import { DestinationsPanel } from "./destinations-panel.tsx";
-import { LossAnswer } from "./loss-answer.tsx";
-import { LossPanel } from "./loss-panel.tsx";
+import { OffHostSummary } from "./loss-answer.tsx";
+import { OffHostCopiesPanel } from "./loss-panel.tsx";
 import { NoDestinations } from "./no-destinations.tsx";
-import { OwnBackupsPanel } from "./own-backups-panel.tsx";
+import { DatabaseBackupsPanel } from "./own-backups-panel.tsx";
 
 /** The destinations, and then which datacenters have an off-host copy. */
 export function DestinationsView() {
@@ -58,15 +58,15 @@ export function DestinationsView() {
               </Panel>
             )
           ) : (
-            <WrittenAt value={coverage.dataUpdatedAt}>
-              <LossAnswer answer={destinationList.answer} dialog={dialog} mayManage={mayManage} />
-              <LossPanel coverage={destinationList} />
-            </WrittenAt>
+            <WrittenAtContext value={coverage.dataUpdatedAt}>
+              <OffHostSummary answer={destinationList.answer} dialog={dialog} mayManage={mayManage} />
+              <OffHostCopiesPanel coverage={destinationList} />
+            </WrittenAtContext>
           )
         }
       </ListFrame>
 
-      {mayManage && <OwnBackupsPanel dialog={dialog} />}
+      {mayManage && <DatabaseBackupsPanel dialog={dialog} />}
       {coverage.data !== undefined && coverage.data.destinations.length > 0 && (
         <CopyProblemsPanel coverage={coverage.data} mayManage={mayManage} />
       )}

@@ -7,16 +7,16 @@ import { type ActionResult, unwrapAsync } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { encryptCopies, makeRecoveryKit } from "../actions.ts";
 
-export type Enable = () => Promise<ActionResult<{ id: string }>>;
+export type EnableDestinationAction = () => Promise<ActionResult<{ id: string }>>;
 type Props = {
   destination: Destination;
   /** For a new destination that is disabled until it is encrypted. */
-  first?: { enable: Enable; onDone: () => void };
+  first?: { enable: EnableDestinationAction; onDone: () => void };
   opened: boolean;
   onClose: () => void;
 };
@@ -42,7 +42,7 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
     },
     (output) => {
       common.onClose();
-      if (!sayIfWaiting(output)) first?.onDone();
+      if (!toastIfAwaitingApproval(output)) first?.onDone();
     },
   );
   const key = kit.data?.recoveryKey ?? null;

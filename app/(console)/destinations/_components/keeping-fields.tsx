@@ -1,8 +1,8 @@
 import { Input, SegmentedControl } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
-import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
+import { RetentionEffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import type { KeepRules } from "#core/backup/retention/contract.ts";
@@ -10,11 +10,16 @@ import { usualRules } from "#core/backup/retention/names.ts";
 import { keepPreviewQuery } from "../queries.ts";
 
 /** `rules`: null for as long as the snapshots, and `outliveDays` more. */
-export type Keeping = { outliveDays: number; rules: KeepRules | null };
-type Props = { id: string | null; value: Keeping; onChange: (value: Keeping) => void; isChanged: boolean };
+export type CopyRetentionDraft = { outliveDays: number; rules: KeepRules | null };
+type Props = {
+  id: string | null;
+  value: CopyRetentionDraft;
+  onChange: (value: CopyRetentionDraft) => void;
+  isChanged: boolean;
+};
 
 /** How long the destination keeps copies, with the effect on the existing ones. */
-export function KeepingFields({ id, value, onChange, isChanged }: Props) {
+export function CopyRetentionFields({ id, value, onChange, isChanged }: Props) {
   const { outliveDays, rules } = value;
   return (
     <>
@@ -33,7 +38,7 @@ export function KeepingFields({ id, value, onChange, isChanged }: Props) {
         />
       </Input.Wrapper>
       {rules === null ? (
-        <WholeNumber
+        <WholeNumberInput
           label="Keep copies of deleted snapshots for"
           description="Gives you time to notice an accidental deletion."
           value={outliveDays}
@@ -65,5 +70,5 @@ function Preview({ id, value: { outliveDays, rules }, isChanged }: Omit<Props, "
   const [debouncedRulesJson] = useDebouncedValue(JSON.stringify(rules ?? { outliveDays }), 300);
   const { data } = useQuery(keepPreviewQuery(id, JSON.parse(debouncedRulesJson)));
   if (data === undefined) return null;
-  return <EffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} />;
+  return <RetentionEffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} />;
 }

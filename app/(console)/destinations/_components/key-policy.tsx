@@ -1,19 +1,19 @@
 import type { ReactNode } from "react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import css from "./destinations.module.css";
-import { isLocked } from "./lock-fields.tsx";
+import { hasObjectLockSetting } from "./lock-fields.tsx";
 
 type Typed = { bucket?: string; prefix?: string; lockBy?: string; lockDays?: string; kmsKeyId?: string };
 
 /** The minimum permissions for the access key of a bucket. */
 export function KeyPolicy({ typed }: { typed: Typed }) {
   const policy = JSON.stringify(buildIamPolicy(typed), null, 2);
-  return <NeededRights text={policy} copy="Copy policy" />;
+  return <RequiredPermissions text={policy} copy="Copy policy" />;
 }
 
 type RightsProps = { text: string; copy: string; children?: ReactNode };
 
-export function NeededRights({ text, copy, children }: RightsProps) {
+export function RequiredPermissions({ text, copy, children }: RightsProps) {
   return (
     <details className={css.policy}>
       <summary>IAM policy for the access key</summary>
@@ -28,7 +28,8 @@ export function NeededRights({ text, copy, children }: RightsProps) {
 
 function buildIamPolicy(typed: Typed): object {
   const { bucket = "", prefix = "", kmsKeyId = "" } = typed;
-  const listLockActions = (...names: string[]) => (isLocked(typed) ? names.map((name) => `s3:${name}`) : []);
+  const listLockActions = (...names: string[]) =>
+    hasObjectLockSetting(typed) ? names.map((name) => `s3:${name}`) : [];
   const bucketArn = `arn:aws:s3:::${bucket}`;
   const createAllowStatement = (actions: string[], resource: string) => ({
     Effect: "Allow",

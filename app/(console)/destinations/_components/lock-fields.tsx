@@ -1,6 +1,6 @@
 import { Input, SegmentedControl } from "@mantine/core";
 import type { ReactNode } from "react";
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 
 /** The typed fields of the location. */
 type Typed = { [field: string]: string } & { lockBy?: string; lockDays?: string; lockMode?: string };
@@ -17,13 +17,13 @@ const choices = [
   { value: "rules", label: "While retained" },
 ];
 
-export const isLocked = ({ lockBy, lockDays }: Typed): boolean =>
+export const hasObjectLockSetting = ({ lockBy, lockDays }: Typed): boolean =>
   lockBy === "rules" || Number(lockDays ?? 0) > 0;
 
 /** Whether copies in a bucket are locked, for how long, and who can override it. */
 export function LockFields({ typed, onChange, until }: Props) {
   const { lockDays = "0", lockMode = "GOVERNANCE" } = typed;
-  const lockBy = isLocked(typed) ? (typed.lockBy ?? "days") : "none";
+  const lockBy = hasObjectLockSetting(typed) ? (typed.lockBy ?? "days") : "none";
   const choose = (next: string) =>
     onChange({
       ...typed,
@@ -47,7 +47,7 @@ export function LockFields({ typed, onChange, until }: Props) {
       </Input.Wrapper>
       {lockBy === "rules" && until}
       {lockBy === "days" && (
-        <WholeNumber
+        <WholeNumberInput
           label="Days"
           value={Number(lockDays)}
           min={1}

@@ -4,7 +4,7 @@ import type { CopyPage } from "#core/backup/destinations/contract.ts";
 type Props = { copy: Pick<CopyPage["rows"][number], "lockedUntil" | "isLockFinal"> };
 
 /** Until when a copy can't be deleted, and who can still override the lock. */
-export function LockWords({ copy: { lockedUntil, isLockFinal } }: Props) {
+export function CopyLockText({ copy: { lockedUntil, isLockFinal } }: Props) {
   const now = useNow(3_600_000);
   if (lockedUntil === null || Date.parse(lockedUntil) <= now) return null;
   return (

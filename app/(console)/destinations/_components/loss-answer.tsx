@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
-import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import type { HostLoss } from "#core/backup/destinations/contract.ts";
@@ -11,10 +11,10 @@ import { destinationsQuery } from "../queries.ts";
 import type { OpenDestinationDialog } from "./destination-dialogs.tsx";
 
 type Help = NonNullable<HostLoss["help"]>;
-type Props = { answer: HostLoss; dialog: Dialog<OpenDestinationDialog>; mayManage: boolean };
+type Props = { answer: HostLoss; dialog: DialogController<OpenDestinationDialog>; mayManage: boolean };
 
 /** Says in a sentence which datacenters have an off-host copy, and offers the best fix. */
-export function LossAnswer({ answer, dialog, mayManage }: Props) {
+export function OffHostSummary({ answer, dialog, mayManage }: Props) {
   const { tone, title, detail, help } = answer;
   const action = help !== null && mayManage ? <HelpButton help={help} dialog={dialog} /> : undefined;
   return (
@@ -24,9 +24,9 @@ export function LossAnswer({ answer, dialog, mayManage }: Props) {
   );
 }
 
-function HelpButton({ help, dialog }: { help: Help; dialog: Dialog<OpenDestinationDialog> }) {
+function HelpButton({ help, dialog }: { help: Help; dialog: DialogController<OpenDestinationDialog> }) {
   const { data } = useQuery(destinationsQuery);
-  const retry = useRetry();
+  const retry = useRetryCopies();
   const destination = data?.destinations.find(({ id }) => id === help.destinationId);
   if (destination === undefined) return null;
   const { id, name, fixed } = destination;
@@ -43,4 +43,4 @@ function HelpButton({ help, dialog }: { help: Help; dialog: Dialog<OpenDestinati
 }
 
 /** Retries a destination's waiting copies now, instead of at their next attempt. */
-export const useRetry = () => useAction((id: string) => retryCopies({ id }));
+export const useRetryCopies = () => useAction((id: string) => retryCopies({ id }));

@@ -2,7 +2,7 @@
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -15,7 +15,7 @@ type Datacenter = CopyCoverage["datacenters"][number];
 type Destination = CopyCoverage["destinations"][number];
 
 /** The latest good snapshot of each datacenter in each destination. */
-export function LossPanel({ coverage: { datacenters, destinations } }: { coverage: CopyCoverage }) {
+export function OffHostCopiesPanel({ coverage: { datacenters, destinations } }: { coverage: CopyCoverage }) {
   if (datacenters.length === 0) return null;
   return (
     <Panel>
@@ -38,7 +38,7 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
 const formatNameWithCluster = (dc: Datacenter): string =>
   `${formatDatacenterOrUploads(dc)} ${dc.clusterName}`;
 
-const buildColumns = (destinations: readonly Destination[]): Column<Datacenter>[] => [
+const buildColumns = (destinations: readonly Destination[]): TableColumn<Datacenter>[] => [
   {
     head: "Datacenter",
     rowHead: true,

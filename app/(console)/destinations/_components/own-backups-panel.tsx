@@ -2,11 +2,11 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Fragment } from "react";
-import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
@@ -26,7 +26,7 @@ const restoreNeedsTexts: Readonly<Record<Needs, string>> = {
 };
 
 /** Backups of Snapkeep's own database, with what a restore needs. */
-export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDialog> }) {
+export function DatabaseBackupsPanel({ dialog }: { dialog: DialogController<OpenDestinationDialog> }) {
   const { data } = useQuery(destinationsQuery);
   if (data?.backsUpDatabase === false)
     return (
@@ -111,7 +111,7 @@ const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
   none: "This destination is limited to one cluster, so it doesn't receive database backups.",
 };
 
-const buildColumns = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[] => [
+const buildColumns = (dialog: DialogController<OpenDestinationDialog>): TableColumn<Destination>[] => [
   { head: "Destination", rowHead: true, className: "med", cell: ({ name }) => name },
   {
     head: "Latest backup",
@@ -133,7 +133,7 @@ const buildColumns = (dialog: Dialog<OpenDestinationDialog>): Column<Destination
   },
 ];
 
-function renderDecisionPrompt(destination: Destination, dialog: Dialog<OpenDestinationDialog>) {
+function renderDecisionPrompt(destination: Destination, dialog: DialogController<OpenDestinationDialog>) {
   const reason = reasons[destination.databaseUse];
   if (reason === null) return null;
   return (

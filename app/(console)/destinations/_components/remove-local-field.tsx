@@ -1,7 +1,7 @@
 "use client";
 
 import { Switch } from "@mantine/core";
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 
 const usualDays = 30;
 
@@ -18,7 +18,7 @@ export function RemoveLocalField({ days, onChange }: Props) {
         onChange={(event) => onChange(event.currentTarget.checked ? usualDays : null)}
       />
       {days !== null && (
-        <WholeNumber
+        <WholeNumberInput
           label="Archives older than"
           value={days}
           min={1}

@@ -1,14 +1,14 @@
 import type { Metadata } from "next";
 import { copiesQuery } from "#app/_client/copy-queries.ts";
-import { listParams, toListInput } from "#app/_client/list-params.ts";
+import { listParams, toPagedListInput } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { CopiesView } from "../_components/copies-view.tsx";
 
 export const metadata: Metadata = { title: "Copies" };
 
-export default async function CopiesPage(props: Search) {
-  const input = toListInput(await readUrl(listParams, props));
+export default async function CopiesPage(props: PageSearchProps) {
+  const input = toPagedListInput(await readSearchParams(listParams, props));
   return (
     <Prefetch queries={[copiesQuery(input)]}>
       <CopiesView />

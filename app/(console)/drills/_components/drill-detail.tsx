@@ -4,13 +4,13 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
+import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -26,8 +26,8 @@ import {
   toDrillBadge,
 } from "../_lib/drill-words.ts";
 import { drillQuery } from "../queries.ts";
-import { DrillProgress } from "./drill-progress.tsx";
-import { KindsPanel } from "./kinds-panel.tsx";
+import { LazyDrillSteps } from "./drill-progress.tsx";
+import { DrillRecordCountsPanel } from "./kinds-panel.tsx";
 
 /** Shows whether a Consul server returned the records of the archive unchanged, and the differences. */
 export function DrillDetail({ id }: { id: string }) {
@@ -55,7 +55,7 @@ export function DrillDetail({ id }: { id: string }) {
           goesOn="This doesn't affect the drill if it is running."
         />
       )}
-      {row === undefined && !query.isError && <RestoreWaiting />}
+      {row === undefined && !query.isError && <RestoreSkeleton />}
       {row !== undefined && <Detail row={row} />}
     </>
   );
@@ -73,7 +73,7 @@ function Detail({ row }: { row: DrillRow }) {
       <Result row={row} />
       <Fold title="Details" look="section" mustOpen={row.state === "differs"}>
         <div className={layout.grid}>
-          {row.report !== null && <KindsPanel report={row.report} />}
+          {row.report !== null && <DrillRecordCountsPanel report={row.report} />}
           <DrillFacts row={row} />
         </div>
       </Fold>
@@ -102,7 +102,7 @@ function Result({ row }: { row: DrillRow }) {
         )
       }
     >
-      {isRunning && <DrillProgress row={row} />}
+      {isRunning && <LazyDrillSteps row={row} />}
       {versions !== null && (
         <Note tone="warn" title={versions}>
           The result only applies to Consul {row.consulVersion}.
@@ -114,7 +114,7 @@ function Result({ row }: { row: DrillRow }) {
 
 function DrillFacts({ row }: { row: DrillRow }) {
   const { report } = row;
-  const facts: Fact[] = [
+  const facts: LabeledValue[] = [
     {
       label: "Snapshot",
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
@@ -145,7 +145,7 @@ function DrillFacts({ row }: { row: DrillRow }) {
   return (
     <Panel>
       <PanelHeader title="Drill" />
-      <Facts className={layout.facts} facts={facts} />
+      <FactList className={layout.facts} facts={facts} />
     </Panel>
   );
 }

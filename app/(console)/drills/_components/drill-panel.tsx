@@ -16,7 +16,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillListQuery, toSnapshotDrillsInput } from "../queries.ts";
-import { DrillProgress } from "./drill-progress.tsx";
+import { LazyDrillSteps } from "./drill-progress.tsx";
 import classes from "./drills.module.css";
 
 const DrillDialog = lazy(() =>
@@ -85,7 +85,7 @@ export function DrillPanel({ row, isAsked, onAnswered }: Props) {
         )}
         {query.data !== undefined && (
           <>
-            {running !== undefined && <DrillProgress row={running} />}
+            {running !== undefined && <LazyDrillSteps row={running} />}
             {running === undefined && !isTried && renderUntestedNote(row)}
             {running === undefined && isTried && (
               <LazyContent>

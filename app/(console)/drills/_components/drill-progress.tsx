@@ -7,7 +7,7 @@ import type { DrillRow } from "#core/restore/drills/contract.ts";
 const DrillSteps = lazy(() => import("./drill-steps.tsx").then((module) => ({ default: module.DrillSteps })));
 
 /** Loads the steps on demand, because a page rarely has a running drill to show. */
-export function DrillProgress({ row }: { row: DrillRow }) {
+export function LazyDrillSteps({ row }: { row: DrillRow }) {
   return (
     <LazyContent>
       <DrillSteps row={row} />

@@ -7,7 +7,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
-import { drillPhaseWords, listDrillPhases } from "../_lib/drill-words.ts";
+import { drillPhaseLabels, listDrillPhases } from "../_lib/drill-words.ts";
 import { cancelDrill } from "../actions.ts";
 
 /** The progress of a drill, the same for every user. */
@@ -35,7 +35,7 @@ export function DrillSteps({ row }: { row: DrillRow }) {
       </div>
       {cancel.isError && <ErrorNote title="Could not cancel the drill." error={cancel.error} />}
       <p className="sr-only" role="status" aria-live="polite">
-        {drillPhaseWords[row.phase]}
+        {drillPhaseLabels[row.phase]}
       </p>
     </div>
   );

@@ -1,19 +1,19 @@
 "use client";
 
-import { datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
-import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { datacenterColumn, createStartTimeColumn } from "#app/_ui/lists/job-columns.tsx";
+import { EmptyJobList } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import type { DrillPage, DrillRow } from "#core/restore/drills/contract.ts";
-import { drillPhaseWords, toDrillBadge } from "../_lib/drill-words.ts";
+import { drillPhaseLabels, toDrillBadge } from "../_lib/drill-words.ts";
 
 type Props = { page: DrillPage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
-const columns: readonly Column<DrillRow>[] = [
+const columns: readonly TableColumn<DrillRow>[] = [
   { head: "State", phone: "value", cell: (row) => <State row={row} /> },
-  startColumn("Started", (row) => ({
+  createStartTimeColumn("Started", (row) => ({
     at: row.startedAt,
     href: `/drills/${row.id}`,
     name: `drill of snapshot ${row.snapshotId}`,
@@ -40,10 +40,10 @@ export function DrillsPanel(props: Props) {
       {...props}
       columns={columns}
       empty={
-        <NothingYet title="No restore drills yet">
+        <EmptyJobList title="No restore drills yet">
           A drill proves that a snapshot can be restored. Open a snapshot and choose Run drill, or schedule
           drills.
-        </NothingYet>
+        </EmptyJobList>
       }
     />
   );
@@ -55,7 +55,7 @@ function State({ row: { state, phase } }: { row: DrillRow }) {
     <StateText
       state={name}
       word={word}
-      detail={state === "running" && drillPhaseWords[phase].toLowerCase()}
+      detail={state === "running" && drillPhaseLabels[phase].toLowerCase()}
     />
   );
 }

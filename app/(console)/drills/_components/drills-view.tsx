@@ -6,7 +6,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { drillListQuery } from "../queries.ts";
@@ -29,7 +29,7 @@ export function DrillsView() {
         }
       />
       <RestoreTabs tab="drills" />
-      {snapshot !== null && <OnlyOfSnapshot what="drills" snapshotId={snapshot} href="/drills" />}
+      {snapshot !== null && <SnapshotFilterNote what="drills" snapshotId={snapshot} href="/drills" />}
       <ListFrame list={list} failed="Could not load drills" goesOn="This doesn't affect a running drill.">
         {(page) => <DrillsPanel page={page} cursor={cursor} onCursor={toCursor} />}
       </ListFrame>

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
+import { ConsulMigrationNotes } from "#app/_ui/restores/done-by-consul.tsx";
 import { describeStoredDifference } from "#app/_ui/restores/example-words.ts";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
@@ -16,7 +16,7 @@ type Counts = Pick<
 >;
 
 /** Record counts before and after the drill. Only unexplained differences are highlighted. */
-export function KindsPanel({ report }: { report: DrillReport }) {
+export function DrillRecordCountsPanel({ report }: { report: DrillReport }) {
   const kinds = report.kinds.filter(({ wanted, found }) => wanted + found > 0);
   return (
     <Panel>
@@ -38,7 +38,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
           ))}
         </ul>
       )}
-      <DoneByConsul done={report.byConsul} className={classes.examples} />
+      <ConsulMigrationNotes done={report.byConsul} className={classes.examples} />
       <PanelFooter>
         “Changed by Consul” counts records that Consul adds, drops or migrates automatically, such as its own
         node, sessions and checks.
@@ -50,7 +50,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
 const countExplainedDifferences = ({ moved, writtenSince, migrated, lost }: Counts): number =>
   moved + writtenSince + migrated + lost;
 
-function buildColumns(report: DrillReport): Column<DrillReport["kinds"][number]>[] {
+function buildColumns(report: DrillReport): TableColumn<DrillReport["kinds"][number]>[] {
   const createCountColumn = (head: string, cell: (counts: Counts) => ReactNode) => ({
     head,
     numeric: true,

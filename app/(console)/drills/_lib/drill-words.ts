@@ -1,5 +1,5 @@
 import type { Phase } from "#app/_ui/status/phases.tsx";
-import type { Shown } from "#app/_ui/status/states.ts";
+import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -14,7 +14,7 @@ const stateNames = {
 } as const satisfies Record<DrillState, readonly [StateName, string]>;
 
 /** The state of a drill as shown in a row. */
-export function toDrillBadge(state: DrillState): Shown {
+export function toDrillBadge(state: DrillState): BadgeSpec {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
@@ -63,7 +63,7 @@ function describeMatchingRecords({ equal, wanted, migrated, lost }: DrillReport)
   ].join(" ");
 }
 
-export const drillPhaseWords = {
+export const drillPhaseLabels = {
   starting: "Starting a temporary Consul server",
   restoring: "Restoring the archive",
   comparing: "Comparing the restored data",
@@ -78,7 +78,7 @@ export function listDrillPhases(phase: DrillPhase): Phase[] {
   const at = phase === "done" ? steps.length : steps.indexOf(phase);
   return steps.map((step, index) => ({
     key: step,
-    what: drillPhaseWords[step],
+    what: drillPhaseLabels[step],
     state: index < at ? "done" : index === at ? "run" : "wait",
   }));
 }

@@ -9,7 +9,7 @@ import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
 import { drillListQuery } from "../queries.ts";
 
-export type Proof = {
+export type DrillOfferState = {
   /** True if a drill can run here and this archive has no result yet. */
   isOffered: boolean;
   /** The drill of this archive in progress, started by any user. */
@@ -26,11 +26,11 @@ const isUnproven = ({ drill, restored }: SnapshotDetail): boolean => drill === n
  * @param since the start of the preflight, which has the results of earlier drills.
  * @param onProven called once for a drill that ended later, even if the page wasn't open then.
  */
-export function useProof(
+export function useDrillOffer(
   snapshot: SnapshotDetail | undefined,
   since: string | undefined,
   onProven: () => void,
-): Proof {
+): DrillOfferState {
   const client = useQueryClient();
   const id = snapshot?.id ?? "";
   const can = useCanAll("drill.run", snapshot === undefined ? undefined : [snapshot]);

@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { PartialRestoreDetail } from "../_components/partial-restore-detail.tsx";
+import { PartialRestoreDetailView } from "../_components/partial-restore-detail.tsx";
 import { findDefaultFilter } from "../_lib/item-words.ts";
 import { isInEffect } from "../_lib/partial-restore-words.ts";
 import { latestSnapshotQuery, partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
@@ -22,7 +22,7 @@ export default async function PartialRestorePage({ params }: Props) {
   ];
   return (
     <Prefetch queries={queries}>
-      <PartialRestoreDetail id={id} demo={getRuntime().demo} />
+      <PartialRestoreDetailView id={id} demo={getRuntime().demo} />
     </Prefetch>
   );
 }

@@ -4,7 +4,7 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { planWithFolders } from "../actions.ts";
@@ -27,7 +27,7 @@ export function AddFolders({ row }: { row: PartialRestore }) {
         Plan with the missing keys
       </GuardedButton>
       <div>
-        <OwnToken value={token} onChange={setToken} purpose="the new plan" />
+        <OneOffTokenField value={token} onChange={setToken} purpose="the new plan" />
       </div>
       {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
     </div>

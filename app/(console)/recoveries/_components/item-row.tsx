@@ -4,14 +4,14 @@ import { lazy } from "react";
 import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { canShowItemValues } from "#core/restore/partial/names.ts";
-import { actionWords, describeChangedParts, describeItemSize, resultStates } from "../_lib/item-words.ts";
+import { itemActionTexts, describeChangedParts, describeItemSize, resultStates } from "../_lib/item-words.ts";
 import classes from "./partial-restores.module.css";
 
 const PlanItemValueView = lazy(() =>
-  import("./item-values.tsx").then((module) => ({ default: module.ItemValues })),
+  import("./item-values.tsx").then((module) => ({ default: module.PlanItemValueView })),
 );
 
 type Props = { plan: PartialRestoreDetail; item: PartialRestoreItem; startsOpen: boolean };
@@ -19,14 +19,14 @@ type Props = { plan: PartialRestoreDetail; item: PartialRestoreItem; startsOpen:
 /** A key or record of a plan. It opens in place if the user can see its values. */
 export function ItemRow({ plan, item, startsOpen }: Props) {
   const canOpen = plan.withoutValuesText === null && canShowItemValues(item);
-  const { word, ...symbol } = actionWords[item.action];
+  const { word, ...symbol } = itemActionTexts[item.action];
   const result = item.result === null ? null : resultStates[item.result];
   const isDeleted = item.action === "delete" && item.result === "applied";
   return (
     <ChangeRow
       symbol={<ChangeSymbol {...symbol} {...(result !== null && { word })} />}
       name={
-        <KeyName
+        <KeyNameText
           text={item.name?.text ?? item.label}
           isUtf8={item.name?.isUtf8 ?? true}
           className={classes.label}

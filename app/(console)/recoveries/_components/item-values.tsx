@@ -15,7 +15,7 @@ import { itemValuesQuery } from "../queries.ts";
 import classes from "./partial-restores.module.css";
 
 /** The values that the plan has stored for an item, and whether Consul still has the first one. */
-export function ItemValues({ plan, item }: { plan: PartialRestore; item: PartialRestoreItem }) {
+export function PlanItemValueView({ plan, item }: { plan: PartialRestore; item: PartialRestoreItem }) {
   const { data: values, error, refetch } = useQuery(itemValuesQuery(plan.id, item.key));
   if (error !== null) {
     return (

@@ -3,7 +3,7 @@ import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { renderToString } from "react-dom/server";
 import { expect, it } from "vitest";
 import { partialRestoreItemsQuery } from "../queries.ts";
-import { Items } from "./items-panel.tsx";
+import { PlanItemRows } from "./items-panel.tsx";
 
 it.each([true, false])(
   'an empty list cached during planning shows "The plan is empty" only without items (items: %s)',
@@ -20,7 +20,7 @@ it.each([true, false])(
     const html = renderToString(
       <MantineProvider>
         <QueryClientProvider client={client}>
-          <Items id="v-1" show={null} hasItems={hasItems} toRow={({ label }) => label} />
+          <PlanItemRows id="v-1" show={null} hasItems={hasItems} toRow={({ label }) => label} />
         </QueryClientProvider>
       </MantineProvider>,
     );

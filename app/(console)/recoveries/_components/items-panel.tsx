@@ -13,7 +13,13 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { type Filter, findDefaultFilter, isShow, listItemFilters, type Show } from "../_lib/item-words.ts";
+import {
+  type PlanItemFilter,
+  findDefaultFilter,
+  isItemFilterValue,
+  listItemFilters,
+  type ItemFilterValue,
+} from "../_lib/item-words.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
 import { ItemRow } from "./item-row.tsx";
 import classes from "./partial-restores.module.css";
@@ -31,9 +37,9 @@ const openForApproverMax = 5;
 type Props = { row: PartialRestoreDetail; isApprover: boolean };
 
 /** Every key and record of the plan, with its action and result. */
-export function ItemList({ row, isApprover }: Props) {
+export function PlanItemList({ row, isApprover }: Props) {
   const [{ show: requestedFilter }, setParams] = useUrlState(params);
-  const show = requestedFilter !== null && isShow(requestedFilter) ? requestedFilter : null;
+  const show = requestedFilter !== null && isItemFilterValue(requestedFilter) ? requestedFilter : null;
   const total = countItems(row);
   const startsOpen = isApprover
     ? countWrites(row.counts) <= openForApproverMax
@@ -57,7 +63,7 @@ export function ItemList({ row, isApprover }: Props) {
           onChoose={(next) => setParams({ show: next })}
         />
       )}
-      <Items id={row.id} show={filter} hasItems={total > 0} toRow={toRow} />
+      <PlanItemRows id={row.id} show={filter} hasItems={total > 0} toRow={toRow} />
       {show === null && filter !== null && (
         <ul className={classes.unchanged}>
           <ChangeRow
@@ -65,7 +71,7 @@ export function ItemList({ row, isApprover }: Props) {
             name={<span className="t2">{formatNumber(row.counts.unchanged)} unchanged</span>}
             outcome={null}
           >
-            <Items id={row.id} show="unchanged" label="Unchanged items" hasItems toRow={toRow} />
+            <PlanItemRows id={row.id} show="unchanged" label="Unchanged items" hasItems toRow={toRow} />
           </ChangeRow>
         </ul>
       )}
@@ -77,9 +83,9 @@ export function ItemList({ row, isApprover }: Props) {
 }
 
 type FiltersProps = {
-  filters: readonly Filter[];
-  chosen: Show | null;
-  onChoose: (show: Show | null) => void;
+  filters: readonly PlanItemFilter[];
+  chosen: ItemFilterValue | null;
+  onChoose: (show: ItemFilterValue | null) => void;
 };
 
 function Filters({ filters, chosen, onChoose }: FiltersProps) {
@@ -119,7 +125,7 @@ type ItemsProps = {
   toRow: (item: PartialRestoreItem) => ReactNode;
 };
 
-export function Items({ id, show, label = "Planned changes", hasItems, toRow }: ItemsProps) {
+export function PlanItemRows({ id, show, label = "Planned changes", hasItems, toRow }: ItemsProps) {
   const query = useInfiniteQuery({
     ...partialRestoreItemsQuery(id, show ?? ""),
     // A page that was opened during the planning came with an empty list.

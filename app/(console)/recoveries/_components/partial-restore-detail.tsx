@@ -3,21 +3,21 @@
 import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { lazy, useEffect, useRef, useState } from "react";
-import { isGone } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/api.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
+import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
-import { describeForeignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { describeForeignSource, formatForeignSourceSuffix } from "#app/_ui/restores/foreign-source.ts";
 import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
@@ -30,33 +30,33 @@ import type {
   PartialRestoreState,
   PartialRestoreDetail as Row,
 } from "#core/restore/partial/contract.ts";
-import { LateTryIt } from "../../datacenters/index.ts";
+import { LazyTryIt } from "../../datacenters/index.ts";
 import {
   decodeKeyName,
   explainPartialRestore,
   formatPartialRestoreTitle,
   formatSelectionLabel,
-  isMoving,
+  isPartialRestoreInProgress,
   toPartialRestoreBadge,
 } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
-import { ItemList } from "./items-panel.tsx";
+import { PlanItemList } from "./items-panel.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
-import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
+import { PartialRestoreResultPanel } from "./partial-restore-verdict.tsx";
 import classes from "./partial-restores.module.css";
 
 const PlanApproval = lazy(() =>
   import("./plan-approval.tsx").then((module) => ({ default: module.PlanApproval })),
 );
 const PlanRequestPanel = lazy(() =>
-  import("./plan-request.tsx").then((module) => ({ default: module.PlanRequest })),
+  import("./plan-request.tsx").then((module) => ({ default: module.PlanRequestPanel })),
 );
 const ResultRail = lazy(() => import("./result-rail.tsx").then((module) => ({ default: module.ResultRail })));
 
 /** A partial restore: the plan, its result, and how to undo it. */
-export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | null }) {
+export function PartialRestoreDetailView({ id, demo }: { id: string; demo: string | null }) {
   const query = useQuery(partialRestoreQuery(id));
-  const row = isGone(query.error) ? undefined : query.data;
+  const row = isGoneError(query.error) ? undefined : query.data;
   return (
     <>
       <Crumbs
@@ -78,9 +78,9 @@ export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | 
           goesOn="This doesn't affect the restore if it is running."
         />
       )}
-      {row === undefined && !query.isError && <RestoreWaiting />}
+      {row === undefined && !query.isError && <RestoreSkeleton />}
       {row !== undefined && <Detail key={row.id} row={row} />}
-      {row?.state === "applied" && <LateTryIt demo={demo} datacenters={[row]} isAfterRestore />}
+      {row?.state === "applied" && <LazyTryIt demo={demo} datacenters={[row]} isAfterRestore />}
     </>
   );
 }
@@ -102,7 +102,7 @@ function Detail({ row }: { row: Row }) {
             <Link className="link" href={`/snapshots/${row.snapshotId}`}>
               {formatRestorePoint(row.snapshotTakenAt, times)}
             </Link>
-            {withDataFrom(row.origin)}
+            {formatForeignSourceSuffix(row.origin)}
           </>
         }
       />
@@ -113,9 +113,9 @@ function Detail({ row }: { row: Row }) {
               <PlanRequestPanel row={row} />
             </LazyContent>
           )}
-          <PartialRestoreVerdict
+          <PartialRestoreResultPanel
             row={row}
-            list={row.state !== "planning" && <ItemList row={row} isApprover={isApprover} />}
+            list={row.state !== "planning" && <PlanItemList row={row} isApprover={isApprover} />}
           />
         </div>
         {row.state === "planned" && <PlanRail row={row} viewerRole={viewerRole} />}
@@ -131,7 +131,7 @@ function Detail({ row }: { row: Row }) {
         </div>
       </Fold>
       <Announcement
-        goesOn={isMoving(row) || row.state === "planned"}
+        goesOn={isPartialRestoreInProgress(row) || row.state === "planned"}
         words={`${formatPartialRestoreTitle(row)}. ${explainPartialRestore(row)}`}
       />
     </>
@@ -178,7 +178,7 @@ const chipsMax = 12;
 
 /** Includes the ID that the audit log uses. */
 function PartialRestoreFacts({ row }: { row: PartialRestore }) {
-  const facts: Fact[] = [
+  const facts: LabeledValue[] = [
     {
       label: "Snapshot",
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
@@ -197,7 +197,7 @@ function PartialRestoreFacts({ row }: { row: PartialRestore }) {
   return (
     <Panel>
       <PanelHeader title="Snapshot and selection" />
-      <Facts className={layout.facts} facts={facts} />
+      <FactList className={layout.facts} facts={facts} />
       <div className={classes.message}>
         <Selections row={row} />
       </div>

@@ -9,7 +9,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -69,7 +69,7 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
             {row.approvalText} The plan is applied with the cluster's saved token.
           </Note>
         ) : (
-          <OwnToken value={token} onChange={setToken} purpose="this restore" />
+          <OneOffTokenField value={token} onChange={setToken} purpose="this restore" />
         )}
         {apply.isError && (
           <ErrorNote

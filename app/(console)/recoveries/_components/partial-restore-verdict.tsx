@@ -12,7 +12,7 @@ import {
   explainPartialRestore,
   findMissingSelection,
   formatPartialRestoreTitle,
-  isMoving,
+  isPartialRestoreInProgress,
   toPartialRestoreBadge,
 } from "../_lib/partial-restore-words.ts";
 import { findWarningDocs } from "../_lib/warning-docs.ts";
@@ -22,7 +22,7 @@ import classes from "./partial-restores.module.css";
 import { TokensPanel } from "./tokens-panel.tsx";
 
 /** Says first what the plan does or did, and what it skips. */
-export function PartialRestoreVerdict({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
+export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
   const isLacking = row.state === "planned" && findMissingSelection(row) !== null;
   const badge = toPartialRestoreBadge(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
@@ -45,7 +45,9 @@ export function PartialRestoreVerdict({ row, list }: { row: PartialRestoreDetail
       errorText={hasCountsInTitle(row) ? null : row.outcomeText}
       actions={<BackToDatacenter row={row} />}
     >
-      {isMoving(row) && <ProgressBar percent={percent} label={formatPartialRestoreTitle(row)} />}
+      {isPartialRestoreInProgress(row) && (
+        <ProgressBar percent={percent} label={formatPartialRestoreTitle(row)} />
+      )}
       {!isRequested && row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">
           {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (
@@ -73,7 +75,7 @@ export function PartialRestoreVerdict({ row, list }: { row: PartialRestoreDetail
 /** The datacenter's page says whether anything is still missing. */
 function BackToDatacenter({ row }: { row: PartialRestore }) {
   const { clusterId, datacenter, state } = row;
-  if (clusterId === null || state === "planned" || isMoving(row)) return null;
+  if (clusterId === null || state === "planned" || isPartialRestoreInProgress(row)) return null;
   return (
     <Button variant="primary" component={Link} href={buildDatacenterHref({ clusterId, datacenter })}>
       Back to {formatDatacenterLabel(row)}

@@ -1,7 +1,7 @@
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
-import { RequestPanel } from "#app/_ui/restores/request-panel.tsx";
+import { RestoreRequesterPanel } from "#app/_ui/restores/request-panel.tsx";
 import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/restores/warning-line.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestoreDetail, PlanWarning } from "#core/restore/partial/contract.ts";
 import { describeApplying } from "../_lib/partial-restore-words.ts";
@@ -20,19 +20,29 @@ const openWarnings: readonly PlanWarning["name"][] = [
 ];
 
 /** Who requested or applied a plan, and why. Each later event follows with its own user, time and reason. */
-export function PlanRequest({ row }: { row: PartialRestoreDetail }) {
+export function PlanRequestPanel({ row }: { row: PartialRestoreDetail }) {
   const { request } = row;
   if (request === null) {
     if (row.appliedAt === null) return null;
     return (
-      <RequestPanel byName={row.byName} action={describeApplying(row)} at={row.appliedAt} reason={row.reason}>
+      <RestoreRequesterPanel
+        byName={row.byName}
+        action={describeApplying(row)}
+        at={row.appliedAt}
+        reason={row.reason}
+      >
         <Events row={row} />
-      </RequestPanel>
+      </RestoreRequesterPanel>
     );
   }
   const { byName, isOwn, at, reason, accepted } = request;
   return (
-    <RequestPanel byName={isOwn ? "You" : byName} action="requested this restore" at={at} reason={reason}>
+    <RestoreRequesterPanel
+      byName={isOwn ? "You" : byName}
+      action="requested this restore"
+      at={at}
+      reason={reason}
+    >
       {accepted !== null && row.warnings.length > 0 && (
         <ul className="lines" aria-label="Warnings">
           {row.warnings.map((warning) => (
@@ -46,7 +56,7 @@ export function PlanRequest({ row }: { row: PartialRestoreDetail }) {
         </ul>
       )}
       <Events row={row} />
-    </RequestPanel>
+    </RestoreRequesterPanel>
   );
 }
 
@@ -71,7 +81,7 @@ function Warning({
         <ul className={classes.notes} aria-label="Tokens that become valid again">
           {tokens.map(({ accessorId, description }) => (
             <li key={accessorId}>
-              <KeyName text={formatAclTokenLabel(accessorId, description)} className={classes.label} />
+              <KeyNameText text={formatAclTokenLabel(accessorId, description)} className={classes.label} />
             </li>
           ))}
         </ul>

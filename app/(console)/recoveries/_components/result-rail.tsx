@@ -9,11 +9,11 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
+import { StepsAfterRestore } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
+import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isInEffect } from "../_lib/partial-restore-words.ts";
@@ -26,7 +26,7 @@ export function ResultRail({ row }: { row: PartialRestore }) {
       {row.clusterId !== null && isInEffect(row) ? (
         <ResultSteps row={row} clusterId={row.clusterId} />
       ) : (
-        <NextSteps steps={row.nextSteps} />
+        <StepsAfterRestore steps={row.nextSteps} />
       )}
       <Undo row={row} />
     </div>
@@ -37,7 +37,7 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
   const dc = { clusterId, datacenter: row.datacenter };
   return (
     <>
-      <NextSteps steps={row.nextSteps}>
+      <StepsAfterRestore steps={row.nextSteps}>
         <li>
           <div className="med">Check what still differs</div>
           <p className="t2">
@@ -56,7 +56,7 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
           </div>
         </li>
         <OutdatedSnapshot id={row.id} dc={dc} />
-      </NextSteps>
+      </StepsAfterRestore>
       <TakeHost />
     </>
   );
@@ -81,7 +81,7 @@ function OutdatedSnapshot({ id, dc }: { id: string; dc: Datacenter }) {
           scopes={[dc]}
           size="xs"
           leftSection={<IconCamera size={14} aria-hidden />}
-          onClick={() => openTake(dc)}
+          onClick={() => openTakeDialog(dc)}
         >
           Take snapshot…
         </GuardedButton>

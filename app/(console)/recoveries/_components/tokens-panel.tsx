@@ -5,10 +5,10 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { planPartialRestore } from "#app/(console)/_selection/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
@@ -46,7 +46,7 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
       <ul className={`lines ${classes.tokens}`}>
         {tokens.map(({ accessorId, description }) => (
           <li key={accessorId}>
-            <KeyName text={formatAclTokenLabel(accessorId, description)} className="grow" />
+            <KeyNameText text={formatAclTokenLabel(accessorId, description)} className="grow" />
             {!isFromList && (
               <GuardedButton
                 permission="restore.run"
@@ -73,7 +73,7 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
             ? "To leave a token out, go back and deselect it in the list of differences."
             : "Leaving a token out opens a new plan without it."}
         </p>
-        {!isFromList && <OwnToken value={token} onChange={setToken} purpose="the new plan" />}
+        {!isFromList && <OneOffTokenField value={token} onChange={setToken} purpose="the new plan" />}
         {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
       </div>
     </Panel>

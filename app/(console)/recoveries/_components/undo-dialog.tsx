@@ -2,11 +2,11 @@
 
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { undoSentence } from "../_lib/partial-restore-words.ts";
+import { formatUndoSentence } from "../_lib/partial-restore-words.ts";
 import { undoPartialRestore } from "../actions.ts";
 
 type Props = { row: PartialRestore; opened: boolean; onClose: () => void };
@@ -19,9 +19,9 @@ export function UndoDialog({ row, ...common }: Props) {
     <ActionDialog
       {...common}
       danger
-      title={undoSentence(row)}
+      title={formatUndoSentence(row)}
       act={undo}
-      verb={undoSentence(row)}
+      verb={formatUndoSentence(row)}
       failed="Could not undo the restore."
       blocked={validateReason(reason)}
       onAct={() => undo.mutate({ id: row.id, reason: reason.trim(), ...(token === "" ? {} : { token }) })}
@@ -31,7 +31,7 @@ export function UndoDialog({ row, ...common }: Props) {
         previous values. Anything changed since the restore is skipped and listed.
       </p>
       <ReasonField value={reason} onChange={setReason} />
-      <OwnToken value={token} onChange={setToken} purpose="this action" />
+      <OneOffTokenField value={token} onChange={setToken} purpose="this action" />
     </ActionDialog>
   );
 }

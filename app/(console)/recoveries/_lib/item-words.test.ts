@@ -4,7 +4,7 @@ import {
   partialRestoreActions,
   partialRestoreResults,
 } from "#core/restore/partial/contract.ts";
-import { describeChangedParts, describeItemSize, isShow, listItemFilters } from "./item-words.ts";
+import { describeChangedParts, describeItemSize, isItemFilterValue, listItemFilters } from "./item-words.ts";
 
 const item: PartialRestoreItem = {
   key: "kv:YQ",
@@ -47,7 +47,7 @@ describe("the filters", () => {
   });
   it("are those that the server knows", () => {
     for (const show of [...partialRestoreActions, ...partialRestoreResults])
-      expect(isShow(show), show).toBe(true);
-    expect(isShow("toString")).toBe(false);
+      expect(isItemFilterValue(show), show).toBe(true);
+    expect(isItemFilterValue("toString")).toBe(false);
   });
 });

@@ -9,7 +9,7 @@ import type {
 type Action = PartialRestoreItem["action"];
 type Result = NonNullable<PartialRestoreItem["result"]>;
 
-export const actionWords = {
+export const itemActionTexts = {
   create: { word: "Create", sign: "+", tone: "good" },
   update: { word: "Update", sign: "~", tone: "warn" },
   delete: { word: "Delete", sign: "−", tone: "warn" },
@@ -38,12 +38,12 @@ export function describeChangedParts({ action, parts }: PartialRestoreItem): str
   return action === "update" ? parts.join(", ") : "";
 }
 
-export type Show = Action | Result;
-export type Filter = { show: Show; word: string; count: number };
+export type ItemFilterValue = Action | Result;
+export type PlanItemFilter = { show: ItemFilterValue; word: string; count: number };
 
 /** The filters with at least one item: planned actions, then results. */
-export function listItemFilters(counts: PartialRestoreCounts): Filter[] {
-  const filters: Filter[] = [
+export function listItemFilters(counts: PartialRestoreCounts): PlanItemFilter[] {
+  const filters: PlanItemFilter[] = [
     { show: "conflict", word: "Skipped", count: counts.conflict },
     { show: "refused", word: "Rejected", count: counts.refused },
     { show: "unknown", word: "Unknown", count: counts.unknown },
@@ -66,9 +66,9 @@ export const findDefaultFilter = ({
 }: Pick<PartialRestoreDetail, "request" | "counts">): string | null =>
   request !== null && counts.unchanged > 0 ? "create,update,delete" : null;
 
-const shows: readonly string[] = [...Object.keys(actionWords), ...Object.keys(resultStates)];
+const shows: readonly string[] = [...Object.keys(itemActionTexts), ...Object.keys(resultStates)];
 
 /** URLs can contain any text. */
-export function isShow(text: string): text is Show {
+export function isItemFilterValue(text: string): text is ItemFilterValue {
   return shows.includes(text);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { isRestorable } from "#app/_ui/restores/restorable-kinds.ts";
+import { isRestorableRecord } from "#app/_ui/restores/restorable-kinds.ts";
 import {
   type PartialRestoreCounts,
   partialRestoreStates,
@@ -12,9 +12,9 @@ import {
   formatPartialRestoreButton,
   formatPartialRestoreTitle,
   formatSelectionLabel,
-  isMoving,
+  isPartialRestoreInProgress,
   toPartialRestoreBadge,
-  undoSentence,
+  formatUndoSentence,
 } from "./partial-restore-words.ts";
 
 const zeroCounts: PartialRestoreCounts = {
@@ -60,7 +60,7 @@ describe("a plan", () => {
     expect(formatPartialRestoreButton(plan({ create: 12, update: 3, unchanged: 40 }))).toBe(
       "Restore 15 keys in dc1",
     );
-    expect(undoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe(
+    expect(formatUndoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe(
       "Undo the restore of 14 keys in dc1",
     );
   });
@@ -94,7 +94,7 @@ describe("the result of a partial restore", () => {
   });
 
   it("shows as in progress only while planning, applying or undoing", () => {
-    const moving = partialRestoreStates.filter((state) => isMoving({ state }));
+    const moving = partialRestoreStates.filter((state) => isPartialRestoreInProgress({ state }));
     expect(moving).toEqual(["planning", "applying", "undoing"]);
     for (const state of moving) expect(toPartialRestoreBadge(state).tone).toBe("run");
   });
@@ -102,12 +102,12 @@ describe("the result of a partial restore", () => {
 
 describe("selectable items", () => {
   it("excludes records that Consul creates itself", () => {
-    expect(isRestorable("config-entry", "bound-api-gateway/any")).toBe(false);
-    expect(isRestorable("acl-policy", "00000000-0000-0000-0000-000000000001")).toBe(false);
-    expect(isRestorable("acl-policy", "00000000-0000-0000-0000-000000000002")).toBe(false);
-    expect(isRestorable("config-entry", "api-gateway/any")).toBe(true);
-    expect(isRestorable("acl-policy", "operators")).toBe(true);
-    expect(isRestorable("session", "any")).toBe(false);
+    expect(isRestorableRecord("config-entry", "bound-api-gateway/any")).toBe(false);
+    expect(isRestorableRecord("acl-policy", "00000000-0000-0000-0000-000000000001")).toBe(false);
+    expect(isRestorableRecord("acl-policy", "00000000-0000-0000-0000-000000000002")).toBe(false);
+    expect(isRestorableRecord("config-entry", "api-gateway/any")).toBe(true);
+    expect(isRestorableRecord("acl-policy", "operators")).toBe(true);
+    expect(isRestorableRecord("session", "any")).toBe(false);
   });
 });
 

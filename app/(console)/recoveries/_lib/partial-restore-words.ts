@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { kindWords } from "#app/_ui/restores/restorable-kinds.ts";
-import type { Shown } from "#app/_ui/status/states.ts";
+import { restorableKindLabels } from "#app/_ui/restores/restorable-kinds.ts";
+import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
@@ -36,7 +36,7 @@ const requestStateNames = {
 export function toPartialRestoreBadge(
   state: PartialRestoreState,
   requestState?: PartialRestore["requestState"],
-): Shown {
+): BadgeSpec {
   const [name, word] =
     requestState === undefined || requestState === "approved"
       ? stateNames[state]
@@ -45,7 +45,7 @@ export function toPartialRestoreBadge(
 }
 
 /** In these states, the page polls every second. */
-export function isMoving(row: Pick<PartialRestore, "state">): boolean {
+export function isPartialRestoreInProgress(row: Pick<PartialRestore, "state">): boolean {
   return row.state === "planning" || row.state === "applying" || row.state === "undoing";
 }
 
@@ -65,7 +65,7 @@ type Chosen = { counts: PartialRestoreCounts; selections: readonly PlannedSelect
 type Plan = Chosen & Pick<PartialRestore, "clusterName" | "datacenter">;
 
 /** The count with its noun: `15 keys`. */
-export function countOfSelected({ selections }: Pick<Chosen, "selections">, count: number): string {
+export function formatSelectedItemCount({ selections }: Pick<Chosen, "selections">, count: number): string {
   const [singular, many] = chooseNouns(selections);
   return pluralize(count, singular, many);
 }
@@ -82,7 +82,9 @@ export function describePlanCounts({ counts, selections }: Chosen): string {
   if (parts.length === 0) return "Nothing to restore";
   return parts
     .map(({ count, words }, index) =>
-      index === 0 ? `${countOfSelected({ selections }, count)} ${words}` : `${formatNumber(count)} ${words}`,
+      index === 0
+        ? `${formatSelectedItemCount({ selections }, count)} ${words}`
+        : `${formatNumber(count)} ${words}`,
     )
     .join(", ");
 }
@@ -91,20 +93,20 @@ export function describePlanCounts({ counts, selections }: Chosen): string {
 export function formatPartialRestoreButton(row: Plan): string {
   const { create, update, delete: deleted } = row.counts;
   if (deleted > 0 && create + update === 0)
-    return `Delete ${countOfSelected(row, deleted)} in ${formatDatacenterLabel(row)}`;
+    return `Delete ${formatSelectedItemCount(row, deleted)} in ${formatDatacenterLabel(row)}`;
   const itemsText =
     deleted > 0
       ? `${formatNumber(create + update)} and delete ${formatNumber(deleted)}`
-      : countOfSelected(row, create + update);
+      : formatSelectedItemCount(row, create + update);
   return `Restore ${itemsText} in ${formatDatacenterLabel(row)}`;
 }
 
 /** The text of the approver's button: everything that it does. */
 export function describeApproval(row: Chosen): string {
   const { create, update, delete: deleted } = row.counts;
-  const restored = countOfSelected(row, create + update);
+  const restored = formatSelectedItemCount(row, create + update);
   if (deleted === 0) return `Approve and restore ${restored}`;
-  if (create + update === 0) return `Approve and delete ${countOfSelected(row, deleted)}`;
+  if (create + update === 0) return `Approve and delete ${formatSelectedItemCount(row, deleted)}`;
   return `Approve: restore ${restored}, delete ${formatNumber(deleted)}`;
 }
 
@@ -113,7 +115,7 @@ export function describeApplying(row: Chosen & Pick<PartialRestore, "state">): s
   const { applied, undone, undoConflict, delete: deleted } = row.counts;
   const restored = applied + undone + undoConflict;
   if (row.state === "applying" || restored === 0) return "started this restore";
-  return deleted > 0 ? "applied this plan" : `restored ${countOfSelected(row, restored)}`;
+  return deleted > 0 ? "applied this plan" : `restored ${formatSelectedItemCount(row, restored)}`;
 }
 
 export const describeDeletions = ({
@@ -124,8 +126,8 @@ export const describeDeletions = ({
     ? "This plan deletes nothing."
     : "Snapkeep keeps a copy of everything that this plan deletes.";
 
-export function undoSentence(row: Plan): string {
-  return `Undo the restore of ${countOfSelected(row, row.counts.applied)} in ${formatDatacenterLabel(row)}`;
+export function formatUndoSentence(row: Plan): string {
+  return `Undo the restore of ${formatSelectedItemCount(row, row.counts.applied)} in ${formatDatacenterLabel(row)}`;
 }
 
 type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing" | "requestState">>;
@@ -161,22 +163,22 @@ function formatStateTitle(row: Row): string {
       return `Restoring to ${datacenter}`;
     case "applied":
       if (counts.delete > 0)
-        return `${countOfSelected(row, counts.create + counts.update)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
+        return `${formatSelectedItemCount(row, counts.create + counts.update)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
       return countWrites(counts) === 0
         ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
-        : `${countOfSelected(row, counts.applied + counts.matched)} restored in ${datacenter}`;
+        : `${formatSelectedItemCount(row, counts.applied + counts.matched)} restored in ${datacenter}`;
     case "partial":
-      return `Only ${countOfSelected(row, counts.applied + counts.matched)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
+      return `Only ${formatSelectedItemCount(row, counts.applied + counts.matched)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
     case "failed":
       return "Nothing was written";
     case "interrupted":
-      return `Interrupted after ${countOfSelected(row, counts.applied)}`;
+      return `Interrupted after ${formatSelectedItemCount(row, counts.applied)}`;
     case "undoing":
       return `Undoing the changes in ${datacenter}`;
     case "undone":
-      return `${countOfSelected(row, counts.undone)} undone in ${datacenter}`;
+      return `${formatSelectedItemCount(row, counts.undone)} undone in ${datacenter}`;
     case "undone-partial":
-      return `Only ${countOfSelected(row, counts.undone)} undone`;
+      return `Only ${formatSelectedItemCount(row, counts.undone)} undone`;
     default:
       return state satisfies never;
   }
@@ -218,7 +220,7 @@ function explainState(row: Row): string {
     case "interrupted":
       return counts.unknown === 0
         ? "The changes that were written stay in place. The others weren't sent."
-        : `${countOfSelected(row, counts.unknown)} may or may not have been written. See the list for details.`;
+        : `${formatSelectedItemCount(row, counts.unknown)} may or may not have been written. See the list for details.`;
     case "undoing":
       return "Anything changed since the restore is skipped.";
     case "undone":
@@ -238,9 +240,9 @@ export function formatSelectionLabel(
   if ("differences" in selection) return selection.differences;
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return formatKeyId(selection.keyId);
-  if ("identity" in selection) return `${kindWords[selection.kind]} ${selection.identity}`;
+  if ("identity" in selection) return `${restorableKindLabels[selection.kind]} ${selection.identity}`;
   const except = selection.except?.length ? `, except ${formatNumber(selection.except.length)}` : "";
-  return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all from this loss"}${except}`;
+  return `${restorableKindLabels[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all from this loss"}${except}`;
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { RestoreDetail } from "../_components/restore-detail.tsx";
+import { RestoreDetailView } from "../_components/restore-detail.tsx";
 import { preflightQuery, restoreDetailQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };
@@ -18,7 +18,7 @@ export default async function RestorePage({ params }: Props) {
     <Prefetch
       queries={[restoreDetailQuery(id), ...(preflightId === null ? [] : [preflightQuery(preflightId)])]}
     >
-      <RestoreDetail id={id} />
+      <RestoreDetailView id={id} />
     </Prefetch>
   );
 }

@@ -10,15 +10,15 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { WithoutSafety } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
-import type { ActDraft } from "../_lib/confirm-draft.ts";
+import type { RestoreConfirmationDraft } from "../_lib/confirm-draft.ts";
 import classes from "./restores.module.css";
-import type { Tokens } from "./token-fields.tsx";
+import type { RestoreTokenDraft } from "./token-fields.tsx";
 
 const SafetySwitch = lazy(() =>
   import("./safety-switch.tsx").then((module) => ({ default: module.SafetySwitch })),
 );
 
-type Change = { draft: ActDraft; onChange: (draft: ActDraft) => void };
+type Change = { draft: RestoreConfirmationDraft; onChange: (draft: RestoreConfirmationDraft) => void };
 type SafetyProps = Change & {
   name: string;
   lastBytes: number | null;
@@ -31,7 +31,7 @@ type SafetyProps = Change & {
  * A switch only if no safety snapshot can be taken. To turn it off, the user gives a reason. A warning says first what would
  * be lost.
  */
-export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without }: SafetyProps) {
+export function SafetySnapshotField({ draft, onChange, name, lastBytes, lastMs, without }: SafetyProps) {
   const estimate = [
     lastBytes === null ? "" : formatBytes(lastBytes),
     lastMs === null ? "" : formatDuration(lastMs),
@@ -65,7 +65,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
           <Note tone="bad" role="status" title={`The current data in ${name} will be lost permanently.`}>
             You can't roll back without a safety snapshot. Continue only if no snapshot can be taken.
           </Note>
-          <Why
+          <RestoreReasonField
             label="Reason for skipping the safety snapshot"
             value={draft.withoutSafetyReason}
             onChange={(withoutSafetyReason) => onChange({ ...draft, withoutSafetyReason })}
@@ -79,7 +79,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
 type ReasonRef = Ref<HTMLTextAreaElement> | undefined;
 type WhyProps = { ref?: ReasonRef; label: string; value: string; onChange: (value: string) => void };
 
-export function Why({ ref, label, value, onChange }: WhyProps) {
+export function RestoreReasonField({ ref, label, value, onChange }: WhyProps) {
   return (
     <PlainTextarea
       ref={ref}
@@ -106,7 +106,7 @@ type FieldsProps = Change & {
 const typingPauseMs = 700;
 
 /** The reason, the ACL tokens for this restore, and the name to type as confirmation. */
-export function ActFields({
+export function RestoreConfirmationFields({
   draft,
   onChange,
   name,
@@ -118,7 +118,7 @@ export function ActFields({
   const checkAfterTyping = useDebouncedCallback(checkAgain, typingPauseMs);
   return (
     <>
-      <Why
+      <RestoreReasonField
         label="Reason"
         ref={reasonRef}
         value={draft.reason}
@@ -172,7 +172,7 @@ const TokenFields = lazy(() =>
   import("./token-fields.tsx").then((module) => ({ default: module.TokenFields })),
 );
 
-type Props = Tokens & { isNeeded: boolean; onChange: (tokens: Tokens) => void };
+type Props = RestoreTokenDraft & { isNeeded: boolean; onChange: (tokens: RestoreTokenDraft) => void };
 
 function OwnTokens({ isNeeded, ...fields }: Props) {
   return (

@@ -1,4 +1,4 @@
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -17,7 +17,7 @@ export function ApprovalPanel({ row: { approval } }: { row: RestoreDetail }) {
   return (
     <Panel aria-label="Approval">
       <PanelHeader title="Approval" actions={<StateBadge {...badges[approval.state]} />} />
-      <Facts
+      <FactList
         className={layout.facts}
         facts={[
           { label: "By", value: approval.byName ?? "Nobody" },

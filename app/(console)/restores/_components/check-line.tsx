@@ -7,11 +7,11 @@ import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/restores/warning-line.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { LocalTimes, WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { buildManualCheckHref } from "#core/kernel/manual.ts";
 import type { PreflightCheckView } from "#core/restore/full/contract.ts";
-import { isStanding, startsOpen, suggestCheckAction } from "../_lib/preflight-words.ts";
+import { needsUserDecision, isExpandedByDefault, suggestCheckAction } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
 
 export type CheckActions = {
@@ -20,7 +20,7 @@ export type CheckActions = {
   onToken: (() => void) | null;
 };
 /** The warnings that the requester of a restore has accepted. */
-export type Acceptance = { byName: string; names: readonly string[] };
+export type AcceptedWarningsInfo = { byName: string; names: readonly string[] };
 type LineProps = CheckActions & { line: PreflightCheckView; snapshotId: string };
 
 /** A blocker or a passed check, which is always open. */
@@ -43,7 +43,7 @@ export function CheckWarning({
   line,
   acceptance,
   ...actions
-}: LineProps & { acceptance: Acceptance | undefined }) {
+}: LineProps & { acceptance: AcceptedWarningsInfo | undefined }) {
   const isAccepted = acceptance?.names.includes(line.name) ?? false;
   // The advice about the age names a newer snapshot, which matters more than the count of raft entries.
   const fact = takeFirstSentence(line.name === "age" ? line.todo : line.detail);
@@ -52,7 +52,7 @@ export function CheckWarning({
       title={line.title}
       fact={<CheckText text={fact} />}
       note={acceptance && describeAcceptance(isAccepted, acceptance.byName)}
-      startsOpen={startsOpen(line)}
+      startsOpen={isExpandedByDefault(line)}
     >
       <p>
         <Explanation line={line} />
@@ -68,7 +68,7 @@ function Explanation({ line }: { line: PreflightCheckView }) {
   return (
     <>
       <CheckText text={explanation} />{" "}
-      {isStanding(line) && (
+      {needsUserDecision(line) && (
         <ManualLink href={buildManualCheckHref("preflight", line.name)} about={line.title} />
       )}
     </>
@@ -77,9 +77,9 @@ function Explanation({ line }: { line: PreflightCheckView }) {
 
 function CheckText({ text }: { text: string }) {
   return (
-    <WrittenAt value={useTimes().now}>
+    <WrittenAtContext value={useTimes().now}>
       <LocalTimes text={text} />
-    </WrittenAt>
+    </WrittenAtContext>
   );
 }
 

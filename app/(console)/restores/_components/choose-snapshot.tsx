@@ -9,7 +9,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
@@ -21,7 +21,7 @@ export function ChooseSnapshot({ dc, hasNewServers }: Props) {
   const { data, error } = useQuery(datacenterPageQuery(dc));
   if (data === undefined)
     return error === null ? (
-      <RestoreWaiting />
+      <RestoreSkeleton />
     ) : (
       <ErrorPanel title="Could not load the snapshots" error={error} />
     );

@@ -14,34 +14,34 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import {
-  type ActDraft,
+  type RestoreConfirmationDraft,
   describeMissingConfirmation,
   describeMissingRestoreInput,
   explainPreflightBlocker,
   includesRepairs,
   listWarningsToConfirm,
   needsSourceToken,
-  toStartInput,
+  toStartRestoreInput,
 } from "../_lib/confirm-draft.ts";
 import { estimateSafetySnapshotBytes, hasBlocker, hasTokenBlocker } from "../_lib/preflight-words.ts";
 import { requestRestore, startRestore } from "../actions.ts";
-import { ActFields, SafetyField } from "./act-fields.tsx";
-import { RestoreButtons } from "./restore-buttons.tsx";
+import { RestoreConfirmationFields, SafetySnapshotField } from "./act-fields.tsx";
+import { StartRestoreButtons } from "./restore-buttons.tsx";
 import classes from "./restores.module.css";
-import { SaveToken } from "./save-token.tsx";
+import { SaveTokenCheckbox } from "./save-token.tsx";
 import type { ReviewState } from "./use-review.ts";
 import { useTokenCluster } from "./use-token-cluster.ts";
 
 const SourceTokenField = lazy(() =>
-  import("./source-token.tsx").then((module) => ({ default: module.SourceToken })),
+  import("./source-token.tsx").then((module) => ({ default: module.SourceTokenField })),
 );
 
 type Props = {
   review: ReviewState;
   facts: { id: string; takenAt: string };
-  draft: ActDraft;
+  draft: RestoreConfirmationDraft;
   reasonRef: Ref<HTMLTextAreaElement>;
-  onChange: (draft: ActDraft) => void;
+  onChange: (draft: RestoreConfirmationDraft) => void;
 };
 
 /** The last step. Not a form, so that Enter can't start a restore. The focus starts on the Back button. */
@@ -60,7 +60,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
     <Panel aria-label="Confirm" className={layout.rail}>
       <PanelHeader title="Confirm" />
       <div className={layout.confirm}>
-        <SafetyField
+        <SafetySnapshotField
           draft={draft}
           onChange={onChange}
           name={name === "" ? "the datacenter" : name}
@@ -73,7 +73,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         {draft.tokenAfter.trim() !== "" && (
           <div className="stack" style={{ gap: 6 }} role="status">
             <b className="med">Snapkeep verifies the result with the token that you entered</b>
-            <SaveToken
+            <SaveTokenCheckbox
               clusterId={review.target?.clusterId ?? null}
               isOn={draft.savesToken}
               onChange={(savesToken) => onChange({ ...draft, savesToken })}
@@ -90,7 +90,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
             />
           </Suspense>
         )}
-        <ActFields
+        <RestoreConfirmationFields
           draft={draft}
           onChange={onChange}
           name={name}
@@ -114,7 +114,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
             error={start.error}
           />
         )}
-        <RestoreButtons
+        <StartRestoreButtons
           facts={facts}
           name={name}
           copied={preflight?.isCopy ? describeForeignSource(preflight.origin) : null}
@@ -124,7 +124,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           pending={start.isPending}
           takesFocus={!review.hasNewServers}
           onRestore={() =>
-            preflight !== undefined && start.mutate(toStartInput(preflight, draft, hasTokenChoice))
+            preflight !== undefined && start.mutate(toStartRestoreInput(preflight, draft, hasTokenChoice))
           }
         />
         {preflight !== undefined && includesRepairs(preflight) && !hasTokenChoice && (
@@ -156,7 +156,7 @@ function describeEstimatedTime(preflight: PreflightView | undefined, withSafety:
 
 function useMissingInputText(
   review: ReviewState,
-  draft: ActDraft,
+  draft: RestoreConfirmationDraft,
   confirmedId: string | null,
   name: string,
 ): string | null {

@@ -12,10 +12,10 @@ import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { noteText } from "#app/_ui/text/snapshot-note.tsx";
+import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { PreflightView } from "#core/restore/full/contract.ts";
-import { describeSnapshot, describeTarget } from "../_lib/side-facts.ts";
+import { formatRestoreSourceFacts, formatRestoreTargetFacts } from "../_lib/side-facts.ts";
 import classes from "./restores.module.css";
 import type { ReviewState } from "./use-review.ts";
 
@@ -32,7 +32,7 @@ type Props = {
 };
 
 /** The snapshot and the target, in one line if there is room. */
-export function FromTo({ review, onTarget }: Props) {
+export function RestoreSourceAndTarget({ review, onTarget }: Props) {
   return (
     <Panel className={classes.fromTo} aria-label="Snapshot and target">
       <From review={review} />
@@ -53,12 +53,14 @@ function From({ review }: Pick<Props, "review">) {
       ? describeForeignSource(origin)
       : formatSnapshotDatacenter((origin?.kind === "same" ? target : review.snapshot) ?? snapshot);
   return (
-    <div className={classes.side} title={describeSnapshot(snapshot)}>
+    <div className={classes.side} title={formatRestoreSourceFacts(snapshot)}>
       <span className="t3">Snapshot</span>
       <Link className="med" href={`/snapshots/${snapshot.id}`}>
         {name}, <span className="tn nowrap">{formatRestorePoint(snapshot.takenAt, times)}</span>
       </Link>
-      {snapshot.note !== "" && <span className="t3">“{noteText(review.snapshot ?? snapshot, times)}”</span>}
+      {snapshot.note !== "" && (
+        <span className="t3">“{formatSnapshotNote(review.snapshot ?? snapshot, times)}”</span>
+      )}
       {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
     </div>
   );
@@ -90,7 +92,7 @@ function To({ review, onTarget }: Props) {
   }
   return (
     <>
-      <div className={classes.side} title={preflight && describeTarget(preflight.target)}>
+      <div className={classes.side} title={preflight && formatRestoreTargetFacts(preflight.target)}>
         <span className="t3">Target</span>
         <b className="med">{formatDatacenterLabel(target)}</b>
         {preflight !== undefined && <Health target={preflight.target} />}

@@ -1,10 +1,10 @@
 "use client";
 
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
+import { ConsulMigrationNotes } from "#app/_ui/restores/done-by-consul.tsx";
 import { describeStoredDifference } from "#app/_ui/restores/example-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -15,7 +15,7 @@ import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts
 import classes from "./restores.module.css";
 
 /** Compares the records found after the restore with the expected ones. */
-export function IdentityPanel({ row }: { row: RestoreDetail }) {
+export function RecordComparisonPanel({ row }: { row: RestoreDetail }) {
   const { againstSnapshot, againstSafety } = row;
   if (againstSnapshot === null && againstSafety === null) return null;
   const examples = againstSnapshot?.examples ?? [];
@@ -44,7 +44,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         columns={[{ head: "Compared with", cell: ({ name }) => name }, ...results]}
       />
       {againstSnapshot?.matches === false && <Kinds comparison={againstSnapshot} />}
-      <DoneByConsul done={againstSnapshot?.byConsul ?? []} className={classes.examples} />
+      <ConsulMigrationNotes done={againstSnapshot?.byConsul ?? []} className={classes.examples} />
       {examples.length > 0 && againstSnapshot?.matches === false && (
         <ul className={classes.examples} aria-label="Examples of differences">
           {examples.map((name) => (
@@ -58,7 +58,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
   );
 }
 
-const results: readonly Column<IdentityView>[] = [
+const results: readonly TableColumn<IdentityView>[] = [
   {
     head: "Result",
     cell: ({ matches }) =>

@@ -7,7 +7,7 @@ import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { RestoreImpact, PreflightView } from "#core/restore/full/contract.ts";
 import {
@@ -93,7 +93,7 @@ function KeyRow({ preflight: { valueScopes, isCopy }, impact, item }: Props & { 
   return (
     <ChangeRow
       symbol={<ChangeSymbol sign={sign} tone={tone} />}
-      name={<KeyName text={label} className={classes.label} dimsFolder />}
+      name={<KeyNameText text={label} className={classes.label} dimsFolder />}
       isRedacted={item.closed}
       sizes={formatSizes(item)}
       outcome={<span className={`fs12 nowrap ${className}`}>{isCopy ? copyWord : word}</span>}

@@ -1,10 +1,10 @@
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { RestoreImpact } from "#core/restore/full/contract.ts";
 import { countChanges } from "../_lib/impact-text.ts";
-import { groupNames } from "../_lib/preflight-words.ts";
+import { impactGroupLabels } from "../_lib/preflight-words.ts";
 import classes from "./impact.module.css";
 
 type Props = { impact: RestoreImpact; isCopy: boolean; isByType: boolean };
@@ -33,7 +33,7 @@ function toImpactRows(impact: RestoreImpact, byType: boolean): Row[] {
         key: `${kind.kind} ${kind.typeName}`,
         label: formatKindTitle(kind),
       }))
-    : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
+    : impact.groups.map((group) => ({ ...group, key: group.group, label: impactGroupLabels[group.group] }));
   return rows.filter((row) => countChanges(row) > 0);
 }
 
@@ -41,14 +41,14 @@ const count = (
   head: string,
   countName: "comesBack" | "reverts" | "disappears",
   tone: string,
-): Column<Row> => ({
+): TableColumn<Row> => ({
   head,
   numeric: true,
   columnClass: classes.count,
   cell: (row) => <span className={row[countName] === 0 ? "t3" : tone}>{formatNumber(row[countName])}</span>,
 });
 
-const buildColumns = (isCopy: boolean): Column<Row>[] => [
+const buildColumns = (isCopy: boolean): TableColumn<Row>[] => [
   { head: "Records", cell: ({ label }) => label },
   count(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
   count(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),

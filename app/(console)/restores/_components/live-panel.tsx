@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { LeaderText } from "#app/_ui/clusters/leader-text.tsx";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
@@ -13,7 +13,7 @@ import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The current state of the target, independent of the restore. */
-export function LivePanel({ row }: { row: RestoreDetail }) {
+export function TargetStatePanel({ row }: { row: RestoreDetail }) {
   const { data } = useQuery(datacentersQuery);
   const health = data?.datacenters.find(
     (dc) => dc.clusterId === row.clusterId && dc.datacenter === row.datacenter,
@@ -35,7 +35,7 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
           )
         }
       />
-      <Facts
+      <FactList
         className={layout.facts}
         facts={[
           {

@@ -4,11 +4,13 @@ import { lazy, useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { newRestoreParams } from "../_lib/url.ts";
 
-const RestoreReview = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));
+const RestoreReview = lazy(() =>
+  import("./review.tsx").then((module) => ({ default: module.RestoreReview })),
+);
 
 /** A restore before it starts. The URL contains snapshot and preflight, so the approver sees the same. */
 export function NewRestore() {
@@ -26,7 +28,7 @@ export function NewRestore() {
   return (
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "New restore" }]} />
-      <LazyContent fallback={<RestoreWaiting />}>
+      <LazyContent fallback={<RestoreSkeleton />}>
         <RestoreReview
           snapshotId={snapshot}
           preflightId={preflight}

@@ -14,13 +14,13 @@ import { Note } from "#app/_ui/status/note.tsx";
 import {
   fetchCluster,
   toClusterDraft,
-  toInput,
+  draftToClusterInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
-import { testConnection, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
+import { testConnection, useAddressChangeBlocker } from "#app/(console)/clusters/index.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { ClusterInput, ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { toMove } from "../_lib/move.ts";
+import { toAddressChange } from "../_lib/move.ts";
 import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";
 import classes from "./restores.module.css";
 import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
@@ -34,7 +34,7 @@ type Props = {
 };
 
 /** Asks how to reach rebuilt servers. At the same addresses, their token is only used for this restore. */
-export function NewServers(props: Props) {
+export function NewServersForm(props: Props) {
   const { data, error } = useQuery(clustersQuery);
   const cluster = data?.clusters.find(({ id }) => id === props.health.clusterId);
   if (cluster === undefined) return error && <ErrorNote title="Could not load the cluster." error={error} />;
@@ -58,10 +58,13 @@ function Fields({
   const [httpAuth, setHttpAuth] = useState("");
   const [typedTls, setTls] = useState<ServerTls | null>(null);
   const tls = typedTls ?? { caPem: cluster.caPem, tlsServerName: cluster.tlsServerName };
-  const whyFixed = useWhyAddressesFixed(cluster);
+  const whyFixed = useAddressChangeBlocker(cluster);
   const move = useMoveCluster(cluster, health.datacenter, onConnected);
-  const input = toInput({ ...toClusterDraft(cluster), addresses: addresses.replace(/\s+/g, "\n") });
-  const changes = toMove(cluster, { addresses: input.addresses, token, httpAuth });
+  const input = draftToClusterInput({
+    ...toClusterDraft(cluster),
+    addresses: addresses.replace(/\s+/g, "\n"),
+  });
+  const changes = toAddressChange(cluster, { addresses: input.addresses, token, httpAuth });
   const hasMoved = changes !== null;
   const hasTls = input.addresses.some((address) => /^https:/i.test(address));
   const startsAtAddresses = health.state !== "ok" && whyFixed === null;
@@ -151,7 +154,11 @@ function useMoveCluster(cluster: ClusterView, datacenter: string, onMoved: () =>
     // The input contains a token.
     gcTime: 0,
     async mutationFn(changes: Partial<ClusterInput>): Promise<MoveObstacle | null> {
-      const input = { ...toInput(toClusterDraft(await fetchCluster(cluster))), ...changes, id: cluster.id };
+      const input = {
+        ...draftToClusterInput(toClusterDraft(await fetchCluster(cluster))),
+        ...changes,
+        id: cluster.id,
+      };
       const { checks, datacenters } = await unwrapAsync(testConnection(input));
       const blocker = checks.find(({ result }) => result === "block");
       if (blocker !== undefined) return blocker;

@@ -1,11 +1,11 @@
 "use client";
 
 import { IconCamera, IconCheck, IconPlayerStop, IconRestore } from "@tabler/icons-react";
-import { isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
+import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { cancelRestore, finishWatch } from "../actions.ts";
@@ -22,7 +22,7 @@ export function NextAction({ row }: Props) {
     case "interrupted":
       return null;
     case "succeeded":
-      return isWatched(row) ? <EndMonitoring row={row} /> : <TakeSnapshot row={row} />;
+      return isRestoreMonitored(row) ? <EndMonitoring row={row} /> : <TakeSnapshot row={row} />;
     case "unknown":
     case "refused":
     case "failed":
@@ -101,7 +101,7 @@ function TakeSnapshot({ row }: Props) {
         permission="snapshot.take"
         scopes={[row]}
         leftSection={<IconCamera aria-hidden />}
-        onClick={() => openTake({ datacenter, ...(clusterId === null ? {} : { clusterId }) })}
+        onClick={() => openTakeDialog({ datacenter, ...(clusterId === null ? {} : { clusterId }) })}
       >
         Take snapshot…
       </GuardedButton>

@@ -7,12 +7,16 @@ import { useNow } from "#app/_ui/text/time.tsx";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
-import { isOutdated } from "../_lib/preflight-words.ts";
+import { isPreflightOutdated } from "../_lib/preflight-words.ts";
 import { type CheckActions, CheckLine } from "./check-line.tsx";
 import classes from "./restores.module.css";
 
 /** What prevents the restore: a failed or outdated preflight, and its blockers. */
-export function Obstacles({ preflight, again, onToken }: CheckActions & { preflight: PreflightView }) {
+export function PreflightBlockers({
+  preflight,
+  again,
+  onToken,
+}: CheckActions & { preflight: PreflightView }) {
   const now = useNow(10_000);
   const blockers = preflight.lines.filter(({ result }) => result === "block");
   return (
@@ -22,7 +26,7 @@ export function Obstacles({ preflight, again, onToken }: CheckActions & { prefli
           {ensureFullStop(preflight.failureText ?? "")} No data was changed. Run the preflight again.
         </Note>
       )}
-      {preflight.state === "ready" && isOutdated(preflight, now) && (
+      {preflight.state === "ready" && isPreflightOutdated(preflight, now) && (
         <Note tone="warn" role="status" title="This preflight is out of date.">
           {formatDatacenterLabel(preflight.target)} may have changed since then.
           {preflight.restoreId === null && " Run the preflight again."}

@@ -7,19 +7,19 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import {
-  countChecks,
+  countChecksWithResult,
   describePreflightPhase,
   formatPreflightCounts,
-  isStanding,
+  needsUserDecision,
 } from "../_lib/preflight-words.ts";
-import { describeSnapshot, describeTarget } from "../_lib/side-facts.ts";
-import { type Acceptance, type CheckActions, CheckLine, CheckWarning } from "./check-line.tsx";
+import { formatRestoreSourceFacts, formatRestoreTargetFacts } from "../_lib/side-facts.ts";
+import { type AcceptedWarningsInfo, type CheckActions, CheckLine, CheckWarning } from "./check-line.tsx";
 import classes from "./restores.module.css";
 
 type Props = CheckActions & {
   preflight: PreflightView | undefined;
   starting?: boolean;
-  acceptance?: Acceptance | undefined;
+  acceptance?: AcceptedWarningsInfo | undefined;
   /** Follows the warnings. */
   children?: ReactNode;
 };
@@ -58,7 +58,7 @@ export function PreflightPanel({ preflight, again, onToken, starting = false, ac
         <span className="t3">{summary}</span>
         {/* It works without scripts, and stays open while the preflight runs again. CSS shows the checks. */}
         <details className={classes.passedSwitch} hidden={isRunning} suppressHydrationWarning>
-          <summary className="link">{countChecks(lines, "pass")} passed</summary>
+          <summary className="link">{countChecksWithResult(lines, "pass")} passed</summary>
         </details>
       </PanelHeader>
       {/* Screen readers hear one sentence, not each step of the bar. */}
@@ -69,7 +69,7 @@ export function PreflightPanel({ preflight, again, onToken, starting = false, ac
       {preflight !== undefined && (
         <ul className="lines" aria-label="Preflight checks">
           {lines
-            .filter((line) => line.result === "warning" && isStanding(line))
+            .filter((line) => line.result === "warning" && needsUserDecision(line))
             .map((line) => (
               <CheckWarning
                 key={line.name}
@@ -100,7 +100,7 @@ function PassedChecks({ preflight: { lines, snapshot, target } }: { preflight: P
   return (
     <div className={classes.passed}>
       <p className="fs12 t2">
-        Snapshot: {describeSnapshot(snapshot)}. Target: {describeTarget(target)}.
+        Snapshot: {formatRestoreSourceFacts(snapshot)}. Target: {formatRestoreTargetFacts(target)}.
       </p>
       {toList(
         "Passed checks",

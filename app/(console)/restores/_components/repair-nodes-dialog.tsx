@@ -14,11 +14,11 @@ import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../actions.ts";
-import { Why } from "./act-fields.tsx";
+import { RestoreReasonField } from "./act-fields.tsx";
 import { RejectedTokenNote } from "./rejected-token-note.tsx";
 import classes from "./restores.module.css";
 import { OneTimeToken } from "./token-action-dialog.tsx";
-import { useFirstRun } from "./use-review.ts";
+import { useRunOnce } from "./use-review.ts";
 
 type Props = { row: RestoreDetail; opened: boolean; onClose: () => void };
 
@@ -30,7 +30,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
   const input = { id: row.id, token: token.trim() };
   // Not cached, because the input can contain a token.
   const list = useMutation({ gcTime: 0, mutationFn: () => unwrapAsync(planNodeRepair(input)) });
-  useFirstRun(true, list.mutate);
+  useRunOnce(true, list.mutate);
   const repair = useAction(repairNodes, common.onClose);
   const plan = list.data;
   const step =
@@ -51,7 +51,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
       {plan !== undefined && plan.sessions.length > 0 && (
         <Sessions sessions={plan.sessions} checked={endSessions} onChange={setEndSessions} />
       )}
-      <Why label="Reason" value={reason} onChange={setReason} />
+      <RestoreReasonField label="Reason" value={reason} onChange={setReason} />
       <OneTimeToken
         description="Only needed if the cluster's saved token lacks node:write, or session:write for sessions. Never stored."
         value={token}

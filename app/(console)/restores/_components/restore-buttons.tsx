@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** The button that starts the restore, and what it still needs. */
-export function RestoreButtons({
+export function StartRestoreButtons({
   facts,
   name,
   copied,

@@ -1,45 +1,45 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { createStateColumn, datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
+import { createStateColumn, datacenterColumn, createStartTimeColumn } from "#app/_ui/lists/job-columns.tsx";
 import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { PartialRestoreSummary, toPartialRestoreBadge } from "#app/(console)/recoveries/index.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { BackTo, RowState } from "./restore-row-parts.tsx";
+import { RestorePointCell, RestoreStateCell } from "./restore-row-parts.tsx";
 
 export type ListedRestore = RestoreRow | PartialRestore;
 
-export const isPartial = (row: ListedRestore): row is PartialRestore => "plannedAt" in row;
+export const isPartialRestoreRow = (row: ListedRestore): row is PartialRestore => "plannedAt" in row;
 /** The time by which the server sorts its lists. */
 export const getRestoreCreationTime = (row: ListedRestore): string =>
-  isPartial(row) ? row.plannedAt : row.startedAt;
+  isPartialRestoreRow(row) ? row.plannedAt : row.startedAt;
 
 function describeRestoreType(row: ListedRestore): string {
-  if (isPartial(row)) return "Partial restore";
+  if (isPartialRestoreRow(row)) return "Partial restore";
   return row.returnOf === null ? "Full restore" : "Rollback";
 }
 
-const started = startColumn<ListedRestore>("Started", (row) => ({
-  at: (isPartial(row) ? row.appliedAt : null) ?? getRestoreCreationTime(row),
-  href: `${isPartial(row) ? "/recoveries" : "/restores"}/${row.id}`,
-  name: `${isPartial(row) ? "partial restore" : "restore"} of ${formatDatacenterLabel(row)}`,
+const started = createStartTimeColumn<ListedRestore>("Started", (row) => ({
+  at: (isPartialRestoreRow(row) ? row.appliedAt : null) ?? getRestoreCreationTime(row),
+  href: `${isPartialRestoreRow(row) ? "/recoveries" : "/restores"}/${row.id}`,
+  name: `${isPartialRestoreRow(row) ? "partial restore" : "restore"} of ${formatDatacenterLabel(row)}`,
 }));
 const partialState = createStateColumn<PartialRestore>(({ state, requestState }) =>
   toPartialRestoreBadge(state, requestState),
 );
 
-export const restoreColumns: readonly Column<ListedRestore>[] = [
+export const restoreColumns: readonly TableColumn<ListedRestore>[] = [
   {
     head: "State",
     phone: "value",
-    cell: (row) => (isPartial(row) ? partialState.cell(row) : <RowState row={row} />),
+    cell: (row) => (isPartialRestoreRow(row) ? partialState.cell(row) : <RestoreStateCell row={row} />),
   },
   {
     ...started,
     cell: (row) => (
       <>
-        {isPartial(row) && row.appliedAt === null && <span className="t3">planned </span>}
+        {isPartialRestoreRow(row) && row.appliedAt === null && <span className="t3">planned </span>}
         {started.cell(row)}
       </>
     ),
@@ -50,17 +50,17 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     head: "Contents",
     phone: "line",
     wraps: true,
-    cell: (row) => (isPartial(row) ? <PartialSummary row={row} /> : <FullSummary row={row} />),
+    cell: (row) => (isPartialRestoreRow(row) ? <PartialSummary row={row} /> : <FullSummary row={row} />),
   },
   { head: "Reason", className: "t2", phone: "line", wraps: true, cell: ({ reason }) => reason },
   { head: "By", className: "t2", phone: "value", cell: (row) => <Users row={row} /> },
 ];
 
 function Users({ row }: { row: ListedRestore }) {
-  const [requestedBy, approvedBy] = isPartial(row)
+  const [requestedBy, approvedBy] = isPartialRestoreRow(row)
     ? [row.requestedBy, row.byName]
     : [row.byName, row.approvedByName];
-  const undoneBy = isPartial(row) ? row.undos.at(-1)?.byName : null;
+  const undoneBy = isPartialRestoreRow(row) ? row.undos.at(-1)?.byName : null;
   return (
     <>
       <bdi>{requestedBy || row.byName}</bdi>{" "}
@@ -92,7 +92,7 @@ function FullSummary({ row }: { row: RestoreRow }) {
   const { startedAt, finishedAt } = row;
   return (
     <>
-      {row.returnOf === null ? "Snapshot" : "Safety snapshot"} from <BackTo row={row} />
+      {row.returnOf === null ? "Snapshot" : "Safety snapshot"} from <RestorePointCell row={row} />
       {finishedAt !== null && (
         <small>took {formatDuration(Date.parse(finishedAt) - Date.parse(startedAt))}</small>
       )}

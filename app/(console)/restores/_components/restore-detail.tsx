@@ -1,16 +1,16 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { isGone } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/api.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isMoving } from "#app/_client/restore-facts.ts";
+import { isRestoreInProgress } from "#app/_client/restore-facts.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
+import { StepsAfterRestore } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import { getRestoreStage, restoreStages } from "#app/_ui/restores/restore-words.ts";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
@@ -21,22 +21,22 @@ import { listRestorePhases } from "../_lib/step-phases.tsx";
 import { restoreDetailQuery } from "../queries.ts";
 import { ApprovalPanel } from "./approval-panel.tsx";
 import { AuthMethodsPanel } from "./auth-methods-panel.tsx";
-import { IdentityPanel } from "./identity-panel.tsx";
-import { LivePanel } from "./live-panel.tsx";
+import { RecordComparisonPanel } from "./identity-panel.tsx";
+import { TargetStatePanel } from "./live-panel.tsx";
 import { LogPanel } from "./log-panel.tsx";
 import { RemovedNote } from "./removed-note.tsx";
 import { RepairsPanel } from "./repairs-panel.tsx";
-import { RestoreFacts } from "./restore-facts.tsx";
-import { RestoreRequest } from "./restore-request.tsx";
+import { RestoreFactsPanel } from "./restore-facts.tsx";
+import { RestoreRequestView } from "./restore-request.tsx";
 import { NoRollbackNote } from "./rollback.tsx";
-import { SincePanel } from "./since-panel.tsx";
+import { RestoreMonitoringPanel } from "./since-panel.tsx";
 import { EarlierPreflight } from "./used-preflight.tsx";
-import { VerdictPanel } from "./verdict-panel.tsx";
+import { RestoreResultPanel } from "./verdict-panel.tsx";
 
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
-export function RestoreDetail({ id }: { id: string }) {
+export function RestoreDetailView({ id }: { id: string }) {
   const query = useQuery(restoreDetailQuery(id));
-  const row = isGone(query.error) ? undefined : query.data;
+  const row = isGoneError(query.error) ? undefined : query.data;
   return (
     <>
       <Crumbs
@@ -47,7 +47,7 @@ export function RestoreDetail({ id }: { id: string }) {
             : { label: `${row.returnOf === null ? "Restore" : "Rollback"} of ${formatDatacenterLabel(row)}` },
         ]}
       />
-      {row === undefined && !query.isError && <RestoreWaiting />}
+      {row === undefined && !query.isError && <RestoreSkeleton />}
       {row === undefined && query.isError && (
         <LoadError
           what="restore"
@@ -59,7 +59,7 @@ export function RestoreDetail({ id }: { id: string }) {
           goesOn="This doesn't affect the restore if it is running."
         />
       )}
-      {row?.state === "waiting" && <RestoreRequest row={row} />}
+      {row?.state === "waiting" && <RestoreRequestView row={row} />}
       {row !== undefined && row.state !== "waiting" && (
         <>
           <PageHead
@@ -71,7 +71,9 @@ export function RestoreDetail({ id }: { id: string }) {
               </>
             }
             actions={
-              isMoving(row) ? <Stepper steps={restoreStages} active={getRestoreStage(row)} /> : undefined
+              isRestoreInProgress(row) ? (
+                <Stepper steps={restoreStages} active={getRestoreStage(row)} />
+              ) : undefined
             }
           />
           <Result row={row} />
@@ -85,7 +87,7 @@ export function RestoreDetail({ id }: { id: string }) {
 function Result({ row }: { row: Detail }) {
   return (
     <>
-      <VerdictPanel row={row} />
+      <RestoreResultPanel row={row} />
       {!row.isRolledBack && (
         <>
           <RepairsPanel row={row} />
@@ -94,22 +96,22 @@ function Result({ row }: { row: Detail }) {
           <AuthMethodsPanel row={row} />
         </>
       )}
-      <NextSteps steps={row.nextSteps} isUnproven={row.state === "unknown"} />
-      {isMoving(row) && <Steps row={row} />}
+      <StepsAfterRestore steps={row.nextSteps} isUnproven={row.state === "unknown"} />
+      {isRestoreInProgress(row) && <Steps row={row} />}
       <Fold title="Details" look="section" mustOpen={needsReview(row)}>
         <div className={layout.grid}>
           <div className={layout.column}>
-            <IdentityPanel row={row} />
-            {!isMoving(row) && <Steps row={row} />}
+            <RecordComparisonPanel row={row} />
+            {!isRestoreInProgress(row) && <Steps row={row} />}
             <LogPanel row={row} />
             {row.preflightId !== null && (
               <EarlierPreflight preflightId={row.preflightId} name={formatDatacenterLabel(row)} />
             )}
           </div>
           <div className={layout.column}>
-            {row.samples.length > 0 ? <SincePanel row={row} /> : <LivePanel row={row} />}
+            {row.samples.length > 0 ? <RestoreMonitoringPanel row={row} /> : <TargetStatePanel row={row} />}
             <ApprovalPanel row={row} />
-            <RestoreFacts row={row} />
+            <RestoreFactsPanel row={row} />
           </div>
         </div>
       </Fold>

@@ -1,7 +1,7 @@
 "use client";
 
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
+import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
 import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
@@ -12,9 +12,9 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { describeAcceptedWarnings } from "../_lib/check-names.ts";
 
 /** Includes the ID that the audit log uses. */
-export function RestoreFacts({ row }: { row: RestoreDetail }) {
+export function RestoreFactsPanel({ row }: { row: RestoreDetail }) {
   const source = describeForeignSource(row.origin);
-  const facts: Fact[] = [
+  const facts: LabeledValue[] = [
     { label: "Snapshot", value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} /> },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
     ...(source === null ? [] : [{ label: "Data from", value: source }]),
@@ -51,13 +51,13 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
   return (
     <Panel>
       <PanelHeader title="Request" />
-      <Facts className={layout.facts} facts={facts} />
+      <FactList className={layout.facts} facts={facts} />
     </Panel>
   );
 }
 
-function toLinkFacts(row: RestoreDetail): Fact[] {
-  const facts: Fact[] = [];
+function toLinkFacts(row: RestoreDetail): LabeledValue[] {
+  const facts: LabeledValue[] = [];
   if (row.safetySnapshot !== null) {
     const { id } = row.safetySnapshot;
     facts.push({ label: "Safety snapshot", value: <IdLink href={`/snapshots/${id}`} id={id} /> });

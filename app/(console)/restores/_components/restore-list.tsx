@@ -6,8 +6,8 @@ import { restoresQuery } from "#app/_client/restore-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
-import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
+import { EmptyJobList } from "#app/_ui/lists/nothing-yet.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
@@ -15,8 +15,13 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { mergePages } from "../_lib/merge-pages.ts";
-import { getRestoreCreationTime, isPartial, type ListedRestore, restoreColumns } from "./restore-columns.tsx";
-import { WaitingAct } from "./restore-row-parts.tsx";
+import {
+  getRestoreCreationTime,
+  isPartialRestoreRow,
+  type ListedRestore,
+  restoreColumns,
+} from "./restore-columns.tsx";
+import { WaitingRequestAction } from "./restore-row-parts.tsx";
 
 const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
 
@@ -36,7 +41,7 @@ export function RestoreList() {
         }
       />
       <RestoreTabs tab="restores" />
-      {snapshot !== null && <OnlyOfSnapshot what="restores" snapshotId={snapshot} href="/restores" />}
+      {snapshot !== null && <SnapshotFilterNote what="restores" snapshotId={snapshot} href="/restores" />}
       <ListFrame list={full} {...failure}>
         {(fullPage) => (
           <ListFrame list={partial} {...failure}>
@@ -55,7 +60,7 @@ type PageProps = {
 };
 
 const isWaiting = (row: ListedRestore): boolean =>
-  (isPartial(row) ? row.requestState : row.state) === "waiting";
+  (isPartialRestoreRow(row) ? row.requestState : row.state) === "waiting";
 
 function Page({ lists, cursor, onCursor }: PageProps) {
   const page = mergePages(lists, getRestoreCreationTime);
@@ -79,15 +84,15 @@ function Page({ lists, cursor, onCursor }: PageProps) {
         density="tall"
         actions={
           page.rows.some(({ state }) => state === "waiting")
-            ? (row) => !isPartial(row) && <WaitingAct row={row} />
+            ? (row) => !isPartialRestoreRow(row) && <WaitingRequestAction row={row} />
             : undefined
         }
         look={(row) => ({ tone: isWaiting(row) ? "waiting" : undefined })}
         empty={
-          <NothingYet title="No restores yet">
+          <EmptyJobList title="No restores yet">
             To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a
             cluster, run a drill.
-          </NothingYet>
+          </EmptyJobList>
         }
       />
     </>

@@ -5,8 +5,8 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ApprovalRail } from "#app/_ui/restores/approval-rail.tsx";
-import { describeForeignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
-import { RequestPanel } from "#app/_ui/restores/request-panel.tsx";
+import { describeForeignSource, formatForeignSourceSuffix } from "#app/_ui/restores/foreign-source.ts";
+import { RestoreRequesterPanel } from "#app/_ui/restores/request-panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -14,7 +14,7 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
 import { approveRestore, cancelRestore, declineRestore } from "../actions.ts";
-import { RestoreFacts } from "./restore-facts.tsx";
+import { RestoreFactsPanel } from "./restore-facts.tsx";
 import { NoRollbackNote } from "./rollback.tsx";
 import { UsedPreflight } from "./used-preflight.tsx";
 
@@ -30,7 +30,7 @@ const tokenPlanTexts: Record<TokenPlan, (cluster: string) => string> = {
 };
 
 /** A full restore that waits for approval: who wants it, why, and what it does. */
-export function RestoreRequest({ row }: { row: RestoreDetail }) {
+export function RestoreRequestView({ row }: { row: RestoreDetail }) {
   const { id, byName, approval } = row;
   const name = formatDatacenterLabel(row);
   const time = formatRestorePoint(row.snapshotTakenAt, useTimes());
@@ -42,11 +42,11 @@ export function RestoreRequest({ row }: { row: RestoreDetail }) {
       <PageHead
         title={`Restore ${name}`}
         badge={<StateBadge state="waiting" size="lg" />}
-        sub={`Snapshot from ${time}${withDataFrom(row.origin)}`}
+        sub={`Snapshot from ${time}${formatForeignSourceSuffix(row.origin)}`}
       />
       <div className={layout.grid}>
         <div className={layout.column}>
-          <RequestPanel
+          <RestoreRequesterPanel
             byName={isOwn ? "You" : byName}
             action="requested this restore"
             at={row.startedAt}
@@ -92,7 +92,7 @@ export function RestoreRequest({ row }: { row: RestoreDetail }) {
       </div>
       <Fold title="Details" look="section">
         <div className={layout.grid}>
-          <RestoreFacts row={row} />
+          <RestoreFactsPanel row={row} />
         </div>
       </Fold>
     </>

@@ -2,23 +2,23 @@
 
 import { Button } from "@mantine/core";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { formatForeignSourceSuffix } from "#app/_ui/restores/foreign-source.ts";
 import { formatTimeLeft } from "#app/_ui/restores/job-words.ts";
-import { formatRestorePoint, rolledBack, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
+import { formatRestorePoint, rolledBackBadge, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** The state of a row. Only a request for approval has a filled badge. */
-export function RowState({ row }: { row: RestoreRow }) {
+export function RestoreStateCell({ row }: { row: RestoreRow }) {
   const now = useNow(10_000);
-  const badge = row.isRolledBack ? rolledBack : toRestoreBadge(row.state);
+  const badge = row.isRolledBack ? rolledBackBadge : toRestoreBadge(row.state);
   if (row.state === "waiting") return <StateBadge state={badge.name} word={badge.word} />;
-  if (!isWatched(row)) return <StateText state={badge.name} word={badge.word} />;
+  if (!isRestoreMonitored(row)) return <StateText state={badge.name} word={badge.word} />;
   const timeLeft = formatTimeLeft(row.watchUntil, now);
   return (
     <StateText
@@ -30,18 +30,18 @@ export function RowState({ row }: { row: RestoreRow }) {
 }
 
 /** The point in time that is restored, with its source if that isn't the target. */
-export function BackTo({ row }: { row: RestoreRow }) {
+export function RestorePointCell({ row }: { row: RestoreRow }) {
   const times = useTimes();
   return (
     <>
       {formatRestorePoint(row.snapshotTakenAt, times)}
-      {withDataFrom(row.origin)}
+      {formatForeignSourceSuffix(row.origin)}
     </>
   );
 }
 
 /** The viewer's next action for a waiting request. The page itself checks whether they may do it. */
-export function WaitingAct({ row }: { row: RestoreRow }) {
+export function WaitingRequestAction({ row }: { row: RestoreRow }) {
   const viewer = useViewer();
   const may = useCan("restore.approve", row);
   if (row.state !== "waiting") return null;

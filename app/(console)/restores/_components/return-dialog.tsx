@@ -16,17 +16,17 @@ import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import {
-  type ActDraft,
+  type RestoreConfirmationDraft,
   describeMissingRestoreInput,
-  emptyDraft,
-  toReturnInput,
+  emptyConfirmationDraft,
+  toRollbackInput,
 } from "../_lib/confirm-draft.ts";
-import { estimateSafetySnapshotBytes, hasTokenBlocker, isStanding } from "../_lib/preflight-words.ts";
+import { estimateSafetySnapshotBytes, hasTokenBlocker, needsUserDecision } from "../_lib/preflight-words.ts";
 import { returnToSafety } from "../actions.ts";
-import { ActFields, SafetyField } from "./act-fields.tsx";
+import { RestoreConfirmationFields, SafetySnapshotField } from "./act-fields.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { RejectedTokenNote } from "./rejected-token-note.tsx";
-import { useReview } from "./use-review.ts";
+import { useRestoreReview } from "./use-review.ts";
 import { useTokenCluster } from "./use-token-cluster.ts";
 
 type Props = {
@@ -39,10 +39,10 @@ type Props = {
   onClose: () => void;
 };
 
-export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common }: Props) {
+export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...common }: Props) {
   const times = useTimes();
   const router = useRouter();
-  const [draft, setDraft] = useState({ ...emptyDraft, reason });
+  const [draft, setDraft] = useState({ ...emptyConfirmationDraft, reason });
   const rollBack = useAction(returnToSafety, ({ id }) => {
     common.onClose();
     router.push(`/restores/${id}`);
@@ -65,7 +65,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
       blocked={
         blockers[0]?.title ?? describeMissingRestoreInput(draft, name) ?? explainPreflightWait(check, draft)
       }
-      onAct={() => rollBack.mutate(toReturnInput(row.id, draft))}
+      onAct={() => rollBack.mutate(toRollbackInput(row.id, draft))}
     >
       <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
@@ -90,7 +90,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
             {ensureFullStop(line.detail)} <b>{line.todo}</b>
           </Note>
         ))}
-      <SafetyField
+      <SafetySnapshotField
         draft={draft}
         onChange={setDraft}
         name={name}
@@ -98,7 +98,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         lastMs={null}
         without={row.withoutSafety}
       />
-      <ActFields
+      <RestoreConfirmationFields
         draft={draft}
         onChange={setDraft}
         name={name}
@@ -142,7 +142,7 @@ function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSaved
  */
 const explainPreflightWait = (
   { isRunning, isOverdue }: RollbackCheck,
-  { safety }: ActDraft,
+  { safety }: RestoreConfirmationDraft,
 ): string | null => (isRunning && !(isOverdue && safety) ? "Wait until the impact has been checked" : null);
 
 /** One line above the fields, so that they don't move when the result arrives. */
@@ -167,7 +167,7 @@ function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) 
       </Note>
     );
   // The note at the top already says that later writes are lost.
-  const warnings = preflight?.lines.filter((line) => isStanding(line) && line.name !== "age") ?? [];
+  const warnings = preflight?.lines.filter((line) => needsUserDecision(line) && line.name !== "age") ?? [];
   return (
     <>
       {warnings.map(({ name, title, detail, todo }) => (
@@ -202,7 +202,7 @@ function useRollbackCheck(snapshotId: string): RollbackCheck {
   const [preflightId, setPreflightId] = useState<string | null>(null);
   const [isOverdue, setOverdue] = useState(false);
   const timer = useTimeout(() => setOverdue(true), waitMs, { autoInvoke: true });
-  const review = useReview({ snapshotId, preflightId, onPreflight: (_, id) => setPreflightId(id) });
+  const review = useRestoreReview({ snapshotId, preflightId, onPreflight: (_, id) => setPreflightId(id) });
   // The result of the previous run may be for another token.
   const preflight = review.starting || review.startError !== null ? undefined : review.preflight;
   const hasEnded = preflight !== undefined && preflight.state !== "running";

@@ -11,44 +11,44 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages } from "#app/_ui/restores/restore-words.ts";
 import { ErrorNote, ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { DrillProgress, type Proof, useProof } from "#app/(console)/drills/index.ts";
+import { LazyDrillSteps, type DrillOfferState, useDrillOffer } from "#app/(console)/drills/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import { emptyDraft } from "../_lib/confirm-draft.ts";
+import { emptyConfirmationDraft } from "../_lib/confirm-draft.ts";
 import { hasBlocker, isTargetEmpty } from "../_lib/preflight-words.ts";
 import { ConfirmRail } from "./confirm-rail.tsx";
-import { FromTo } from "./from-to.tsx";
+import { RestoreSourceAndTarget } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
-import { Obstacles } from "./obstacles.tsx";
+import { PreflightBlockers } from "./obstacles.tsx";
 import { PreflightPanel } from "./preflight-panel.tsx";
 import classes from "./restores.module.css";
-import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
-import { WhichSnapshot } from "./which-snapshot.tsx";
+import { type ReviewParams, type ReviewState, useRestoreReview } from "./use-review.ts";
+import { SnapshotChoiceNote } from "./which-snapshot.tsx";
 
 const NewServersForm = lazy(() =>
-  import("./new-servers.tsx").then((module) => ({ default: module.NewServers })),
+  import("./new-servers.tsx").then((module) => ({ default: module.NewServersForm })),
 );
 const TokenCheckDialog = lazy(() =>
-  import("./token-dialog.tsx").then((module) => ({ default: module.TokenDialog })),
+  import("./token-dialog.tsx").then((module) => ({ default: module.TokenCheckDialog })),
 );
 const RemoteArchiveNote = lazy(() =>
   import("#app/_ui/status/remote-archive-note.tsx").then((module) => ({ default: module.RemoteArchiveNote })),
 );
 const PreflightLoadError = lazy(() =>
-  import("./unreadable.tsx").then((module) => ({ default: module.Unreadable })),
+  import("./unreadable.tsx").then((module) => ({ default: module.PreflightLoadError })),
 );
 
 const stageOfTarget = 0;
 const stageOfReview = 1;
 
 /** Shows the target and the blockers first, then the impact and the warnings, then the red button. */
-export function Review(params: ReviewParams) {
-  const review = useReview(params);
+export function RestoreReview(params: ReviewParams) {
+  const review = useRestoreReview(params);
   useRedirectToRestore(review.preflight?.restoreId ?? null);
   const facts = review.preflight?.snapshot ?? review.snapshot;
   if (review.error !== null)
@@ -57,7 +57,7 @@ export function Review(params: ReviewParams) {
         <PreflightLoadError error={review.error} params={params} />
       </LazyContent>
     );
-  if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
+  if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreSkeleton />;
   const unchosenName = review.isCopy ? "another cluster" : "a datacenter";
   const name = review.target === null ? unchosenName : formatDatacenterLabel(review.target);
   return (
@@ -85,7 +85,7 @@ type BodyProps = { review: ReviewState; facts: { id: string; takenAt: string }; 
 
 function Body({ review, facts, name }: BodyProps) {
   // Typed text stays when the preflight runs again; the ticks don't.
-  const [draft, setDraft] = useState(emptyDraft);
+  const [draft, setDraft] = useState(emptyConfirmationDraft);
   const reason = useRef<HTMLTextAreaElement>(null);
   const { preflight, health } = review;
   const { clusterId, datacenter } = review.snapshot ?? {};
@@ -103,8 +103,10 @@ function Body({ review, facts, name }: BodyProps) {
   const tokenDialog = useDialog<string>();
   const onToken =
     rerunPreflight === null || preflight === undefined ? null : () => tokenDialog.open(preflight.id);
-  const proof = useProof(review.snapshot, rerunPreflight === null ? undefined : preflight?.startedAt, () =>
-    rerunPreflight?.(),
+  const proof = useDrillOffer(
+    review.snapshot,
+    rerunPreflight === null ? undefined : preflight?.startedAt,
+    () => rerunPreflight?.(),
   );
   // A drill protects the data of the target, and new servers have none.
   const isDrillUseful = !review.hasNewServers && !isTargetEmpty(preflight) && !hasBlocker(preflight);
@@ -120,12 +122,12 @@ function Body({ review, facts, name }: BodyProps) {
             {review.can.reason}.
           </Note>
         )}
-        <FromTo
+        <RestoreSourceAndTarget
           review={review}
           onTarget={review.can.allowed || review.target === null ? changeTarget : null}
         />
         {clusterId && datacenter && (
-          <WhichSnapshot
+          <SnapshotChoiceNote
             dc={{ clusterId, datacenter }}
             snapshot={facts}
             target={review.target}
@@ -165,7 +167,7 @@ function Body({ review, facts, name }: BodyProps) {
           </LazyContent>
         )}
         {preflight !== undefined && (
-          <Obstacles preflight={preflight} again={rerunPreflight} onToken={onToken} />
+          <PreflightBlockers preflight={preflight} again={rerunPreflight} onToken={onToken} />
         )}
         {review.target !== null && (
           <ImpactPanel preflight={preflight} name={name} takenAt={facts.takenAt} isStarting={isStarting} />
@@ -196,7 +198,7 @@ function Body({ review, facts, name }: BodyProps) {
 }
 
 /** Offers a drill below the preflight if the snapshot was never restored or drilled. */
-function DrillOffer({ proof }: { proof: Proof }) {
+function DrillOffer({ proof }: { proof: DrillOfferState }) {
   if (proof.running === null && !proof.isOffered) return null;
   return (
     <div className={classes.drill}>
@@ -215,7 +217,7 @@ function DrillOffer({ proof }: { proof: Proof }) {
           </Button>
         </div>
       ) : (
-        <DrillProgress row={proof.running} />
+        <LazyDrillSteps row={proof.running} />
       )}
       {proof.error !== null && <ErrorNote title="Could not start the drill." error={proof.error} />}
     </div>

@@ -13,11 +13,11 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreDetailQuery } from "../queries.ts";
 
 const RollbackDialog = lazy(() =>
-  import("./return-dialog.tsx").then((module) => ({ default: module.ReturnDialog })),
+  import("./return-dialog.tsx").then((module) => ({ default: module.RollbackDialog })),
 );
 
 /** Offers the rollback, or says why it isn't possible. */
-export function Rollback({ row }: { row: RestoreDetail }) {
+export function RollbackOffer({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
   const safety = row.safetySnapshot;
   const mayHaveReplaced = row.state === "succeeded" || row.state === "unknown";

@@ -6,7 +6,7 @@ import { useTokenCluster } from "./use-token-cluster.ts";
 type Props = { clusterId: string | null; isOn: boolean; onChange: (isOn: boolean) => void };
 
 /** The choice to keep a typed token. Only users who can change the cluster's token in the console get it. */
-export function SaveToken({ clusterId, isOn, onChange }: Props) {
+export function SaveTokenCheckbox({ clusterId, isOn, onChange }: Props) {
   const { cluster, whyNot } = useTokenCluster(clusterId);
   if (whyNot !== null || !cluster?.hasToken) return null;
   return (

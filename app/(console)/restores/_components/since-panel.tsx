@@ -1,8 +1,8 @@
 "use client";
 
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isWatched } from "#app/_client/restore-facts.ts";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -14,7 +14,7 @@ import { findAppliedTime } from "../_lib/step-phases.tsx";
 import classes from "./restores.module.css";
 
 /** How leader, servers, index and service checks changed after the restore. */
-export function SincePanel({ row }: { row: RestoreDetail }) {
+export function RestoreMonitoringPanel({ row }: { row: RestoreDetail }) {
   const times = useTimes();
   const first = row.samples[0];
   const last = row.samples.at(-1);
@@ -25,10 +25,10 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
     <Panel>
       <PanelHeader
         title={`${formatDatacenterLabel(row)} ${when} the ${row.returnOf === null ? "restore" : "rollback"}`}
-        actions={row.watch !== null && <MonitoringBadge watch={row.watch} isLive={isWatched(row)} />}
+        actions={row.watch !== null && <MonitoringBadge watch={row.watch} isLive={isRestoreMonitored(row)} />}
       />
-      <Facts className={layout.facts} facts={toMonitoringFacts(row, first, last)} />
-      {chart !== null && <Chart chart={chart} isLive={isWatched(row)} lastAt={last.at} />}
+      <FactList className={layout.facts} facts={toMonitoringFacts(row, first, last)} />
+      {chart !== null && <Chart chart={chart} isLive={isRestoreMonitored(row)} lastAt={last.at} />}
     </Panel>
   );
 }

@@ -13,7 +13,7 @@ type Props = {
 };
 
 /** A copy removes the target's token. Without another one, the target's snapshots fail. */
-export function SourceToken({ preflight, whyNot, isOn, onChange }: Props) {
+export function SourceTokenField({ preflight, whyNot, isOn, onChange }: Props) {
   const { clusterName } = preflight.target;
   if (whyNot !== null)
     return (

@@ -5,7 +5,7 @@ import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { SaveToken } from "./save-token.tsx";
+import { SaveTokenCheckbox } from "./save-token.tsx";
 
 type Props = {
   id: string;
@@ -45,7 +45,7 @@ export function TokenActionDialog({ id, act, savesFor, children, note, ...common
         value={token}
         onChange={setToken}
       />
-      {savesFor && <SaveToken clusterId={savesFor} isOn={saveToken} onChange={setSaveToken} />}
+      {savesFor && <SaveTokenCheckbox clusterId={savesFor} isOn={saveToken} onChange={setSaveToken} />}
     </ActionDialog>
   );
 }

@@ -17,7 +17,7 @@ type Props = {
 };
 
 /** Checks in the archive whether a token will work after the restore. If so, the form gets it. */
-export function TokenDialog({ preflightId, onFound, ...common }: Props) {
+export function TokenCheckDialog({ preflightId, onFound, ...common }: Props) {
   const [token, setToken] = useState("");
   // The check changes nothing, so the page's data isn't reloaded.
   const check = useMutation({

@@ -2,9 +2,9 @@
 
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 
-export type Tokens = { token: string; tokenAfter: string };
+export type RestoreTokenDraft = { token: string; tokenAfter: string };
 
-type Props = Tokens & { takesFocus: boolean; onChange: (tokens: Tokens) => void };
+type Props = RestoreTokenDraft & { takesFocus: boolean; onChange: (tokens: RestoreTokenDraft) => void };
 
 export function TokenFields({ token, tokenAfter, takesFocus, onChange }: Props) {
   return (

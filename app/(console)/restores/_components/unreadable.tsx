@@ -8,7 +8,7 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import type { ReviewParams } from "./use-review.ts";
 
 /** The preflight may have expired. Its snapshot still exists, so a new one can run. */
-export function Unreadable({ error, params }: { error: Error; params: ReviewParams }) {
+export function PreflightLoadError({ error, params }: { error: Error; params: ReviewParams }) {
   const { snapshotId, preflightId, onPreflight } = params;
   const isGone = error instanceof ApiError && error.code === "not_found";
   const subject = preflightId === null ? "snapshot" : "preflight";

@@ -6,7 +6,7 @@ import { unwrapAsync } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { useFollowed } from "#app/_client/use-followed.ts";
+import { useStreamedResults } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Scope } from "#core/kernel/scope.ts";
@@ -52,7 +52,7 @@ export type ReviewState = {
 };
 
 /** Loads the snapshot, its target and the preflight, and starts a preflight if there is none. */
-export function useReview({
+export function useRestoreReview({
   snapshotId,
   preflightId,
   linkedTarget,
@@ -61,7 +61,7 @@ export function useReview({
   onPreflight,
 }: ReviewParams): ReviewState {
   const [chosen, setChosen] = useState<DatacenterChoice | null>(null);
-  const { follow, followedId } = useFollowed();
+  const { follow, followedId } = useStreamedResults();
   const read = useQuery({
     ...preflightQuery(preflightId ?? ""),
     enabled: preflightId !== null && preflightId !== followedId,
@@ -102,7 +102,7 @@ export function useReview({
   const health = datacenters.data?.datacenters.find(
     (dc) => dc.clusterId === target?.clusterId && dc.datacenter === target.datacenter,
   );
-  useFirstRun(
+  useRunOnce(
     !hasNewServers && preflightId === null && detail.data !== undefined && target !== null && can.allowed,
     // Choosing the first target has already started a preflight.
     () => isStarting.current || run(),
@@ -124,7 +124,7 @@ export function useReview({
 }
 
 /** Runs once until `wanted` is false again: an effect that ran twice would ask Consul for two snapshots. */
-export function useFirstRun(wanted: boolean, run: () => void): void {
+export function useRunOnce(wanted: boolean, run: () => void): void {
   const done = useRef(false);
   useEffect(() => {
     const isFirst = wanted && !done.current;

@@ -6,13 +6,13 @@ import { useState } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { preflightQuery } from "../queries.ts";
-import type { Acceptance } from "./check-line.tsx";
-import { FromTo } from "./from-to.tsx";
+import type { AcceptedWarningsInfo } from "./check-line.tsx";
+import { RestoreSourceAndTarget } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
-import { Obstacles } from "./obstacles.tsx";
+import { PreflightBlockers } from "./obstacles.tsx";
 import { PreflightPanel } from "./preflight-panel.tsx";
 
-type Props = { preflightId: string; name: string; acceptance?: Acceptance };
+type Props = { preflightId: string; name: string; acceptance?: AcceptedWarningsInfo };
 
 /** The preflight that a restore or request is bound to. */
 export function UsedPreflight({ preflightId, name, acceptance }: Props) {
@@ -27,11 +27,11 @@ export function UsedPreflight({ preflightId, name, acceptance }: Props) {
   if (data === undefined) return <SkeletonList rows={5} />;
   return (
     <>
-      <FromTo
+      <RestoreSourceAndTarget
         review={{ preflight: data, snapshot: undefined, target: data.target, isCopy: data.isCopy }}
         onTarget={null}
       />
-      <Obstacles preflight={data} again={null} onToken={null} />
+      <PreflightBlockers preflight={data} again={null} onToken={null} />
       <ImpactPanel preflight={data} name={name} takenAt={data.snapshot.takenAt} isStarting={false} />
       <PreflightPanel preflight={data} again={null} onToken={null} acceptance={acceptance} />
     </>

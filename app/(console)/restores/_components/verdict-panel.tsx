@@ -17,10 +17,10 @@ import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { describeRestoreResult } from "../_lib/verdict-words.ts";
 import { checkAgain } from "../actions.ts";
 import { NextAction } from "./next-action.tsx";
-import { Rollback } from "./rollback.tsx";
+import { RollbackOffer } from "./rollback.tsx";
 
 /** Shows the state of the restore, what that means for the data, and what the user can do next. */
-export function VerdictPanel({ row }: { row: RestoreDetail }) {
+export function RestoreResultPanel({ row }: { row: RestoreDetail }) {
   const { title, meaning, ...state } = describeRestoreResult(row, useTimes(), useOutageAlert(row));
   return (
     <>
@@ -64,7 +64,7 @@ function Actions({ row }: { row: RestoreDetail }) {
     <>
       <CheckAgain row={row} />
       <NextAction row={row} />
-      <Rollback row={row} />
+      <RollbackOffer row={row} />
     </>
   );
 }

@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
-export function WhichSnapshot({ dc, snapshot, target, hasNewServers, preflight }: Props) {
+export function SnapshotChoiceNote({ dc, snapshot, target, hasNewServers, preflight }: Props) {
   const times = useTimes();
   const { toRestore: choice, newerStale: stale } = useQuery(datacenterPageQuery(dc)).data ?? {};
   const buildSnapshotHref = (snapshotId: string) =>

@@ -1,8 +1,8 @@
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import type { PreflightName } from "./preflight-words.ts";
+import type { PreflightLineName } from "./preflight-words.ts";
 
 /** Names of the checks for the record of a restore, which lists the accepted warnings. */
-const lineNames: Record<PreflightName, string> = {
+const lineNames: Record<PreflightLineName, string> = {
   archive: "Archive",
   edition: "Edition",
   version: "Version",

@@ -2,17 +2,17 @@ import { describe, expect, it } from "vitest";
 import type { PreflightView, PreflightCheckView } from "#core/restore/full/contract.ts";
 import { startRestoreInput } from "#core/restore/full/contract.ts";
 import {
-  type ActDraft,
+  type RestoreConfirmationDraft,
   describeMissingConfirmation,
   describeMissingRestoreInput,
-  emptyDraft,
+  emptyConfirmationDraft,
   explainPreflightBlocker,
-  toReturnInput,
-  toStartInput,
+  toRollbackInput,
+  toStartRestoreInput,
 } from "./confirm-draft.ts";
 import {
   buildPreflightComparisonHref,
-  countChecks,
+  countChecksWithResult,
   formatPreflightCounts,
   suggestCheckAction,
 } from "./preflight-words.ts";
@@ -37,11 +37,11 @@ const preflight = {
   target: { clusterId: "c-1", datacenter: "dc1" },
   lines: [line("token", "warning"), line("age", "warning"), line("archive", "pass")],
 } as unknown as PreflightView;
-const typed: ActDraft = { ...emptyDraft, reason: " CHG-4821 ", typed: "dc1 " };
+const typed: RestoreConfirmationDraft = { ...emptyConfirmationDraft, reason: " CHG-4821 ", typed: "dc1 " };
 
 describe("confirming a restore", () => {
   it("needs a reason and the datacenter's name", () => {
-    expect(describeMissingRestoreInput(emptyDraft, "dc1")).toBe("Enter a reason");
+    expect(describeMissingRestoreInput(emptyConfirmationDraft, "dc1")).toBe("Enter a reason");
     expect(describeMissingRestoreInput({ ...typed, typed: "dc2" }, "dc1")).toBe("Type dc1 to confirm");
     expect(describeMissingRestoreInput(typed, "dc1")).toBeNull();
   });
@@ -82,15 +82,15 @@ describe("confirming a restore", () => {
   it("accepts expected warnings without asking, and has new nodes repaired", () => {
     const rebuilt = { ...preflight, lines: [{ ...line("node_ids", "warning"), isExpected: true }] };
     expect(describeMissingConfirmation(rebuilt, null)).toBeNull();
-    expect(toStartInput(rebuilt, typed)).toMatchObject({ accepted: ["node_ids"], repair: true });
+    expect(toStartRestoreInput(rebuilt, typed)).toMatchObject({ accepted: ["node_ids"], repair: true });
   });
   it("leaves the repairs of a copy to its checkbox, if there is one", () => {
     const sameNodes = { ...preflight, lines: [line("node_ids", "warning")] };
-    expect(toStartInput(preflight, typed, true).repair).toBe(true);
-    expect(toStartInput(sameNodes, { ...typed, savesSourceToken: false }, true).repair).toBe(false);
+    expect(toStartRestoreInput(preflight, typed, true).repair).toBe(true);
+    expect(toStartRestoreInput(sameNodes, { ...typed, savesSourceToken: false }, true).repair).toBe(false);
   });
   it("sends valid input, and no empty token", () => {
-    const input = toStartInput(preflight, typed);
+    const input = toStartRestoreInput(preflight, typed);
     expect(startRestoreInput.parse(input)).toEqual({
       snapshotId: "s-1",
       clusterId: "c-1",
@@ -106,7 +106,7 @@ describe("confirming a restore", () => {
   });
   it("identifies the rollback only by its restore", () => {
     const draft = { ...typed, safety: false, withoutSafetyReason: "it has no leader", token: " t " };
-    expect(toReturnInput("r-1", draft)).toEqual({
+    expect(toRollbackInput("r-1", draft)).toEqual({
       id: "r-1",
       repair: true,
       confirmDatacenter: "dc1",
@@ -120,7 +120,7 @@ describe("confirming a restore", () => {
 describe("the text of a preflight", () => {
   it("counts passed checks, warnings and blockers", () => {
     expect(formatPreflightCounts(preflight.lines)).toBe("2 warnings, no blockers");
-    expect(countChecks(preflight.lines, "pass")).toBe(1);
+    expect(countChecksWithResult(preflight.lines, "pass")).toBe(1);
     expect(formatPreflightCounts([line("target", "block")])).toBe("0 warnings, 1 blocker");
   });
   it("offers a solution", () => {

@@ -1,9 +1,9 @@
 import type { PreflightView, RollbackInput, StartRestoreInput } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
-import { hasBlocker, isOutdated, isStanding, isTargetEmpty } from "./preflight-words.ts";
+import { hasBlocker, isPreflightOutdated, needsUserDecision, isTargetEmpty } from "./preflight-words.ts";
 
 /** The user's input before a restore or a rollback. */
-export type ActDraft = {
+export type RestoreConfirmationDraft = {
   safety: boolean;
   withoutSafetyReason: string;
   reason: string;
@@ -15,7 +15,7 @@ export type ActDraft = {
   /** Whether a copy saves the source's token for the target, if the form offers that. */
   savesSourceToken: boolean;
 };
-export const emptyDraft: ActDraft = {
+export const emptyConfirmationDraft: RestoreConfirmationDraft = {
   safety: true,
   withoutSafetyReason: "",
   reason: "",
@@ -27,7 +27,10 @@ export const emptyDraft: ActDraft = {
 };
 
 /** The first missing input; null if it is complete. */
-export function describeMissingRestoreInput(draft: ActDraft, datacenter: string): string | null {
+export function describeMissingRestoreInput(
+  draft: RestoreConfirmationDraft,
+  datacenter: string,
+): string | null {
   if (!draft.safety && draft.withoutSafetyReason.trim().length < withoutSafetyReasonCharsMin) {
     return "Enter a reason for skipping the safety snapshot (at least 10 characters)";
   }
@@ -40,14 +43,14 @@ export function explainPreflightBlocker(preflight: PreflightView | undefined, no
   if (preflight === undefined || preflight.state === "running") return "The preflight is still running";
   if (preflight.state === "failed") return "The preflight failed. Run it again";
   if (hasBlocker(preflight)) return "Resolve blockers first";
-  return isOutdated(preflight, now) ? "The preflight is out of date. Run it again" : null;
+  return isPreflightOutdated(preflight, now) ? "The preflight is out of date. Run it again" : null;
 }
 
 const listWarnings = ({ lines }: PreflightView) => lines.filter((line) => line.result === "warning");
 
 /** What the user confirms. A running preflight can still find more. */
 export const listWarningsToConfirm = (preflight: PreflightView) =>
-  preflight.state === "ready" ? listWarnings(preflight).filter(isStanding) : [];
+  preflight.state === "ready" ? listWarnings(preflight).filter(needsUserDecision) : [];
 
 /** @param confirmedId a confirmation counts for one preflight, because the next one can have other warnings. */
 export function describeMissingConfirmation(
@@ -64,20 +67,21 @@ export const includesRepairs = (preflight: PreflightView): boolean =>
   isTargetEmpty(preflight) || preflight.lines.some(({ name }) => name === "node_ids");
 
 /** Whether a copy removes the target's token, and only the source's token would replace it. */
-export const needsSourceToken = (preflight: PreflightView, draft: ActDraft): boolean =>
+export const needsSourceToken = (preflight: PreflightView, draft: RestoreConfirmationDraft): boolean =>
   preflight.isCopy &&
   preflight.lines.some(({ hasPreviousToken }) => hasPreviousToken) &&
   !isTokenToBeSaved(draft);
 
-const isTokenToBeSaved = (draft: ActDraft): boolean => draft.savesToken && draft.tokenAfter.trim() !== "";
+const isTokenToBeSaved = (draft: RestoreConfirmationDraft): boolean =>
+  draft.savesToken && draft.tokenAfter.trim() !== "";
 
 /**
  * Contains both names: the target, and the name typed by the user.
  * @param hasTokenChoice the form shows the checkbox for the source's token, which then decides about the repairs
  */
-export function toStartInput(
+export function toStartRestoreInput(
   preflight: PreflightView,
-  draft: ActDraft,
+  draft: RestoreConfirmationDraft,
   hasTokenChoice = false,
 ): StartRestoreInput {
   const { snapshot, target } = preflight;
@@ -94,11 +98,11 @@ export function toStartInput(
   };
 }
 
-export function toReturnInput(id: string, draft: ActDraft): RollbackInput {
+export function toRollbackInput(id: string, draft: RestoreConfirmationDraft): RollbackInput {
   return { id, repair: true, ...toConfirmationFields(draft) };
 }
 
-function toConfirmationFields(draft: ActDraft) {
+function toConfirmationFields(draft: RestoreConfirmationDraft) {
   const token = draft.token.trim();
   const tokenAfter = draft.tokenAfter.trim();
   return {

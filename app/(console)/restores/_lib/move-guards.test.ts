@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toMove } from "./move.ts";
+import { toAddressChange } from "./move.ts";
 import { findMoveObstacle } from "./move-obstacle.ts";
 
 const west = { clusterId: "c-1", datacenter: "west" };
@@ -23,5 +23,5 @@ it.each([
   ["nor does an empty field", [], "t", null],
 ])("%s", (_, addresses, token, saved) => {
   const cluster = { addresses: ["used", "aside"], asideAddresses: ["aside"] };
-  expect(toMove(cluster, { addresses, token, httpAuth: "" })).toEqual(saved);
+  expect(toAddressChange(cluster, { addresses, token, httpAuth: "" })).toEqual(saved);
 });

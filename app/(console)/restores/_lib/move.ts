@@ -6,7 +6,7 @@ type Entered = { addresses: string[]; token: string; httpAuth: string };
  * What the form for new servers has to save. null: Snapkeep uses these addresses already, or there are none.
  * Saved credentials are never sent to a new address, but they stay for one that was only distrusted.
  */
-export function toMove(
+export function toAddressChange(
   cluster: Pick<ClusterView, "addresses" | "asideAddresses">,
   entered: Entered,
 ): Partial<Entered> | null {

@@ -9,10 +9,10 @@ import type {
   preflightNames,
 } from "#core/restore/full/contract.ts";
 
-export type PreflightName = (typeof preflightNames)[number];
+export type PreflightLineName = (typeof preflightNames)[number];
 
 /** Whether a check needs the user: a blocker, or a warning that leaves something to decide. */
-export const isStanding = ({ result, isExpected, isFolded }: PreflightCheckView): boolean =>
+export const needsUserDecision = ({ result, isExpected, isFolded }: PreflightCheckView): boolean =>
   result !== "pass" && isExpected !== true && isFolded !== true;
 
 export const hasBlocker = (preflight: PreflightView | undefined): boolean =>
@@ -28,19 +28,19 @@ export const isTargetEmpty = (preflight: PreflightView | undefined): boolean =>
 export const estimateSafetySnapshotBytes = (preflight: PreflightView | undefined): number | null =>
   preflight?.impact?.archiveBytes ?? preflight?.target.lastSnapshotBytes ?? null;
 
-export const countChecks = (
+export const countChecksWithResult = (
   lines: readonly PreflightCheckView[],
   result: PreflightCheckView["result"],
 ): number => lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
 
 /** `2 warnings, no blockers` */
 export function formatPreflightCounts(lines: readonly PreflightCheckView[]): string {
-  const blocks = countChecks(lines, "block");
-  return `${pluralize(countChecks(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : pluralize(blocks, "blocker")}`;
+  const blocks = countChecksWithResult(lines, "block");
+  return `${pluralize(countChecksWithResult(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : pluralize(blocks, "blocker")}`;
 }
 
 /** The warnings about another cluster's data, about ACL tokens and about losing access. */
-const openWarnings: readonly PreflightName[] = [
+const openWarnings: readonly PreflightLineName[] = [
   "same_cluster",
   "origin",
   "datacenter_name",
@@ -53,7 +53,7 @@ const openWarnings: readonly PreflightName[] = [
   "auth_methods",
 ];
 
-export const startsOpen = ({ name }: PreflightCheckView): boolean => openWarnings.includes(name);
+export const isExpandedByDefault = ({ name }: PreflightCheckView): boolean => openWarnings.includes(name);
 
 /** Names the current step of a preflight. */
 export function describePreflightPhase({ phase, target }: Pick<PreflightView, "phase" | "target">): string {
@@ -72,7 +72,7 @@ export function describePreflightPhase({ phase, target }: Pick<PreflightView, "p
 }
 
 /** False while the preflight runs, because it expires only after its end. */
-export function isOutdated(preflight: Pick<PreflightView, "validUntil">, now: number): boolean {
+export function isPreflightOutdated(preflight: Pick<PreflightView, "validUntil">, now: number): boolean {
   return preflight.validUntil !== null && Date.parse(preflight.validUntil) <= now;
 }
 
@@ -80,13 +80,13 @@ export function isOutdated(preflight: Pick<PreflightView, "validUntil">, now: nu
 export function suggestCheckAction(
   line: PreflightCheckView,
 ): "check-token" | "run-drill" | "run-again" | null {
-  if (!isStanding(line)) return null;
+  if (!needsUserDecision(line)) return null;
   if (line.name === "token" || line.name === "administrators") return "check-token";
   if (line.name === "drill") return "run-drill";
   return line.result === "block" ? "run-again" : null;
 }
 
-export const groupNames: Record<ImpactGroup, string> = {
+export const impactGroupLabels: Record<ImpactGroup, string> = {
   kv: "Keys",
   catalog: "Nodes, services, checks",
   acl: "ACL tokens, policies, roles",

@@ -5,11 +5,11 @@ const formatIndex = (raftIndex: number | null): string =>
   raftIndex === null ? "" : `index ${formatNumber(raftIndex)}`;
 const joinFacts = (facts: readonly string[]): string => facts.filter((fact) => fact !== "").join(", ");
 
-export const describeSnapshot = (
+export const formatRestoreSourceFacts = (
   snapshot: Pick<PreflightView["snapshot"], "raftIndex" | "archiveBytes">,
 ): string => joinFacts([formatIndex(snapshot.raftIndex), formatBytes(snapshot.archiveBytes)]);
 
-export function describeTarget({
+export function formatRestoreTargetFacts({
   leader,
   leaderName,
   problem,

@@ -11,7 +11,7 @@ import {
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
-import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreInProgress, isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
@@ -55,7 +55,7 @@ export function listRestorePhases(row: RestoreDetail, times: Times): Phase[] {
 /** Shows monitoring as a step even if the server couldn't record it. It replaces an earlier monitoring step. */
 function addMonitoringStep(row: RestoreDetail): RestoreStepView[] {
   const isRecorded = row.steps.some(({ step, state }) => step === "watch" && state === "running");
-  if (!isWatched(row) || isRecorded) return row.steps;
+  if (!isRestoreMonitored(row) || isRecorded) return row.steps;
   const at = row.finishedAt ?? row.startedAt;
   const title = "Monitoring leader, servers and service checks";
   return [...row.steps, { step: "watch", state: "running", title, text: "", at, tookMs: null }];
@@ -151,7 +151,7 @@ function computeStepPercent(
 
 /** Empty if the restore has ended. */
 function listUpcomingPhases(row: RestoreDetail): Phase[] {
-  if (!isMoving(row) && row.state !== "waiting") return [];
+  if (!isRestoreInProgress(row) && row.state !== "waiting") return [];
   const last = Math.max(-1, ...row.steps.map(({ step }) => expected.findIndex(([name]) => name === step)));
   return expected.slice(last + 1).map(([step, what]) => ({
     key: `to come ${step}`,

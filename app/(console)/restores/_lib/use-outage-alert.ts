@@ -1,12 +1,12 @@
 import { useQuery } from "@tanstack/react-query";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The open alert about an outage of a monitored datacenter, as in the overview; null: none. */
 export function useOutageAlert(row: RestoreDetail): AlertView | null {
-  const isOn = isWatched(row);
+  const isOn = isRestoreMonitored(row);
   const { data } = useQuery({ ...alertsQuery, enabled: isOn });
   if (!isOn || data === undefined) return null;
   const isAboutTarget = ({ endedAt, clusterId, datacenter, condition }: AlertView): boolean =>

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { isWatched } from "#app/_client/restore-facts.ts";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
 import { describeRestoreJob, formatTimeLeft } from "#app/_ui/restores/job-words.ts";
 import { getRestoreStage, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { type RestoreSample, restorePhases, restoreStates } from "#core/restore/full/contract.ts";
-import { describeRestoreResult, type VerdictFacts } from "./verdict-words.ts";
+import { describeRestoreResult, type RestoreResultInput } from "./verdict-words.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
 const times = createTimes("UTC", now);
@@ -20,7 +20,7 @@ const safety = {
 const counts = { wanted: 10, found: 10, equal: 10, moved: 0, writtenSince: 0, unexplained: 0 };
 const byConsul = { migrated: 0, lost: 0, replicated: 0, byConsul: [] };
 const equal = { matches: true, isExact: true, ...counts, ...byConsul, kinds: [], examples: [] };
-const base: VerdictFacts = {
+const base: RestoreResultInput = {
   state: "running",
   phase: "checking",
   verdict: null,
@@ -45,7 +45,7 @@ const base: VerdictFacts = {
   canCheckAgain: true,
   mayServersDiffer: false,
 };
-const say = (change: Partial<VerdictFacts>) => {
+const say = (change: Partial<RestoreResultInput>) => {
   const { title, meaning } = describeRestoreResult({ ...base, ...change }, times);
   return `${title}. ${meaning}`;
 };
@@ -54,7 +54,7 @@ const sample = (checksPassing: number, at = "2026-07-23T03:19:00Z") =>
 const beforeAt = "2026-07-23T03:17:50Z";
 const approval = { state: "waiting" as const, at: null, mayApprove: false, whyNot: null, byName: null };
 
-const table: [Partial<VerdictFacts>, string][] = [
+const table: [Partial<RestoreResultInput>, string][] = [
   [
     { state: "waiting", phase: "waiting", approval: { ...approval, expiresAt: "2026-07-23T04:10:02Z" } },
     "The restore of dc1 is waiting for approval. Nothing has been sent to Consul. The request expires at 04:10:02 UTC.",
@@ -282,7 +282,7 @@ describe("a restore in a row and in the top bar", () => {
     expect(getRestoreStage({ state: "running", phase: "sending" })).toBe(2);
     expect(getRestoreStage({ state: "running", phase: "comparing" })).toBe(3);
     expect(getRestoreStage({ state: "unknown", phase: "done" })).toBe(3);
-    expect(isWatched({ state: "running", phase: "watching" })).toBe(false);
+    expect(isRestoreMonitored({ state: "running", phase: "watching" })).toBe(false);
   });
 });
 

@@ -1,9 +1,9 @@
 import { formatAlertTitle } from "#app/_client/alert-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isWatched } from "#app/_client/restore-facts.ts";
-import { describeForeignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
-import { formatRestorePoint, rolledBack, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
-import type { StateName, Tone } from "#app/_ui/status/states.ts";
+import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
+import { describeForeignSource, formatForeignSourceSuffix } from "#app/_ui/restores/foreign-source.ts";
+import { formatRestorePoint, rolledBackBadge, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
+import type { StateName, UiTone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -11,7 +11,7 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
 
-export type VerdictFacts = Pick<
+export type RestoreResultInput = Pick<
   RestoreDetail,
   | "state"
   | "phase"
@@ -37,14 +37,14 @@ export type VerdictFacts = Pick<
   | "canCheckAgain"
   | "mayServersDiffer"
 > & { isCopy?: boolean };
-type ResultText = { name: StateName; tone: Tone; title: string; meaning: string };
+type ResultText = { name: StateName; tone: UiTone; title: string; meaning: string };
 
 /**
  * The first sentence on the page of a restore, and what it means for the data.
  * @param alert the open alert about an outage of the monitored datacenter
  */
 export function describeRestoreResult(
-  row: VerdictFacts,
+  row: RestoreResultInput,
   times: Times,
   alert: AlertView | null = null,
 ): ResultText {
@@ -69,35 +69,35 @@ export function describeRestoreResult(
   };
 }
 
-function describeRolledBack(row: VerdictFacts, times: Times): ResultText {
+function describeRolledBack(row: RestoreResultInput, times: Times): ResultText {
   const { noun } = chooseTerms(row);
   return {
-    name: rolledBack.name,
-    tone: rolledBack.tone,
+    name: rolledBackBadge.name,
+    tone: rolledBackBadge.tone,
     title: `This ${noun} of ${formatDatacenterLabel(row)} was rolled back`,
     meaning: `It used the snapshot from ${describeRestorePoint(row, times)}. A rollback then brought back the previous data.`,
   };
 }
 
-const describeRestorePoint = (row: VerdictFacts, times: Times): string =>
-  `${formatRestorePoint(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`;
+const describeRestorePoint = (row: RestoreResultInput, times: Times): string =>
+  `${formatRestorePoint(row.snapshotTakenAt, times)}${formatForeignSourceSuffix(row.origin)}`;
 
-const describeCopySource = (row: VerdictFacts, times: Times): string =>
+const describeCopySource = (row: RestoreResultInput, times: Times): string =>
   `${describeForeignSource(row.origin)} as of ${formatRestorePoint(row.snapshotTakenAt, times)}`;
 
 /** What is still wrong although the data is right, or null. */
-function describeRemainingProblems({ openRepairs: open }: VerdictFacts): string | null {
+function describeRemainingProblems({ openRepairs: open }: RestoreResultInput): string | null {
   if (open?.hasOtherServers) return "other servers answer now";
   return open && (findLeadingNodeProblem(open)?.title ?? "snapshots fail");
 }
 
 const restoreTerms = { noun: "restore", doing: "Restoring", done: "restored" };
 const rollbackTerms = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
-const chooseTerms = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreTerms : rollbackTerms);
+const chooseTerms = ({ returnOf }: RestoreResultInput) => (returnOf === null ? restoreTerms : rollbackTerms);
 
 type Sentences = { title: string; meaning: string };
 
-function describeState(row: VerdictFacts, times: Times): Sentences {
+function describeState(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
   const { noun, done } = chooseTerms(row);
   switch (row.state) {
@@ -134,18 +134,18 @@ function describeState(row: VerdictFacts, times: Times): Sentences {
 const describeNothingSent = (dc: string) => `Nothing was sent to Consul. No data in ${dc} was replaced.`;
 const explainExpired = (dc: string) => `Nobody approved it in time. ${describeNothingSent(dc)}`;
 
-function explainDeclined(row: VerdictFacts): string {
+function explainDeclined(row: RestoreResultInput): string {
   const by = row.approval?.byName;
   return `${by ? `Declined by ${by}. ` : ""}${describeNothingSent(formatDatacenterLabel(row))}`;
 }
 
-function explainWaiting(row: VerdictFacts, times: Times): string {
+function explainWaiting(row: RestoreResultInput, times: Times): string {
   const until = row.approval?.expiresAt ?? null;
   return `Nothing has been sent to Consul.${until === null ? "" : ` The request expires at ${times.exact(until)}.`}`;
 }
 
 /** While the restore runs, mentions only completed steps. */
-function describeRunning(row: VerdictFacts, times: Times): Sentences {
+function describeRunning(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
   const { noun, doing } = chooseTerms(row);
   const title = row.isCopy
@@ -184,7 +184,7 @@ function describeRunning(row: VerdictFacts, times: Times): Sentences {
 
 const notYetSent = "Nothing has been sent to Consul yet.";
 
-function describeInterrupted(row: VerdictFacts): Sentences {
+function describeInterrupted(row: RestoreResultInput): Sentences {
   const dc = formatDatacenterLabel(row);
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
@@ -194,13 +194,13 @@ function describeInterrupted(row: VerdictFacts): Sentences {
   };
 }
 
-function explainSuccess(row: VerdictFacts, times: Times): string {
+function explainSuccess(row: RestoreResultInput, times: Times): string {
   const parts = [describeDataMatch(row)];
   if (row.verdict === "both") parts.push(`The data was the same before the ${chooseTerms(row).noun}.`);
   if (row.outages.length > 0) parts.push(describeOutage(row, times));
   else if (row.watch === "unsettled") parts.push("The leader or the servers aren't stable yet.");
   parts.push(...describeFailingChecks(row));
-  if (isWatched(row)) {
+  if (isRestoreMonitored(row)) {
     const until = row.watchUntil === null ? "" : ` until ${times.exact(row.watchUntil)}`;
     parts.push(`Snapkeep is monitoring ${formatDatacenterLabel(row)}${until}.`);
   }
@@ -208,13 +208,13 @@ function explainSuccess(row: VerdictFacts, times: Times): string {
 }
 
 /** The right data doesn't mean that the applications work. */
-function describeFailingChecks(row: VerdictFacts): string[] {
+function describeFailingChecks(row: RestoreResultInput): string[] {
   const { checksPassing = null, checksTotal = null } = row.samples.at(-1) ?? {};
   if (checksPassing === null || checksTotal === null || checksPassing >= checksTotal) return [];
   const failing = checksTotal - checksPassing;
   const checks = `${formatNumber(failing)} of ${pluralize(checksTotal, "service check")}`;
   return [
-    isWatched(row)
+    isRestoreMonitored(row)
       ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
       : `${checks} didn't pass when monitoring ended.`,
     ...describeChecksBeforeRestore(row, failing),
@@ -222,7 +222,7 @@ function describeFailingChecks(row: VerdictFacts): string[] {
 }
 
 /** The first sample is taken before the archive is sent, unless it couldn't be saved. */
-function describeChecksBeforeRestore(row: VerdictFacts, failingNow: number): string[] {
+function describeChecksBeforeRestore(row: RestoreResultInput, failingNow: number): string[] {
   const [first] = row.samples;
   if (first === undefined || !(first.at < (row.finishedAt ?? ""))) return [];
   const { checksPassing, checksTotal } = first;
@@ -237,13 +237,13 @@ function describeChecksBeforeRestore(row: VerdictFacts, failingNow: number): str
 }
 
 /** An outage stays in the summary after its end. */
-function describeOutage(row: VerdictFacts, times: Times): string {
+function describeOutage(row: RestoreResultInput, times: Times): string {
   const last = row.outages.at(-1);
   if (last === undefined) return "";
   const dc = formatDatacenterLabel(row);
   const { from, until, problem } = last;
   const problemText = `(${problem.replace(/\.$/, "")})`;
-  if (until === null && isWatched(row))
+  if (until === null && isRestoreMonitored(row))
     return `${dc} has been down since ${times.exact(from)} ${problemText}.`;
   const often = row.outages.length === 1 ? "" : ` ${row.outages.length} times, last`;
   const end = until === null ? "until monitoring ended" : `to ${times.exact(until)}`;
@@ -251,7 +251,7 @@ function describeOutage(row: VerdictFacts, times: Times): string {
 }
 
 /** Agents and users have written since the restore, so differences are expected. */
-function describeDataMatch({ againstSnapshot: comparison }: VerdictFacts): string {
+function describeDataMatch({ againstSnapshot: comparison }: RestoreResultInput): string {
   if (comparison === null || comparison.isExact) return "The data matches the snapshot.";
   const since = [
     comparison.migrated > 0 ? `${pluralize(comparison.migrated, "record")} migrated by Consul` : "",
@@ -271,7 +271,7 @@ function describeDataMatch({ againstSnapshot: comparison }: VerdictFacts): strin
 }
 
 /** Says "failed" only if nothing was replaced, and explains how that is known. */
-function explainFailure(row: VerdictFacts): string {
+function explainFailure(row: RestoreResultInput): string {
   const dc = formatDatacenterLabel(row);
   if (row.verdict === "safety")
     return `A comparison showed that ${dc} still has its previous data. Nothing was replaced.`;
@@ -281,7 +281,7 @@ function explainFailure(row: VerdictFacts): string {
   return row.bytesSent === 0 ? describeNothingSent(dc) : `No data in ${dc} was replaced.`;
 }
 
-function describeUnknownOutcome(row: VerdictFacts, times: Times): Sentences {
+function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
   const point = formatRestorePoint(row.snapshotTakenAt, times);
   const afterRestore =

@@ -4,7 +4,7 @@ import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { drillListQuery } from "#app/(console)/drills/index.ts";
 import { ChooseSnapshot } from "../_components/choose-snapshot.tsx";
 import { NewRestore } from "../_components/new-restore.tsx";
@@ -13,8 +13,11 @@ import { preflightQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "New restore" };
 
-export default async function NewRestorePage(props: Search) {
-  const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(newRestoreParams, props);
+export default async function NewRestorePage(props: PageSearchProps) {
+  const { snapshot, preflight, cluster, datacenter, servers } = await readSearchParams(
+    newRestoreParams,
+    props,
+  );
   if (snapshot === null && preflight === null)
     return renderSnapshotChoice(cluster, datacenter, servers === "new");
   const restoreId = preflight && (await prefetchResult(preflightQuery(preflight)))?.restoreId;

@@ -8,15 +8,15 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { runState } from "../_lib/run-words.ts";
-import { recentQuery } from "../queries.ts";
+import { toRunBadge } from "../_lib/run-words.ts";
+import { recentRunsQuery } from "../queries.ts";
 import css from "./watch.module.css";
 
 const shownMost = 4;
 
 /** Runs of the last 30 days without a good snapshot, grouped by reason. */
 export function BadRunsPanel() {
-  const { data } = useQuery(recentQuery);
+  const { data } = useQuery(recentRunsQuery);
   if (data === undefined || data.count === 0) return null;
   const { count, badCount, bad } = data;
   if (bad.length === 0)
@@ -39,7 +39,7 @@ export function BadRunsPanel() {
 function Line({ run }: { run: RecentRuns["bad"][number] }) {
   const times = useTimes();
   const { clusterId, datacenter, snapshotId, dueAt, text, runs, state } = run;
-  const { name, word } = runState(state);
+  const { name, word } = toRunBadge(state);
   const href =
     snapshotId === null
       ? `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}`

@@ -7,7 +7,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, Time, Until } from "#app/_ui/text/time.tsx";
@@ -25,8 +25,8 @@ import { pluralize } from "#core/kernel/words.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";
-import { describeScheduleScope, runCells, runState } from "../_lib/run-words.ts";
-import { recentQuery, retentionsQuery, storedQuery } from "../queries.ts";
+import { describeScheduleScope, toRunStripCells, toRunBadge } from "../_lib/run-words.ts";
+import { recentRunsQuery, retentionsQuery, storedSnapshotsQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 import { ScheduleActions } from "./schedule-actions.tsx";
 
@@ -61,7 +61,7 @@ const toSearchText = (row: Row): string =>
 const createDatacenterCell = (Cell: (props: RowProps) => ReactNode) => (row: Row) =>
   row.dc && <Cell {...row} />;
 
-const columns: readonly Column<Row>[] = [
+const columns: readonly TableColumn<Row>[] = [
   {
     head: "Datacenter",
     rowHead: true,
@@ -96,8 +96,8 @@ const columnsBeforeFirstRun = columns.filter(({ head }) => head !== "Last 30 run
 
 /** The schedule and the latest runs of each datacenter. */
 export function DatacentersPanel({ list: { schedules, places: datacenters } }: { list: ScheduleList }) {
-  const recentRuns = useQuery(recentQuery).data?.places;
-  const stored = useQuery(storedQuery).data?.datacenters;
+  const recentRuns = useQuery(recentRunsQuery).data?.places;
+  const stored = useQuery(storedSnapshotsQuery).data?.datacenters;
   const retentions = useQuery(retentionsQuery).data?.retentions;
   const drills = useQuery(drillSchedulesQuery).data?.schedules ?? [];
   const rows: Row[] = [
@@ -169,7 +169,7 @@ function Timing({ dc, schedule }: Row) {
 }
 
 function Strip({ dc, recent }: RowProps) {
-  const cells = runCells(recent?.runs ?? []);
+  const cells = toRunStripCells(recent?.runs ?? []);
   if (cells.length === 0) return null;
   return (
     <OutcomeStrip
@@ -182,7 +182,7 @@ function Strip({ dc, recent }: RowProps) {
 function Latest({ dc, recent }: RowProps) {
   const { lastRun } = dc;
   if (lastRun === null) return <span className="t3">no runs yet</span>;
-  const { name, word, tone } = runState(lastRun.state);
+  const { name, word, tone } = toRunBadge(lastRun.state);
   const size = [
     ...(recent?.durationMs == null ? [] : [formatDuration(recent.durationMs)]),
     ...(recent?.archiveBytes == null ? [] : [formatBytes(recent.archiveBytes)]),

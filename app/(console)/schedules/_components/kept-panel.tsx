@@ -7,14 +7,14 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { keptQuery } from "../queries.ts";
+import { keptSnapshotsQuery } from "../queries.ts";
 
 const ReleaseDialog = lazy(() =>
   import("./release-dialog.tsx").then((module) => ({ default: module.ReleaseDialog })),
@@ -22,7 +22,7 @@ const ReleaseDialog = lazy(() =>
 
 const title = "Kept beyond the rules";
 const firstRows = 4;
-const columns: Column<KeptList["rows"][number]>[] = [
+const columns: TableColumn<KeptList["rows"][number]>[] = [
   {
     head: "Snapshot",
     className: "tn",
@@ -46,8 +46,8 @@ const columns: Column<KeptList["rows"][number]>[] = [
 ];
 
 /** The snapshots that no rule deletes until an administrator releases them. */
-export function KeptPanel() {
-  const { data } = useQuery(keptQuery);
+export function KeptSnapshotsPanel() {
+  const { data } = useQuery(keptSnapshotsQuery);
   const [isLong, setLong] = useState(false);
   const dialog = useDialog<KeptList>();
   return (

@@ -4,7 +4,7 @@ import { IconPin } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { useSeen } from "#app/_client/use-seen.ts";
+import { useHasBeenVisible } from "#app/_client/use-seen.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -25,7 +25,7 @@ export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
   const placeholder = useRef<HTMLParagraphElement>(null);
   const { data, error } = useQuery({
     ...retentionOutlookQuery(isAll),
-    enabled: useSeen(placeholder) || isInView,
+    enabled: useHasBeenVisible(placeholder) || isInView,
   });
   if (data === undefined)
     return (

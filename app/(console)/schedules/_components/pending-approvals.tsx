@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { useMay } from "#app/_client/viewer.tsx";
+import { usePermissionCheck } from "#app/_client/viewer.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -24,7 +24,7 @@ export function PendingApprovals() {
 /** The changes that this user can approve. */
 export function useChangesToApprove(): Waiting[] {
   const { data } = useQuery(approvalsQuery);
-  const may = useMay();
+  const may = usePermissionCheck();
   const now = useNow(10_000);
   return (data?.waiting ?? []).filter(
     ({ isOwn, permission, places: scopes, expiresAt }) =>

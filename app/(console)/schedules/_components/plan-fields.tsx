@@ -5,7 +5,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatShortList } from "#core/kernel/words.ts";
-import type { Plan } from "../_lib/use-plan.ts";
+import type { BackupPlanState } from "../_lib/use-plan.ts";
 
 const parts = [
   ["schedule", "Take a snapshot every hour"],
@@ -14,7 +14,7 @@ const parts = [
 ] as const;
 
 /** The parts of the plan for a new cluster, in the setup and after "Add cluster". */
-export function PlanFields({ plan }: { plan: Plan }) {
+export function BackupPlanFields({ plan }: { plan: BackupPlanState }) {
   const { cluster, datacenters, offers, error, isReady, isChosen, choose } = plan;
   return (
     <>

@@ -8,16 +8,16 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { EmptyJobList } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { runState } from "../_lib/run-words.ts";
+import { toRunBadge } from "../_lib/run-words.ts";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { retentionsQuery, scheduleRunsQuery } from "../queries.ts";
 import css from "./retention.module.css";
@@ -52,9 +52,9 @@ export function RunsView() {
       >
         {(page) =>
           page.rows.length === 0 && params.cursor === null ? (
-            <NothingYet title="No scheduled runs yet">
+            <EmptyJobList title="No scheduled runs yet">
               A run appears here each time a schedule is due.
-            </NothingYet>
+            </EmptyJobList>
           ) : (
             <RunsPanel
               page={page}
@@ -83,8 +83,8 @@ function describeRunDetails({ attempts, times, text }: ScheduleRun): string {
   return [tried, missed, text ?? ""].filter((part) => part !== "").join(" ");
 }
 
-const columns: readonly Column<ScheduleRun>[] = [
-  createStateColumn(({ state }) => runState(state)),
+const columns: readonly TableColumn<ScheduleRun>[] = [
+  createStateColumn(({ state }) => toRunBadge(state)),
   {
     head: "Due",
     sorted: "descending",

@@ -10,13 +10,13 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
-import { ObjectiveNotes } from "#app/(console)/_cluster-settings/index.ts";
+import { UnmetRpoNotes } from "#app/(console)/_cluster-settings/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 
 import { isForecastInView } from "../queries.ts";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { DatacentersPanel } from "./datacenters-panel.tsx";
-import { KeptPanel } from "./kept-panel.tsx";
+import { KeptSnapshotsPanel } from "./kept-panel.tsx";
 import { NextDeletionsPanel } from "./next-deletions-panel.tsx";
 import { PendingApprovals } from "./pending-approvals.tsx";
 import { LinkedSettings } from "./settings/linked-settings.tsx";
@@ -61,13 +61,13 @@ export function SchedulesView() {
             <>
               <LinkedSettings list={list} />
 
-              <ObjectiveNotes />
+              <UnmetRpoNotes />
               <DatacentersPanel list={list} />
             </>
           )
         }
       </ListFrame>
-      <KeptPanel />
+      <KeptSnapshotsPanel />
       <div className={css.pair}>
         {!schedules.isPending && <NextDeletionsPanel isInView={isForecastInView(schedules.data)} />}
         <BadRunsPanel />

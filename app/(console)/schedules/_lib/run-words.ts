@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
-import type { Shown, StateName } from "#app/_ui/status/states.ts";
+import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
 import type { RunMark, Schedule } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
@@ -16,7 +16,7 @@ const stateNames = {
 } as const satisfies Record<RunState, readonly [StateName, string]>;
 
 /** The state of a run as shown in a row. */
-export function runState(state: RunState): Shown {
+export function toRunBadge(state: RunState): BadgeSpec {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
@@ -33,10 +33,10 @@ const outcomes: Record<RunState, DayOutcome> = {
 const cellsMost = 30;
 
 /** Draws one cell for each scheduled run. */
-export function runCells(runs: readonly RunMark[]): StripCell[] {
+export function toRunStripCells(runs: readonly RunMark[]): StripCell[] {
   const cells: StripCell[] = [];
   for (const { dueAt, state, times } of runs) {
-    const word = runState(state).word.toLowerCase();
+    const word = toRunBadge(state).word.toLowerCase();
     const text = times === 1 ? word : `${word}, ${times} runs in a row`;
     for (let index = 0; index < Math.min(times, cellsMost); index += 1)
       cells.push({ outcome: outcomes[state], at: dueAt, key: `${dueAt} ${index}`, text });

@@ -1,22 +1,24 @@
 import { unwrapAsync } from "#app/_client/action-result.ts";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { saveDrillSchedule, saveRetention, saveSchedule } from "../actions.ts";
-import type { SettingsDraft, Target } from "./settings-draft.ts";
+import type { SettingsDraft, ScheduleSettingsTarget } from "./settings-draft.ts";
 
 /**
  * Saves the given parts. A schedule and its rules are one change, so that they need one approval.
  * @param drilled the datacenters that get the drills, because a cluster has no drill schedule.
  */
 export async function saveSettings(
-  target: Target,
+  target: ScheduleSettingsTarget,
   { schedule, retention, drill }: Partial<SettingsDraft>,
   drilled: readonly string[],
 ): Promise<void> {
   if (schedule !== undefined)
-    sayIfWaiting(await unwrapAsync(saveSchedule({ ...target, ...schedule, retention })));
+    toastIfAwaitingApproval(await unwrapAsync(saveSchedule({ ...target, ...schedule, retention })));
   else if (retention !== undefined)
-    sayIfWaiting(await unwrapAsync(saveRetention({ ...target, ...retention })));
+    toastIfAwaitingApproval(await unwrapAsync(saveRetention({ ...target, ...retention })));
   if (drill === undefined) return;
   for (const datacenter of drilled)
-    sayIfWaiting(await unwrapAsync(saveDrillSchedule({ clusterId: target.clusterId, datacenter, ...drill })));
+    toastIfAwaitingApproval(
+      await unwrapAsync(saveDrillSchedule({ clusterId: target.clusterId, datacenter, ...drill })),
+    );
 }

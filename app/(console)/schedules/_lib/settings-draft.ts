@@ -1,6 +1,6 @@
 import type { EveryField } from "#app/_client/every-field.ts";
 import type { SettingsPart } from "#app/_client/settings-url.ts";
-import type { Timetable } from "#app/_client/timetable-query.ts";
+import type { TimetableQueryInput } from "#app/_client/timetable-query.ts";
 import type { KeepRules, Retention, SaveRetentionInput } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
@@ -9,24 +9,24 @@ import type { DrillSchedule, SaveDrillScheduleInput } from "#core/restore/drills
 import { hourlySnapshots, weeklyDrills } from "./usual-timetables.ts";
 
 /** A datacenter, or with null all datacenters of a cluster. */
-export type Target = { clusterId: string; datacenter: string | null };
+export type ScheduleSettingsTarget = { clusterId: string; datacenter: string | null };
 
-export type DrillDraft = Timetable & { enabled: boolean };
-export type ScheduleDraft = Omit<SaveScheduleInput, keyof Target> & DrillDraft;
+export type DrillDraft = TimetableQueryInput & { enabled: boolean };
+export type ScheduleDraft = Omit<SaveScheduleInput, keyof ScheduleSettingsTarget> & DrillDraft;
 export type RetentionDraft = KeepRules & { enabled: boolean };
 export type SettingsDraft = { schedule: ScheduleDraft; retention: RetentionDraft; drill: DrillDraft };
 
 type SavedSettings = { schedule: Schedule | null; retention: Retention | null; drill: DrillSchedule | null };
 
 /** The entry of a datacenter, or else that of its cluster. */
-export const findEffectiveEntry = <Entry extends Target>(
+export const findEffectiveEntry = <Entry extends ScheduleSettingsTarget>(
   entries: readonly Entry[],
-  target: Target,
+  target: ScheduleSettingsTarget,
 ): Entry | null =>
   findApplicableSetting(entries, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
 
 /** The values of the form. A part that was never saved has the usual values, and is off. */
-export function toDraft({ schedule, retention, drill }: SavedSettings): SettingsDraft {
+export function toSettingsDraft({ schedule, retention, drill }: SavedSettings): SettingsDraft {
   const { last, hourly, daily, weekly, monthly, yearly, leastDays } = retention ?? usualRules;
   const rules = { last, hourly, daily, weekly, monthly, yearly, leastDays };
   const { cron, timeZone } = drill ?? weeklyDrills;
@@ -36,9 +36,9 @@ export function toDraft({ schedule, retention, drill }: SavedSettings): Settings
       ...rules,
       timeZone: (retention ?? schedule)?.timeZone ?? "UTC",
       enabled: retention?.enabled ?? false,
-    } satisfies EveryField<Omit<SaveRetentionInput, keyof Target>>,
+    } satisfies EveryField<Omit<SaveRetentionInput, keyof ScheduleSettingsTarget>>,
     drill: { cron, timeZone, enabled: drill?.enabled ?? false } satisfies EveryField<
-      Omit<SaveDrillScheduleInput, keyof Target>
+      Omit<SaveDrillScheduleInput, keyof ScheduleSettingsTarget>
     >,
   };
 }
@@ -77,7 +77,7 @@ export function findSharedTimeZone(saved: SettingsDraft, parts: readonly Setting
   return enabledParts.every((part) => saved[part].timeZone === timeZone) ? timeZone : null;
 }
 
-export function withZone(
+export function withSharedTimeZone(
   draft: SettingsDraft,
   parts: readonly SettingsPart[],
   timeZone: string,

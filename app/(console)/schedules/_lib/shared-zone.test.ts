@@ -1,8 +1,13 @@
 import { expect, it } from "vitest";
 import { settingsParts } from "#app/_client/settings-url.ts";
-import { findSharedTimeZone, pickChangedParts, toDraft, withZone } from "./settings-draft.ts";
+import {
+  findSharedTimeZone,
+  pickChangedParts,
+  toSettingsDraft,
+  withSharedTimeZone,
+} from "./settings-draft.ts";
 
-const unsaved = toDraft({ schedule: null, retention: null, drill: null });
+const unsaved = toSettingsDraft({ schedule: null, retention: null, drill: null });
 const inBerlin = { ...unsaved, schedule: { ...unsaved.schedule, enabled: true, timeZone: "Europe/Berlin" } };
 const mixed = { ...inBerlin, drill: { ...unsaved.drill, enabled: true } };
 
@@ -15,8 +20,10 @@ it("the form has one time zone, unless its enabled parts use different ones", ()
 });
 
 it("the shared time zone saves no part that is unchanged, off or locked", () => {
-  expect(pickChangedParts(inBerlin, withZone(inBerlin, settingsParts, "Europe/Berlin"), null)).toEqual({});
-  expect(pickChangedParts(mixed, withZone(mixed, ["drill"], "Asia/Tokyo"), null)).toEqual({
+  expect(
+    pickChangedParts(inBerlin, withSharedTimeZone(inBerlin, settingsParts, "Europe/Berlin"), null),
+  ).toEqual({});
+  expect(pickChangedParts(mixed, withSharedTimeZone(mixed, ["drill"], "Asia/Tokyo"), null)).toEqual({
     drill: { ...mixed.drill, timeZone: "Asia/Tokyo" },
   });
 });

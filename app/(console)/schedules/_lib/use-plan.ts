@@ -4,21 +4,21 @@ import { unwrapAsync } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import type { SettingsPart } from "#app/_client/settings-url.ts";
-import { followSchedule } from "#app/(console)/_cluster-settings/index.ts";
+import { saveRpoFollowsSchedule } from "#app/(console)/_cluster-settings/index.ts";
 import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { takeSnapshot } from "#app/(console)/snapshots/index.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { keepsQuery, retentionsQuery } from "../queries.ts";
+import { retentionPreviewQuery, retentionsQuery } from "../queries.ts";
 import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
 import { saveSettings } from "./save-settings.ts";
-import { usualPlan } from "./usual-timetables.ts";
+import { defaultBackupPlan } from "./usual-timetables.ts";
 
-export type Plan = ReturnType<typeof usePlan>;
+export type BackupPlanState = ReturnType<typeof useBackupPlan>;
 
 /** The preselected plan for a new cluster. @param onApplied gets its first datacenter. */
-export function usePlan(cluster: ClusterView, onApplied: (first: Datacenter | undefined) => void) {
+export function useBackupPlan(cluster: ClusterView, onApplied: (first: Datacenter | undefined) => void) {
   const health = useQuery({ ...datacentersQuery, refetchInterval: 1_000 });
   const datacenters = (health.data?.datacenters ?? []).filter(({ clusterId }) => clusterId === cluster.id);
   const names = datacenters.map(({ datacenter }) => datacenter);
@@ -43,11 +43,11 @@ async function applyPlan(
 ): Promise<void> {
   const clusterId = cluster.id;
   if (isChosen("schedule") && !cluster.objectiveFollows && findChosenRpoMinutes(cluster) === null)
-    await unwrapAsync(followSchedule(cluster));
+    await unwrapAsync(saveRpoFollowsSchedule(cluster));
   const parts = {
-    ...(isChosen("schedule") && { schedule: usualPlan.schedule }),
-    ...(isChosen("retention") && { retention: usualPlan.retention }),
-    ...(isChosen("drill") && { drill: usualPlan.drill }),
+    ...(isChosen("schedule") && { schedule: defaultBackupPlan.schedule }),
+    ...(isChosen("retention") && { retention: defaultBackupPlan.retention }),
+    ...(isChosen("drill") && { drill: defaultBackupPlan.drill }),
   };
   await saveSettings({ clusterId, datacenter: null }, parts, datacenters);
   for (const datacenter of datacenters) await unwrapAsync(takeSnapshot({ clusterId, datacenter }));
@@ -62,7 +62,9 @@ function usePlanOffers(cluster: ClusterView, datacenters: readonly string[]) {
   const rules = useQuery(retentionsQuery);
   const drills = useQuery(drillSchedulesQuery);
   const ability = useQuery(drillAbilityQuery);
-  const preview = useQuery(keepsQuery({ clusterId: cluster.id, datacenter: null }, previewedRules));
+  const preview = useQuery(
+    retentionPreviewQuery({ clusterId: cluster.id, datacenter: null }, previewedRules),
+  );
   const error = schedules.error ?? rules.error ?? drills.error ?? ability.error ?? preview.error;
   if (!(schedules.data && rules.data && drills.data && ability.data && preview.data))
     return { offers: null, error };

@@ -1,12 +1,12 @@
 import { useCan } from "#app/_client/use-viewer.ts";
 import type { Permission } from "#core/kernel/permission.ts";
-import { findEffectiveEntry, type Target } from "./settings-draft.ts";
+import { findEffectiveEntry, type ScheduleSettingsTarget } from "./settings-draft.ts";
 
 /** Why the user can't change a part of the settings: a missing role, or the settings file. null: they can. */
-export function useWhyLocked(
+export function useSettingsLockReason(
   permission: Permission,
-  target: Target,
-  entries: readonly (Target & { fixed?: string | null })[],
+  target: ScheduleSettingsTarget,
+  entries: readonly (ScheduleSettingsTarget & { fixed?: string | null })[],
 ): string | null {
   const may = useCan(permission, target);
   const effectiveEntry = findEffectiveEntry(entries, target);

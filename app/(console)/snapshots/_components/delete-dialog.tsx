@@ -1,7 +1,7 @@
 "use client";
 
 import { unwrapAsync } from "#app/_client/action-result.ts";
-import { isKept } from "#app/_client/snapshot-facts.ts";
+import { isArchiveExpected } from "#app/_client/snapshot-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
@@ -10,17 +10,17 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
-import { noteText } from "#app/_ui/text/snapshot-note.tsx";
+import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import { sumSelectionBytes } from "../_lib/selection-words.ts";
-import { type Copies, useCopies } from "../_lib/use-copies.ts";
-import { useNeeds } from "../_lib/use-needs.ts";
+import { type SnapshotCopiesState, useSnapshotCopies } from "../_lib/use-copies.ts";
+import { useNeededSnapshots } from "../_lib/use-needs.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";
-import { NeededNotes } from "./needed-notes.tsx";
+import { NeededSnapshotNotes } from "./needed-notes.tsx";
 
 type Row = Pick<
   SnapshotRow,
@@ -41,12 +41,12 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const times = useTimes();
   const unpinned = rows.filter((row) => !row.pinned);
   const staying = rows.length - unpinned.length;
-  const needs = useNeeds(unpinned.map(({ id }) => id));
+  const needs = useNeededSnapshots(unpinned.map(({ id }) => id));
   const rowsToDelete = unpinned.filter(
     ({ id }) => !needs.rows.some((need) => need.snapshotId === id && need.blocksDeletion),
   );
   const names = new Map(rows.map((row) => [row.id, formatExactSnapshotName(row, times)]));
-  const copies = useCopies(rowsToDelete.map(({ id }) => id));
+  const copies = useSnapshotCopies(rowsToDelete.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useAction(async () => {
     // One after another, so that the first error stops the rest.
@@ -72,7 +72,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
             : null
       }
     >
-      <NeededNotes needs={needs} formatSnapshotName={(id) => names.get(id) ?? id} />
+      <NeededSnapshotNotes needs={needs} formatSnapshotName={(id) => names.get(id) ?? id} />
       {rowsToDelete.length > 0 && (
         <p>
           {describeDeletedArchives(rowsToDelete, isFinal)} Audit log entries are kept.
@@ -106,7 +106,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   );
 }
 
-function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: Copies }) {
+function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: SnapshotCopiesState }) {
   if (isLoading) return null;
   if (!isComplete)
     return (
@@ -132,7 +132,7 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
       <StateText state={toSnapshotStateName(row)} />
       <span className="grow">
         <span className="med">{formatExactSnapshotName(row, times)}</span>
-        {row.note !== "" && <span className="t3"> {noteText(row, times)}</span>}
+        {row.note !== "" && <span className="t3"> {formatSnapshotNote(row, times)}</span>}
       </span>
       {copyCount > 0 && (
         <Link className="link fs12 nowrap" href={`/destinations/copies?snapshot=${row.id}`}>
@@ -153,7 +153,7 @@ function describeSnapshots(rowsToDelete: readonly Row[], times: Times): string {
 }
 
 function describeDeletedArchives(rowsToDelete: readonly Row[], isFinal: boolean): string {
-  const rowsWithArchive = rowsToDelete.filter(isKept);
+  const rowsWithArchive = rowsToDelete.filter(isArchiveExpected);
   if (rowsWithArchive.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
   return `${pluralize(rowsWithArchive.length, "archive")} (${formatBytes(sumSelectionBytes(rowsWithArchive))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
 }

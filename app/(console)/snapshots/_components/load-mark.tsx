@@ -1,7 +1,7 @@
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** Marks an archive that Consul can't load, or may not, although its checksums are correct. */
-export function LoadMark({ problem }: { problem: SnapshotRow["loadProblem"] }) {
+export function UnloadableArchiveMark({ problem }: { problem: SnapshotRow["loadProblem"] }) {
   if (problem === null) return null;
   return (
     <span

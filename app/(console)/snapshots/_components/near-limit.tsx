@@ -4,7 +4,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isNearTransferLimit } from "#core/backup/snapshots/names.ts";
 
 /** Warns that a larger archive or a slower transfer will exceed Consul's time limit. */
-export function NearLimit({ row }: { row: SnapshotDetail }) {
+export function NearTimeLimitNote({ row }: { row: SnapshotDetail }) {
   if (row.transfer === null || !isNearTransferLimit(row)) return null;
   const { ms, limitMs } = row.transfer;
   return (

@@ -1,14 +1,14 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import { pluralize } from "#core/kernel/words.ts";
-import type { Needs } from "../_lib/use-needs.ts";
+import type { NeededSnapshotsState } from "../_lib/use-needs.ts";
 
-type Props = { needs: Needs; formatSnapshotName: (snapshotId: string) => string };
+type Props = { needs: NeededSnapshotsState; formatSnapshotName: (snapshotId: string) => string };
 
 /** Warns before the deletion of snapshots that an open loss or an offer needs. */
-export function NeededNotes({ needs: { rows, hasFailed }, formatSnapshotName }: Props) {
+export function NeededSnapshotNotes({ needs: { rows, hasFailed }, formatSnapshotName }: Props) {
   const blockedRows = rows.filter(({ blocksDeletion }) => blocksDeletion);
   const deletableRows = rows.filter(({ blocksDeletion }) => !blocksDeletion);
-  const renderReasons = (neededRows: Needs["rows"]) =>
+  const renderReasons = (neededRows: NeededSnapshotsState["rows"]) =>
     neededRows.map(({ snapshotId, text }) => (
       <span key={snapshotId} style={{ display: "block", overflowWrap: "anywhere" }}>
         <span className="med">{formatSnapshotName(snapshotId)}</span>: <bdi>{text}</bdi>

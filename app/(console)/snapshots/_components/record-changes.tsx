@@ -3,7 +3,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { formatChangeCounts } from "#core/kernel/change-words.ts";
 
 /** `+12 ~40 −31`: changed records of all types since the previous snapshot. Empty without one. */
-export function RecordChanges({ changes }: { changes: SnapshotRow["recordChanges"] }) {
+export function RecordChangeCounts({ changes }: { changes: SnapshotRow["recordChanges"] }) {
   if (changes === null) return null;
   const { added, changed, removed } = changes;
   const words = `${formatNumber(added)} added, ${formatNumber(changed)} changed, ${formatNumber(removed)} removed since the previous snapshot`;

@@ -9,20 +9,20 @@ import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
-import { Way, Ways } from "#app/_ui/restores/ways.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
+import { AlternativeItem, AlternativeList } from "#app/_ui/restores/ways.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { buildNewCopyHref, buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { formatSnapshotTitle } from "../_lib/title-of.ts";
-import { useWhyNoCopy } from "../_lib/use-why-no-copy.ts";
+import { useCopyRestoreBlocker } from "../_lib/use-why-no-copy.ts";
 
 /** The ways to restore from a snapshot, the smallest first. */
-export function RestoreWays({ id }: { id: string }) {
+export function RestoreOptionsView({ id }: { id: string }) {
   const { data, error, refetch } = useQuery(snapshotDetailQuery(id));
   if (data !== undefined) return <Choices row={data} />;
-  if (error === null) return <RestoreWaiting />;
+  if (error === null) return <RestoreSkeleton />;
   return (
     <LoadError
       what="snapshot"
@@ -45,7 +45,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
     reason: explainNotRestorable(row),
     w: 176,
   } as const;
-  const whyNoCopy = useWhyNoCopy(row);
+  const whyNoCopy = useCopyRestoreBlocker(row);
   return (
     <>
       <Crumbs
@@ -58,40 +58,40 @@ function Choices({ row }: { row: SnapshotDetail }) {
       <PageHead title="What do you want to restore?" sub={title} />
       <div className={layout.grid}>
         <Panel aria-label="Ways to restore">
-          <Ways>
-            <Way
+          <AlternativeList>
+            <AlternativeItem
               title="Individual keys, folders or records"
               text="Restores only the items that you select in the snapshot."
             >
               <GuardedButton {...button} href={href}>
                 Browse the snapshot
               </GuardedButton>
-            </Way>
-            <Way
+            </AlternativeItem>
+            <AlternativeItem
               title="Data removed or changed since the snapshot"
               text="Restores only the items that you select from a list of differences."
             >
               <GuardedButton {...button} href={buildDifferencesHref(row.id)}>
                 Compare with now
               </GuardedButton>
-            </Way>
-            <Way
+            </AlternativeItem>
+            <AlternativeItem
               title="Everything"
               text="Replaces all data in the datacenter. Anything written after the snapshot is lost."
             >
               <GuardedButton {...button} href={buildNewRestoreHref(row.id)}>
                 Restore everything…
               </GuardedButton>
-            </Way>
-            <Way
+            </AlternativeItem>
+            <AlternativeItem
               title="Everything, into another cluster"
               text="Replaces all data in the datacenter that you choose, such as staging. It also gets the secrets."
             >
               <GuardedButton {...button} reason={whyNoCopy} href={buildNewCopyHref(row.id)}>
                 Copy into…
               </GuardedButton>
-            </Way>
-          </Ways>
+            </AlternativeItem>
+          </AlternativeList>
         </Panel>
       </div>
     </>

@@ -16,7 +16,7 @@ export type DayGroup = {
 };
 
 /** Groups rows that are sorted by time. */
-export function groupByDay(
+export function groupSnapshotsByDay(
   rows: readonly SnapshotRow[],
   edges: { hasPrevious: boolean; hasNext: boolean },
   times: Times,

@@ -8,11 +8,11 @@ import {
   snapshotSorts,
   snapshotSources,
 } from "#core/backup/snapshots/names.ts";
-import { parseRange } from "./range.ts";
+import { parseHistoryTimeRange } from "./range.ts";
 import { filterStates } from "./vocabulary.ts";
 
 /** The filters of the history. They are in the URL, so a link shows the same rows. */
-export const filterParams = {
+export const historyFilterParams = {
   q: fieldParam,
   clusterId: textParam,
   datacenter: textParam,
@@ -39,11 +39,11 @@ export type HistoryFilters = {
   chart: Measure | null;
 };
 
-export const rowsPerPage = 50;
+export const historyRowsPerPage = 50;
 
 /** Only filters that are set, because the API reads any text, even `pinned=false`, as true. */
-export function toListInput(filters: HistoryFilters, nowMs: number): SnapshotListInput {
-  const range = parseRange(filters.taken, nowMs);
+export function toSnapshotListInput(filters: HistoryFilters, nowMs: number): SnapshotListInput {
+  const range = parseHistoryTimeRange(filters.taken, nowMs);
   const q = filters.q.trim();
   return {
     ...(q === "" ? {} : { q }),
@@ -55,17 +55,17 @@ export function toListInput(filters: HistoryFilters, nowMs: number): SnapshotLis
     ...toTimeRangeFilter(range),
     ...(filters.sort === null ? {} : { sort: filters.sort }),
     ...(filters.cursor === null ? {} : { cursor: filters.cursor }),
-    limit: rowsPerPage,
+    limit: historyRowsPerPage,
   };
 }
 
 /** True if a filter is set, so an empty list doesn't mean an empty history. */
-export function isFiltered(filters: HistoryFilters): boolean {
+export function hasHistoryFilter(filters: HistoryFilters): boolean {
   const { cursor: _page, sort: _order, chart: _chart, q, pinned, ...rest } = filters;
   return q.trim() !== "" || pinned === true || Object.values(rest).some((value) => value !== null);
 }
 
-export const noFilters: Partial<HistoryFilters> = {
+export const emptyHistoryFilters: Partial<HistoryFilters> = {
   q: "",
   clusterId: null,
   datacenter: null,

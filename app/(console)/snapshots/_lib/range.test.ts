@@ -1,16 +1,16 @@
 import { expect, it } from "vitest";
-import { parseRange } from "./range.ts";
+import { parseHistoryTimeRange } from "./range.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 
 it("a preset begins at a full hour, so that its key stays the same for an hour", () => {
-  const morning = parseRange("14d", now);
+  const morning = parseHistoryTimeRange("14d", now);
   expect(morning).toEqual({ fromMs: Date.parse("2026-07-09T03:00:00Z"), toMs: null });
-  expect(parseRange("14d", now + 20 * 60_000)).toEqual(morning);
+  expect(parseHistoryTimeRange("14d", now + 20 * 60_000)).toEqual(morning);
 });
 
 it("a date range includes all of its last day", () => {
-  const range = parseRange("2026-07-09..2026-07-10", now);
+  const range = parseHistoryTimeRange("2026-07-09..2026-07-10", now);
   expect(range).toEqual({
     fromMs: Date.parse("2026-07-09T00:00:00Z"),
     toMs: Date.parse("2026-07-11T00:00:00Z"),
@@ -19,6 +19,6 @@ it("a date range includes all of its last day", () => {
 
 it("an invalid range means any time", () => {
   for (const text of ["", "soon", "2026-07-10..2026-07-09", "2026-13-40..2026-13-41"]) {
-    expect(parseRange(text, now)).toBeNull();
+    expect(parseHistoryTimeRange(text, now)).toBeNull();
   }
 });

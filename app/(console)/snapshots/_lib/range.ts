@@ -1,4 +1,4 @@
-import { readRange, type TimeRange } from "#app/_ui/text/time-range.ts";
+import { parseUrlTimeRange, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 
 export const rangePresets = [
@@ -13,9 +13,9 @@ export const rangePresets = [
  * Parses the range in the URL. A preset starts at a full hour, so that the query key doesn't change every second. null
  * (any time) for invalid text, so that an edited URL still shows rows.
  */
-export function parseRange(taken: string | null, nowMs: number): TimeRange | null {
+export function parseHistoryTimeRange(taken: string | null, nowMs: number): TimeRange | null {
   if (taken === null) return null;
   const preset = rangePresets.find((candidate) => candidate.value === taken);
   if (preset) return { fromMs: Math.floor(nowMs / hourMs) * hourMs - preset.days * dayMs, toMs: null };
-  return readRange(taken);
+  return parseUrlTimeRange(taken);
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { computeProgressFraction, isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, shouldHighlightStaleness } from "#app/_client/snapshot-facts.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { formatStalenessBadge } from "./contact-words.ts";
-import { describeDayGroup, groupByDay } from "./day-groups.ts";
+import { describeDayGroup, groupSnapshotsByDay } from "./day-groups.ts";
 import { describeSelectedSnapshots } from "./selection-words.ts";
 import { describeTransferredBytes, describeTransferTimeLeft } from "./snapshot-words.ts";
 
@@ -68,21 +68,25 @@ describe("the day's heading", () => {
       row("2026-07-22T01:00:00Z"),
       row("2026-07-22T00:00:00Z"),
     ];
-    const groups = groupByDay(rows, { hasPrevious: false, hasNext: false }, times);
+    const groups = groupSnapshotsByDay(rows, { hasPrevious: false, hasNext: false }, times);
     expect(groups.map((group) => group.day)).toEqual(["2026-07-23", "2026-07-22"]);
     expect(groups.map(describeDayGroup)).toEqual(["1 taken, 1 failed", "2 taken, all verified"]);
   });
   it("says that it counts only one page if the day continues on another", () => {
-    const [group] = groupByDay([row("2026-07-23T02:00:00Z")], { hasPrevious: false, hasNext: true }, times);
+    const [group] = groupSnapshotsByDay(
+      [row("2026-07-23T02:00:00Z")],
+      { hasPrevious: false, hasNext: true },
+      times,
+    );
     expect(group && describeDayGroup(group)).toBe("1 taken (on this page)");
   });
 });
 
 describe("staleness", () => {
   it("is highlighted above 200 ms, or if no leader is known", () => {
-    expect(isContactLoud({ lastContactMs: 200, knownLeader: true })).toBe(false);
-    expect(isContactLoud({ lastContactMs: 201, knownLeader: true })).toBe(true);
-    expect(isContactLoud({ lastContactMs: 0, knownLeader: false })).toBe(true);
+    expect(shouldHighlightStaleness({ lastContactMs: 200, knownLeader: true })).toBe(false);
+    expect(shouldHighlightStaleness({ lastContactMs: 201, knownLeader: true })).toBe(true);
+    expect(shouldHighlightStaleness({ lastContactMs: 0, knownLeader: false })).toBe(true);
     expect(formatStalenessBadge({ lastContactMs: 2_400, knownLeader: true })).toBe("2.4 s stale");
     expect(formatStalenessBadge({ lastContactMs: 3_312_000, knownLeader: false })).toBe("55 min stale");
     expect(formatStalenessBadge({ lastContactMs: 0, knownLeader: false })).toBe("no known leader");

@@ -1,5 +1,5 @@
 import { IconArchive, IconDownload, IconSend, IconShieldCheck } from "@tabler/icons-react";
-import { computeProgressFraction, isInProgress } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, isSnapshotInProgress } from "#app/_client/snapshot-facts.ts";
 import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration, formatRate } from "#app/_ui/text/format.ts";
@@ -14,7 +14,7 @@ import {
 const order: readonly TakePhase[] = ["asking", "streaming", "verifying", "storing", "done"];
 
 /** The steps of a snapshot or an upload with their progress, from the first request to the stored archive. */
-export function takePhases(row: SnapshotDetail): Phase[] {
+export function listSnapshotPhases(row: SnapshotDetail): Phase[] {
   const at = findCurrentStep(row);
   const toPhaseState = (step: number): PhaseState => {
     if (step < at.step) return "done";
@@ -31,7 +31,7 @@ export function takePhases(row: SnapshotDetail): Phase[] {
 
 /** Which step the row is in, or ended in. */
 function findCurrentStep(row: SnapshotDetail): { step: number; state: PhaseState } {
-  if (isInProgress(row))
+  if (isSnapshotInProgress(row))
     return { step: Math.max(0, order.indexOf(row.progress?.phase ?? "asking")), state: "run" };
   switch (row.state) {
     case "verified":

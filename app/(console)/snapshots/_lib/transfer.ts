@@ -1,7 +1,7 @@
 /** Progress of an upload. */
-export type TransferProgress = { sentBytes: number; totalBytes: number; bytesPerSecond: number | null };
+export type FileUploadProgress = { sentBytes: number; totalBytes: number; bytesPerSecond: number | null };
 
-export type TransferResult =
+export type FileUploadResult =
   | { kind: "stored"; id: string }
   | { kind: "refused"; message: string; requestId: string | null }
   | { kind: "cancelled" };
@@ -10,7 +10,7 @@ type TransferInput = {
   url: string;
   file: Blob;
   signal: AbortSignal;
-  onProgress: (progress: TransferProgress) => void;
+  onProgress: (progress: FileUploadProgress) => void;
   /** Called after the last byte, when the server starts to verify and store the archive. */
   onSent: () => void;
 };
@@ -27,7 +27,13 @@ const describeLostConnection = (isSent: boolean): string =>
  * Sends a file as the body of a PUT. Uses XMLHttpRequest, because `fetch` doesn't report upload progress. Never
  * rejects: errors are results.
  */
-export function sendFile({ url, file, signal, onProgress, onSent }: TransferInput): Promise<TransferResult> {
+export function sendFile({
+  url,
+  file,
+  signal,
+  onProgress,
+  onSent,
+}: TransferInput): Promise<FileUploadResult> {
   return new Promise((resolve) => {
     const request = new XMLHttpRequest();
     const startedMs = performance.now();
@@ -54,7 +60,7 @@ export function sendFile({ url, file, signal, onProgress, onSent }: TransferInpu
   });
 }
 
-async function readAnswer(request: XMLHttpRequest): Promise<TransferResult> {
+async function readAnswer(request: XMLHttpRequest): Promise<FileUploadResult> {
   const answer = await parseObject(request.responseText);
   const getText = (key: string): string | null => {
     const value = answer[key];

@@ -4,10 +4,10 @@ import { ApiError, checkSession } from "#app/_client/api.ts";
 import { keepPageOpenWhile, sessionEnded } from "#app/_client/session-end.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
-import { sendFile, type TransferResult, withNothingStored } from "./transfer.ts";
+import { sendFile, type FileUploadResult, withNothingStored } from "./transfer.ts";
 import {
   getCurrentUploads,
-  isReady,
+  isReadyToUpload,
   isUploadOpen,
   patchUpload,
   removeUpload,
@@ -34,7 +34,7 @@ export function dropUpload(key: string): void {
 /** Sends all selected files one after another: parallel uploads would only share the bandwidth. */
 export function startUploads(facts: UploadFacts, onSettled: () => void): void {
   for (const item of getCurrentUploads()) {
-    if (isReady(item)) patchUpload(item.key, { phase: "queued" });
+    if (isReadyToUpload(item)) patchUpload(item.key, { phase: "queued" });
   }
   if (!running) void sendQueuedUploads(facts, onSettled);
 }
@@ -74,7 +74,7 @@ async function sendUpload(item: UploadItem, facts: UploadFacts): Promise<void> {
 
 async function reportRefusedUpload(
   { key, file }: UploadItem,
-  refused: Extract<TransferResult, { kind: "refused" }>,
+  refused: Extract<FileUploadResult, { kind: "refused" }>,
 ): Promise<void> {
   // A browser that is still sending may report a rejection as a lost connection.
   const isSignedOut = (await checkSession())?.status === 401;
@@ -84,7 +84,7 @@ async function reportRefusedUpload(
     showToast({ tone: "bad", title: `Could not upload ${file.name}.`, message, autoClose: false });
 }
 
-function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Promise<TransferResult> {
+function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Promise<FileUploadResult> {
   patchUpload(key, { phase: "sending" });
   return sendFile({
     url,
@@ -99,7 +99,7 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
   });
 }
 
-function toRejectedResult(error: unknown): TransferResult {
+function toRejectedResult(error: unknown): FileUploadResult {
   return {
     kind: "refused",
     message: withNothingStored(error instanceof Error ? error.message : String(error)),

@@ -36,7 +36,7 @@ export function patchUpload(key: string, change: Partial<UploadItem>): void {
   });
 }
 
-export function isMoving(item: UploadItem): boolean {
+export function isUploadInProgress(item: UploadItem): boolean {
   return (
     item.phase === "queued" ||
     item.phase === "asking" ||
@@ -45,22 +45,23 @@ export function isMoving(item: UploadItem): boolean {
   );
 }
 
-export function openUpload(): void {
+export function openUploadDialog(): void {
   // Finished uploads are removed when the dialog opens again.
   uploads.set({
     opened: true,
-    items: uploads.get().items.some(isMoving)
+    items: uploads.get().items.some(isUploadInProgress)
       ? uploads.get().items
       : uploads.get().items.filter((item) => item.phase === "chosen"),
   });
 }
 
-export function closeUpload(): void {
+export function closeUploadDialog(): void {
   uploads.set({ opened: false, items: uploads.get().items.filter((item) => item.phase !== "chosen") });
 }
 
 /** Whether the file is sent when the user starts the upload. */
-export const isReady = ({ phase, message }: UploadItem): boolean => phase === "chosen" && message === null;
+export const isReadyToUpload = ({ phase, message }: UploadItem): boolean =>
+  phase === "chosen" && message === null;
 
 function explainUnsendableFile(file: File, folderNames: readonly string[]): string | null {
   if (folderNames.includes(file.name))

@@ -3,10 +3,10 @@ import { copiesQuery } from "#app/_client/copy-queries.ts";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { toIdBatches } from "./id-batches.ts";
 
-export type Copies = { rows: CopyPage["rows"]; isLoading: boolean; isComplete: boolean };
+export type SnapshotCopiesState = { rows: CopyPage["rows"]; isLoading: boolean; isComplete: boolean };
 
 /** The copies of these snapshots that are in a destination, or are being written. A damaged copy has the secrets, too. */
-export function useCopies(snapshotIds: readonly string[]): Copies {
+export function useSnapshotCopies(snapshotIds: readonly string[]): SnapshotCopiesState {
   const pages = useQueries({
     queries: toIdBatches(snapshotIds).map((snapshotId) => ({
       ...copiesQuery({ snapshotId, limit: 200 }),

@@ -3,10 +3,10 @@ import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";
 import { neededSnapshotsQuery } from "../queries.ts";
 import { toIdBatches } from "./id-batches.ts";
 
-export type Needs = NeededSnapshots & { isLoading: boolean; hasFailed: boolean };
+export type NeededSnapshotsState = NeededSnapshots & { isLoading: boolean; hasFailed: boolean };
 
 /** Which of these snapshots an open loss or an offer needs now. No earlier answer is reused. */
-export function useNeeds(snapshotIds: readonly string[]): Needs {
+export function useNeededSnapshots(snapshotIds: readonly string[]): NeededSnapshotsState {
   const answers = useQueries({
     queries: toIdBatches(snapshotIds).map((ids) => ({ ...neededSnapshotsQuery(ids), gcTime: 0 })),
   });

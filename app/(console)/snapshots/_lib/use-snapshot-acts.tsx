@@ -3,7 +3,7 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { unwrapAsync } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
-import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
@@ -17,7 +17,7 @@ export function useDownload() {
   return useMutation({
     mutationFn: (row: Target) => unwrapAsync(createDownloadTicket({ id: row.id })),
     onSuccess: startDownload,
-    onError: sayFailed("Could not start the download"),
+    onError: createFailureToastHandler("Could not start the download"),
   });
 }
 
@@ -40,7 +40,7 @@ export function usePin() {
         ...(undo === true ? {} : { message: <UndoButton onClick={onUndo} /> }),
       });
     },
-    onError: sayFailed("Could not change the pin"),
+    onError: createFailureToastHandler("Could not change the pin"),
   });
   return mutation;
 }

@@ -6,7 +6,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 
 /** Why the snapshot can't be copied into another datacenter; null if it can. */
-export function useWhyNoCopy(row: SnapshotRow): string | null {
+export function useCopyRestoreBlocker(row: SnapshotRow): string | null {
   const canRestoreIn = useScopePermissionCheck("restore.run");
   const datacenters = useQuery(datacentersQuery).data?.datacenters;
   const hasTarget = datacenters?.some((dc) => toScopeKey(dc) !== toScopeKey(row) && canRestoreIn(dc)) ?? true;

@@ -1,6 +1,6 @@
 import { type SnapshotMode, snapshotStates } from "#core/backup/snapshots/names.ts";
 
-export const modeWords: Record<SnapshotMode, string> = {
+export const snapshotModeLabels: Record<SnapshotMode, string> = {
   consistent: "consistent",
   stale: "stale",
   file: "from file",

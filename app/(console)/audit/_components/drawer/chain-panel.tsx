@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
+import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -24,7 +24,7 @@ export function ChainPanel({ detail, onOpen }: Props) {
         as="h3"
         actions={<ChainCheckResult report={chain.data?.report ?? undefined} entry={detail.entry} />}
       />
-      <Facts className={css.facts ?? ""} facts={toChainFacts(detail, onOpen)} />
+      <FactList className={css.facts ?? ""} facts={toChainFacts(detail, onOpen)} />
     </Panel>
   );
 }
@@ -41,7 +41,7 @@ function ChainCheckResult({ report, entry }: { report: ChainReport | undefined; 
   return <span className="t3 fs12">not verified yet</span>;
 }
 
-function toChainFacts(detail: AuditEntryDetail, onOpen: (entry: number) => void): Fact[] {
+function toChainFacts(detail: AuditEntryDetail, onOpen: (entry: number) => void): LabeledValue[] {
   const { entry, previousHash, hash, nextHash, neighbours } = detail;
   const isFirst = entry === 1;
   return [

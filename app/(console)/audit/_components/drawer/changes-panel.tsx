@@ -3,10 +3,10 @@
 import { useMemo, useState } from "react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import diff from "#app/_ui/values/text-diff.module.css";
-import { TextDiff } from "#app/_ui/values/text-diff.tsx";
+import { TextDiffViewer } from "#app/_ui/values/text-diff.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
-import { diffFields } from "../../_lib/change-diff.ts";
+import { diffAuditFields } from "../../_lib/change-diff.ts";
 import css from "./entry-drawer.module.css";
 
 type View = "diff" | "json";
@@ -16,9 +16,9 @@ const views: readonly { view: View; label: string }[] = [
 ];
 
 /** The changed fields, as a line-by-line diff or as stored. */
-export function ChangesPanel({ changes }: { changes: NonNullable<AuditEntryDetail["changes"]> }) {
+export function AuditChangesPanel({ changes }: { changes: NonNullable<AuditEntryDetail["changes"]> }) {
   const [view, setView] = useState<View>("diff");
-  const { hunks, changed } = useMemo(() => diffFields(changes.before, changes.after), [changes]);
+  const { hunks, changed } = useMemo(() => diffAuditFields(changes.before, changes.after), [changes]);
   return (
     <Panel aria-label="Before and after">
       <PanelHeader
@@ -47,7 +47,7 @@ export function ChangesPanel({ changes }: { changes: NonNullable<AuditEntryDetai
       ) : changed === 0 ? (
         <p className={css.nothing}>No fields changed.</p>
       ) : (
-        <TextDiff hunks={hunks} view="unified" label="before and after" />
+        <TextDiffViewer hunks={hunks} view="unified" label="before and after" />
       )}
     </Panel>
   );

@@ -5,7 +5,7 @@ import { type Icon, IconCheck, IconCopy, IconLink } from "@tabler/icons-react";
 import { useCopy } from "#app/_ui/controls/copy-button.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
-import { noFilters } from "../../_lib/filters.ts";
+import { emptyAuditFilters } from "../../_lib/filters.ts";
 import type { AuditUrl } from "../use-audit-url.ts";
 import css from "./entry-drawer.module.css";
 
@@ -23,7 +23,7 @@ export function DrawerFooter({ detail, onFilter }: Props) {
       <span className="grow" />
       <Button
         variant="ghost"
-        onClick={() => onFilter({ ...noFilters, actor: detail.actorName, entry: null })}
+        onClick={() => onFilter({ ...emptyAuditFilters, actor: detail.actorName, entry: null })}
       >
         <span className={css.by}>Entries by {formatActor(detail.actorName, detail.actorKind)}</span>
       </Button>

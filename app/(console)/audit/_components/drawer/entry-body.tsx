@@ -3,7 +3,7 @@
 import { lazy, Suspense } from "react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
+import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -15,13 +15,13 @@ import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
 import { describeAuditClient } from "../../_lib/client-words.ts";
 import { toActorInitials } from "../../_lib/initials.ts";
-import { Reason, Sentence, SentSecrets } from "../sentence.tsx";
+import { AuditEntryReason, AuditEntrySentence, SentSecrets } from "../sentence.tsx";
 import { ChainPanel } from "./chain-panel.tsx";
 import css from "./entry-drawer.module.css";
 import { RelatedPanel } from "./related-panel.tsx";
 
 const AuditChangesPanel = lazy(() =>
-  import("./changes-panel.tsx").then((module) => ({ default: module.ChangesPanel })),
+  import("./changes-panel.tsx").then((module) => ({ default: module.AuditChangesPanel })),
 );
 
 type Props = { detail: AuditEntryDetail; onOpen: (entry: number) => void };
@@ -31,7 +31,7 @@ export function EntryBody({ detail, onOpen }: Props) {
     <>
       <Headline detail={detail} />
       <Panel aria-label="Details">
-        <Facts className={css.facts ?? ""} facts={toEntryFacts(detail)} />
+        <FactList className={css.facts ?? ""} facts={toEntryFacts(detail)} />
       </Panel>
       {detail.changes !== null && (
         <Suspense
@@ -60,7 +60,7 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
       </span>
       <div className="grow">
         <div className={css.words}>
-          <Sentence entry={detail} />
+          <AuditEntrySentence entry={detail} />
         </div>
         <div className="t3 fs12">
           <time dateTime={detail.at}>{formatTimeWithMs(detail.at, times)}</time>,{" "}
@@ -78,10 +78,10 @@ function formatTimeWithMs(at: string, times: Times): string {
   return times.title(at).replace(/:\d\d:\d\d/, `$&.${ms}`);
 }
 
-function toEntryFacts(detail: AuditEntryDetail): Fact[] {
+function toEntryFacts(detail: AuditEntryDetail): LabeledValue[] {
   const { actorKind, role, signedInWith, address, detail: words, reason, datacenter } = detail;
-  const facts: (Fact | false)[] = [
-    reason !== null && { label: "Reason", value: <Reason entry={detail} /> },
+  const facts: (LabeledValue | false)[] = [
+    reason !== null && { label: "Reason", value: <AuditEntryReason entry={detail} /> },
     detail.action === "restore.send" && {
       label: "Secrets",
       value: <SentSecrets mentions={detail.mentions} />,
@@ -120,7 +120,7 @@ function toEntryFacts(detail: AuditEntryDetail): Fact[] {
 }
 
 /** The IDs behind the names. A snapshot's ID is a link, except in the entry of its deletion. */
-function toIdFacts({ targetId, snapshotId, action, outcome }: AuditEntryDetail): Fact[] {
+function toIdFacts({ targetId, snapshotId, action, outcome }: AuditEntryDetail): LabeledValue[] {
   const isDeleted = action === "snapshot.delete" && outcome === "ok";
   const labelledIds = [
     { label: "Target ID", id: targetId },

@@ -6,7 +6,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { EntryLink } from "../entry-link.tsx";
-import { Sentence } from "../sentence.tsx";
+import { AuditEntrySentence } from "../sentence.tsx";
 import css from "./entry-drawer.module.css";
 
 type Props = { detail: AuditEntryDetail; onOpen: (entry: number) => void };
@@ -26,7 +26,7 @@ export function RelatedPanel({ detail, onOpen }: Props) {
             </EntryLink>
             <Time at={row.at} className="t2" />
             <span className={css.words}>
-              <Sentence entry={row} />
+              <AuditEntrySentence entry={row} />
             </span>
             <StateText state={row.outcome} small />
           </li>

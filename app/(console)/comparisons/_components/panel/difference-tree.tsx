@@ -10,22 +10,22 @@ import {
   useRef,
   useState,
 } from "react";
-import { useWide } from "#app/_client/use-wide.ts";
-import { useWindow } from "#app/_client/use-window.ts";
-import type { Check, Entry } from "../../_lib/entries.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
+import { useVirtualRows } from "#app/_client/use-window.ts";
+import type { EntryCheckboxState, DifferenceListEntry } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 import { TreeLine } from "./tree-line.tsx";
-import type { Entries } from "./use-entries.ts";
+import type { DifferenceEntriesState } from "./use-entries.ts";
 
 type Props = {
   ref: RefObject<HTMLDivElement | null>;
-  list: Entries;
+  list: DifferenceEntriesState;
   /** The position of the entry that is shown beside the list, or -1. */
   current: number;
-  findCheck: (entry: Entry) => Check | null;
+  findCheck: (entry: DifferenceListEntry) => EntryCheckboxState | null;
   /** @param opens false if the user only moves there with the keyboard. */
-  onPick: (entry: Entry, opens: boolean) => void;
-  onToggle: (entry: Entry) => void;
+  onPick: (entry: DifferenceListEntry, opens: boolean) => void;
+  onToggle: (entry: DifferenceListEntry) => void;
 };
 
 const rowPx = 28;
@@ -52,7 +52,7 @@ const steps: Record<string, (position: number, count: number) => number> = {
 export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle }: Props) {
   const { entries } = list;
   const id = useId();
-  const linePx = useWide() ? rowPx : touchRowPx;
+  const linePx = useIsWideScreen() ? rowPx : touchRowPx;
   const [measured, setMeasured] = useState<Readonly<Record<string, number>>>({});
   const measure = useCallback(
     (title: string, px: number) =>
@@ -67,7 +67,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
       }),
     [entries, linePx, measured],
   );
-  const { seen, tops, show } = useWindow(ref, heights);
+  const { seen, tops, show } = useVirtualRows(ref, heights);
   // The current line is always rendered, because screen readers are on it.
   const rendered = current === -1 || seen.includes(current) ? seen : [...seen, current].sort((a, b) => a - b);
 
@@ -80,7 +80,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
     show(current, entries[current - 1]?.type === "section" ? (heights[current - 1] ?? 0) : 0);
   }, [currentId, current, entries, heights, show]);
 
-  function open(entry: Entry): void {
+  function open(entry: DifferenceListEntry): void {
     if (entry.type === "folder") list.setOpen(entry.folder, !entry.isOpen);
     if (entry.type === "more") list.retry();
     onPick(entry, true);

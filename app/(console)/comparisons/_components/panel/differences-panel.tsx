@@ -3,63 +3,63 @@
 import { Button } from "@mantine/core";
 import { lazy, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { useWide } from "#app/_client/use-wide.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { OutlineRow } from "#core/restore/differences/contract.ts";
 import { toggleFolders, toggleItem } from "../../_lib/difference-choice.ts";
-import { type Entry, findCheck, listFolders } from "../../_lib/entries.ts";
-import type { ChangeParams, CompareParams } from "../../_lib/params.ts";
-import type { Differences } from "../use-differences.ts";
-import type { Restore } from "../use-restore.ts";
+import { type DifferenceListEntry, getEntryCheckboxState, listEntryFolders } from "../../_lib/entries.ts";
+import type { UpdateCompareParams, CompareParams } from "../../_lib/params.ts";
+import type { LoadedDifferences } from "../use-differences.ts";
+import type { DifferenceRestoreState } from "../use-restore.ts";
 import { DifferenceTree } from "./difference-tree.tsx";
-import { FolderPane } from "./folder-pane.tsx";
+import { DifferenceFolderPane } from "./folder-pane.tsx";
 import { ListFooter } from "./list-footer.tsx";
 import css from "./panel.module.css";
-import { Toolbar } from "./toolbar.tsx";
-import { useEntries } from "./use-entries.ts";
+import { DifferencesToolbar } from "./toolbar.tsx";
+import { useDifferenceEntries } from "./use-entries.ts";
 
 const ValuePane = lazy(() => import("./value-pane.tsx").then((module) => ({ default: module.ValuePane })));
 
 type Props = {
-  differences: Differences;
-  restore: Restore | null;
+  differences: LoadedDifferences;
+  restore: DifferenceRestoreState | null;
   params: CompareParams;
-  onChange: ChangeParams;
+  onChange: UpdateCompareParams;
   /** The end of the toolbar. */
   children?: ReactNode;
 };
 
 /** The differences on the left, and the values of one of them on the right. Another list needs another React `key`. */
 export function DifferencesPanel({ differences, restore, params, onChange, children }: Props) {
-  const wide = useWide();
+  const wide = useIsWideScreen();
   const tree = useRef<HTMLDivElement>(null);
   const linkedKind = params.keyKind ?? params.kind ?? "kv";
   const isLinked = ({ id, kind }: OutlineRow) => id === params.key && kind === linkedKind;
-  const list = useEntries(differences, isLinked);
+  const list = useDifferenceEntries(differences, isLinked);
   const { entries } = list;
   const [pickedId, setPickedId] = useState<string | null>(null);
   const current = findCurrentEntryIndex(entries, pickedId, params.key === null ? null : isLinked);
   const entry = entries[current];
   const selectable = restore?.isAllowed ? restore : null;
 
-  function pickEntry(next: Entry, opens: boolean): void {
+  function pickEntry(next: DifferenceListEntry, opens: boolean): void {
     setPickedId(next.id);
     // On a phone, the value replaces the list, so moving through the list must not open it.
     const row = next.type === "row" && (wide || opens) ? next.row : null;
     onChange({ key: row?.id ?? null, keyKind: row === null || row.kind === "kv" ? null : row.kind });
   }
-  function toggle(toggled: Entry): void {
+  function toggle(toggled: DifferenceListEntry): void {
     if (selectable === null) return;
     const { choice, groups, setChoice } = selectable;
     if (toggled.type === "section" || toggled.type === "folder")
-      setChoice(toggleFolders(choice, listFolders(toggled), groups));
+      setChoice(toggleFolders(choice, listEntryFolders(toggled), groups));
     else if (toggled.type === "row" && toggled.row.itemId !== undefined)
       setChoice(toggleItem(choice, toggled.row.itemId));
   }
-  const applyFilter: ChangeParams = (next, historyMode) => {
+  const applyFilter: UpdateCompareParams = (next, historyMode) => {
     setPickedId(null);
     onChange({ ...next, key: null, keyKind: null }, historyMode);
   };
@@ -77,9 +77,9 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     (entry === undefined && params.key !== null ? { kind: linkedKind, id: params.key } : null);
   return (
     <>
-      <Toolbar differences={differences} params={params} onChange={applyFilter}>
+      <DifferencesToolbar differences={differences} params={params} onChange={applyFilter}>
         {children}
-      </Toolbar>
+      </DifferencesToolbar>
       <div className={panes.panes} data-open={params.key !== null || undefined}>
         <div className={panes.list} aria-busy={differences.isOutdated}>
           {entries.length > 0 ? (
@@ -87,7 +87,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               ref={tree}
               list={list}
               current={current}
-              findCheck={(listedEntry) => selectable && findCheck(listedEntry, selectable.choice)}
+              findCheck={(listedEntry) => selectable && getEntryCheckboxState(listedEntry, selectable.choice)}
               onPick={pickEntry}
               onToggle={toggle}
             />
@@ -116,7 +116,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               </LazyControl>
             )}
             {(entry?.type === "folder" || entry?.type === "section") && (
-              <FolderPane entry={entry} groups={differences.list?.groups ?? []} />
+              <DifferenceFolderPane entry={entry} groups={differences.list?.groups ?? []} />
             )}
           </section>
         )}
@@ -127,7 +127,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
 
 /** The entry that the user has picked, otherwise that of the link, otherwise the first row. -1 if it isn't loaded. */
 function findCurrentEntryIndex(
-  entries: readonly Entry[],
+  entries: readonly DifferenceListEntry[],
   pickedId: string | null,
   isLinked: ((row: OutlineRow) => boolean) | null,
 ): number {
@@ -137,7 +137,7 @@ function findCurrentEntryIndex(
   return entries.findIndex((entry) => entry.type === "row" || (entry.type === "folder" && !entry.isOpen));
 }
 
-function NoRows({ differences: { outline, error, retry } }: { differences: Differences }) {
+function NoRows({ differences: { outline, error, retry } }: { differences: LoadedDifferences }) {
   if (error !== null) {
     return (
       <div className={css.message}>

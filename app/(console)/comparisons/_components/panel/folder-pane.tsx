@@ -1,13 +1,16 @@
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
-import { describeChanges, describeFolder } from "../../_lib/difference-words.ts";
-import { countRows, type Entry } from "../../_lib/entries.ts";
+import { formatFolderChangeCounts, describeDifferenceFolder } from "../../_lib/difference-words.ts";
+import { countFolderRows, type DifferenceListEntry } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 
-type Props = { entry: Extract<Entry, { type: "folder" | "section" }>; groups: readonly DifferenceGroup[] };
+type Props = {
+  entry: Extract<DifferenceListEntry, { type: "folder" | "section" }>;
+  groups: readonly DifferenceGroup[];
+};
 type Summary = { title: string; counts: string; lines: { name: string; note: string }[]; total: number };
 
 const linesMax = 100;
@@ -15,26 +18,26 @@ const linesMax = 100;
 function summarize({ entry, groups }: Props): Summary {
   if (entry.type === "section") {
     const { title, folders } = entry.section;
-    const lines = folders.map((folder) => ({ name: folder.title, note: describeFolder(folder) }));
-    return { title, counts: pluralize(countRows(folders), "difference"), lines, total: folders.length };
+    const lines = folders.map((folder) => ({ name: folder.title, note: describeDifferenceFolder(folder) }));
+    return { title, counts: pluralize(countFolderRows(folders), "difference"), lines, total: folders.length };
   }
   const { folder, rows } = entry;
   const names = rows.slice(0, linesMax).map(({ label }) => label);
   // One old password matters more than the hundred missing keys that sort before it.
   const firstKeys = (folder.count === folder.size && groups[folder.groupId ?? -1]?.firstKeys) || [];
   const lines = [...new Set([...firstKeys, ...names])].map((name) => ({ name, note: "" }));
-  return { title: folder.title, counts: describeChanges(folder), lines, total: folder.count };
+  return { title: folder.title, counts: formatFolderChangeCounts(folder), lines, total: folder.count };
 }
 
 /** The counts and first names of a folder, or the folders of a section. */
-export function FolderPane(props: Props) {
+export function DifferenceFolderPane(props: Props) {
   const { title, counts, lines, total } = summarize(props);
   const visibleLines = lines.slice(0, linesMax);
   return (
     <>
       <div className={panes.head}>
         <h2 className={`${panes.title} ${css.name}`}>
-          {title.endsWith("/") ? <KeyName text={title} className="" dimsFolder /> : title}
+          {title.endsWith("/") ? <KeyNameText text={title} className="" dimsFolder /> : title}
         </h2>
         <span className="t2 tn">{counts}</span>
       </div>
@@ -43,7 +46,7 @@ export function FolderPane(props: Props) {
         {visibleLines.map(({ name, note }, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a folder can be in a section twice
           <li key={position} className="row between">
-            <KeyName text={name} dimsFolder /> <span className={css.word}>{note}</span>
+            <KeyNameText text={name} dimsFolder /> <span className={css.word}>{note}</span>
           </li>
         ))}
         {total > visibleLines.length && (

@@ -7,15 +7,21 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
 import type { Comparison, ValueDifference } from "#core/inspect/comparisons/contract.ts";
-import { type Columns, describeLockChanges } from "../../_lib/value-words.ts";
+import { type ValueColumnHeadings, describeLockChanges } from "../../_lib/value-words.ts";
 import { revealDifference } from "../../actions.ts";
 import { valueDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";
 
-type Props = { comparison: Comparison; keyId: string; name: string; columns: Columns; view: TextDiffView };
+type Props = {
+  comparison: Comparison;
+  keyId: string;
+  name: string;
+  columns: ValueColumnHeadings;
+  view: TextDiffView;
+};
 
 /** Reads a key on both sides, which the audit log records. */
-export function KeyDifference({ comparison: { id, a, b }, keyId, name, columns, view }: Props) {
+export function KeyDifferencePane({ comparison: { id, a, b }, keyId, name, columns, view }: Props) {
   const { data, error } = useQuery(valueDifferenceQuery(id, keyId));
   if (data === undefined) {
     if (error === null) return <SkeletonList rows={3} height={28} />;

@@ -3,19 +3,19 @@
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { countChosen, countShownChosen } from "../../_lib/difference-choice.ts";
-import { countRows } from "../../_lib/entries.ts";
+import { countSelectedDifferences, countVisibleSelectedDifferences } from "../../_lib/difference-choice.ts";
+import { countFolderRows } from "../../_lib/entries.ts";
 import { churnText, describeRewrittenKeys } from "../../_lib/kinds.ts";
-import type { ChangeParams } from "../../_lib/params.ts";
-import type { Differences } from "../use-differences.ts";
-import type { Restore } from "../use-restore.ts";
+import type { UpdateCompareParams } from "../../_lib/params.ts";
+import type { LoadedDifferences } from "../use-differences.ts";
+import type { DifferenceRestoreState } from "../use-restore.ts";
 import css from "./panel.module.css";
 
 type Props = {
-  differences: Differences;
-  restore: Restore | null;
+  differences: LoadedDifferences;
+  restore: DifferenceRestoreState | null;
   showsChurn: boolean;
-  onChange: ChangeParams;
+  onChange: UpdateCompareParams;
 };
 
 /** How much is selected, and what the list doesn't show. */
@@ -27,9 +27,10 @@ export function ListFooter({
 }: Props) {
   if (outline === undefined) return null;
   const folders = input.changes === "" ? [] : outline.folders.filter(({ section }) => section !== "churn");
-  const selected = restore === null ? 0 : countChosen(restore.choice, restore.groups);
-  const filteredOut = restore === null ? 0 : selected - countShownChosen(restore.choice, folders);
-  const matching = countRows(folders);
+  const selected = restore === null ? 0 : countSelectedDifferences(restore.choice, restore.groups);
+  const filteredOut =
+    restore === null ? 0 : selected - countVisibleSelectedDifferences(restore.choice, folders);
+  const matching = countFolderRows(folders);
   const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${pluralize(outline.total, "difference")}`;
   const selection =
     selected === 0

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useMemo } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import type { Columns } from "../../_lib/value-words.ts";
+import type { ValueColumnHeadings } from "../../_lib/value-words.ts";
 import { recordDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";
 
@@ -15,11 +15,11 @@ const FieldChanges = lazy(() =>
 type Props = {
   comparisonId: string;
   record: { kind: string; id: string; identityNow?: string | undefined; change?: string };
-  columns: Columns;
+  columns: ValueColumnHeadings;
 };
 
 /** Loads the different fields of a record. */
-export function RecordDifference({ comparisonId, record, columns: { isSwapped, headings } }: Props) {
+export function RecordDifferencePane({ comparisonId, record, columns: { isSwapped, headings } }: Props) {
   const { data, error } = useQuery(
     recordDifferenceQuery(comparisonId, record.kind, record.id, record.identityNow),
   );

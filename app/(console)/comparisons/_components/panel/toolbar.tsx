@@ -13,23 +13,23 @@ import { pluralize } from "#core/kernel/words.ts";
 import { changeTitles } from "../../_lib/difference-words.ts";
 import { sumDifferences } from "../../_lib/kinds.ts";
 import {
-  type ChangeParams,
+  type UpdateCompareParams,
   type CompareParams,
   type ListedChange,
   listedChanges,
 } from "../../_lib/params.ts";
-import type { Differences } from "../use-differences.ts";
+import type { LoadedDifferences } from "../use-differences.ts";
 import css from "./panel.module.css";
 
-type FilterProps = { params: CompareParams; onChange: ChangeParams };
+type FilterProps = { params: CompareParams; onChange: UpdateCompareParams };
 
 /** The search and the filters. They never change the selection. */
-export function Toolbar({
+export function DifferencesToolbar({
   differences,
   params,
   onChange,
   children,
-}: FilterProps & { differences: Differences; children: ReactNode }) {
+}: FilterProps & { differences: LoadedDifferences; children: ReactNode }) {
   const { outline, comparison, input } = differences;
   const kinds = outline?.kinds ?? [];
   const identical =

@@ -17,33 +17,36 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
-import { describeFolder, describeRow } from "../../_lib/difference-words.ts";
-import { type Check, countRows, type Entry } from "../../_lib/entries.ts";
+import { describeDifferenceFolder, describeDifferenceRow } from "../../_lib/difference-words.ts";
+import { type EntryCheckboxState, countFolderRows, type DifferenceListEntry } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
-import type { Entries } from "./use-entries.ts";
+import type { DifferenceEntriesState } from "./use-entries.ts";
 
 type Props = {
   id: string;
-  entry: Entry;
-  list: Entries;
+  entry: DifferenceListEntry;
+  list: DifferenceEntriesState;
   top: number;
   /** A section has the height of its text instead, and reports it. */
   height: number;
   isCurrent: boolean;
-  check: Check | null;
+  check: EntryCheckboxState | null;
   onOpen: () => void;
   onToggle: () => void;
   onMeasure: (title: string, px: number) => void;
 };
 
-function describeEntry(entry: Entry): { name: string; summary: string } | null {
+function describeEntry(entry: DifferenceListEntry): { name: string; summary: string } | null {
   switch (entry.type) {
     case "section":
-      return { name: entry.section.title, summary: formatNumber(countRows(entry.section.folders)) };
+      return { name: entry.section.title, summary: formatNumber(countFolderRows(entry.section.folders)) };
     case "folder":
-      return { name: formatKeyName(entry.folder.title), summary: describeFolder(entry.folder) };
+      return { name: formatKeyName(entry.folder.title), summary: describeDifferenceFolder(entry.folder) };
     case "row":
-      return { name: formatKeyName(entry.row.label), summary: describeRow(entry.row, entry.folder) };
+      return {
+        name: formatKeyName(entry.row.label),
+        summary: describeDifferenceRow(entry.row, entry.folder),
+      };
     case "more":
       return null;
     default:
@@ -138,7 +141,11 @@ export function TreeLine({
   );
 }
 
-function FolderName({ entry: { folder, isOpen } }: { entry: Extract<Entry, { type: "folder" }> }) {
+function FolderName({
+  entry: { folder, isOpen },
+}: {
+  entry: Extract<DifferenceListEntry, { type: "folder" }>;
+}) {
   const Chevron = isOpen ? IconChevronDown : IconChevronRight;
   return (
     <>
@@ -152,7 +159,11 @@ function FolderName({ entry: { folder, isOpen } }: { entry: Extract<Entry, { typ
   );
 }
 
-function RowName({ entry: { row, folder, isNested } }: { entry: Extract<Entry, { type: "row" }> }) {
+function RowName({
+  entry: { row, folder, isNested },
+}: {
+  entry: Extract<DifferenceListEntry, { type: "row" }>;
+}) {
   const isKey = row.kind === "kv";
   const Icon = isKey ? IconFile : IconFileSettings;
   const isInFolder = isNested && isKey && folder.title.endsWith("/") && row.label.startsWith(folder.title);
@@ -198,8 +209,8 @@ function LoadMoreLine({
   entry: { folder, from },
   list,
 }: {
-  entry: Extract<Entry, { type: "more" }>;
-  list: Entries;
+  entry: Extract<DifferenceListEntry, { type: "more" }>;
+  list: DifferenceEntriesState;
 }) {
   useEffect(() => list.loadMore(folder, from));
   if (list.error !== null) {

@@ -5,14 +5,14 @@ import { useMemo, useState } from "react";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
-import { type Entry, toEntries } from "../../_lib/entries.ts";
-import { toGroupSections, toSections } from "../../_lib/sections.ts";
+import { type DifferenceListEntry, toDifferenceEntries } from "../../_lib/entries.ts";
+import { toGroupSections, toDifferenceSections } from "../../_lib/sections.ts";
 import { formatMinute } from "../../_lib/side-words.ts";
 import { folderRowsQuery } from "../../queries.ts";
-import type { Differences } from "../use-differences.ts";
+import type { LoadedDifferences } from "../use-differences.ts";
 
-export type Entries = {
-  entries: readonly Entry[];
+export type DifferenceEntriesState = {
+  entries: readonly DifferenceListEntry[];
   setOpen: (folder: OutlineFolder, isOpen: boolean) => void;
   loadMore: (folder: OutlineFolder, from: number) => void;
   /** Why more rows could not be loaded. */
@@ -35,10 +35,10 @@ const combinePages = (results: PageResult[]) => ({
  * The lines of the list, with the folders that are open and the rows that were loaded for them.
  * @param isLinked finds the row of the address, whose folder starts open.
  */
-export function useEntries(
-  { outline, list, focus, input, isOutdated }: Differences,
+export function useDifferenceEntries(
+  { outline, list, focus, input, isOutdated }: LoadedDifferences,
   isLinked: (row: OutlineRow) => boolean,
-): Entries {
+): DifferenceEntriesState {
   const filter = JSON.stringify(input);
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [requested, setRequested] = useState<readonly Page[]>([]);
@@ -52,11 +52,11 @@ export function useEntries(
   const entries = useMemo(() => {
     // No type of change is selected. The server would read that as all of them.
     const folders = input.changes === "" ? [] : (outline?.folders ?? []);
-    const sections = toSections(
+    const sections = toDifferenceSections(
       folders,
       toGroupSections(list?.groups ?? [], { within, changedIn, view }, changeName),
     );
-    return toEntries(sections, {
+    return toDifferenceEntries(sections, {
       isOpen: ({ id, count, rows }) => toggled.get(id) ?? (count <= openRowsMax || rows.some(isInLink)),
       listRows: ({ id, rows }) =>
         rows.concat(...pages.map((page, index) => (page.folder === id && loaded.rows[index]) || [])),

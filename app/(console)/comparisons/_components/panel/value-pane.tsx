@@ -4,7 +4,7 @@ import { IconArrowBackUp, IconHistory } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { useStored } from "#app/_client/use-stored.ts";
+import { useLocalStorageValue } from "#app/_client/use-stored.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
@@ -13,22 +13,22 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { TextDiffSwitch } from "#app/_ui/values/text-diff-switch.tsx";
-import type { Entry } from "../../_lib/entries.ts";
+import type { DifferenceListEntry } from "../../_lib/entries.ts";
 import { getDefaultRestoreTarget } from "../../_lib/live-datacenter.ts";
-import { describeBoth, describeColumns } from "../../_lib/value-words.ts";
-import type { Differences } from "../use-differences.ts";
-import type { Restore } from "../use-restore.ts";
-import { KeyDifference } from "./key-difference.tsx";
+import { describeValuesOfBothSides, buildValueColumnHeadings } from "../../_lib/value-words.ts";
+import type { LoadedDifferences } from "../use-differences.ts";
+import type { DifferenceRestoreState } from "../use-restore.ts";
+import { KeyDifferencePane } from "./key-difference.tsx";
 import css from "./panel.module.css";
-import { RecordDifference } from "./record-difference.tsx";
+import { RecordDifferencePane } from "./record-difference.tsx";
 
-type RowEntry = Extract<Entry, { type: "row" }>;
+type RowEntry = Extract<DifferenceListEntry, { type: "row" }>;
 type Props = {
-  differences: Differences;
-  restore: Restore | null;
+  differences: LoadedDifferences;
+  restore: DifferenceRestoreState | null;
   address: { kind: string; id: string };
   /** null if the difference is only known from a link, because its row isn't loaded. */
   entry: RowEntry | null;
@@ -46,8 +46,8 @@ export function ValuePane({
   entry,
   onBack,
 }: Props) {
-  const [view, setView] = useStored("snapkeep.compare.view", readView);
-  const columns = describeColumns(comparison, isForRestore, useTimes());
+  const [view, setView] = useLocalStorageValue("snapkeep.compare.view", readView);
+  const columns = buildValueColumnHeadings(comparison, isForRestore, useTimes());
   const mayRead = useCanAll("snapshot.values", [comparison.a, comparison.b]);
   const isSettled = useHasSettled();
   const row = entry?.row;
@@ -59,11 +59,11 @@ export function ValuePane({
   const sides = (isLaterFirst ? [row?.after, row?.before] : [row?.before, row?.after]).map(
     (side) => side ?? null,
   );
-  const indexes = describeBoth(
+  const indexes = describeValuesOfBothSides(
     sides.map((side) => (side?.modifyIndex == null ? null : formatNumber(side.modifyIndex))),
     columns.phrases,
   );
-  const sizes = describeBoth(
+  const sizes = describeValuesOfBothSides(
     sides.map((side) => side && formatBytes(side.bytes)),
     columns.phrases,
   );
@@ -74,7 +74,7 @@ export function ValuePane({
         <PaneBack label="Back to the list" onClick={onBack} />
         <div className={`${panes.title} ${css.title} row`}>
           <h2 className={css.name}>
-            <KeyName text={name} className="" dimsFolder />
+            <KeyNameText text={name} className="" dimsFolder />
           </h2>
           <CopyButton text={name} label="Copy name" />
         </div>
@@ -105,7 +105,7 @@ export function ValuePane({
         ) : !isSettled ? (
           <SkeletonList rows={3} height={28} />
         ) : isKey ? (
-          <KeyDifference
+          <KeyDifferencePane
             comparison={comparison}
             keyId={address.id}
             name={name}
@@ -113,7 +113,7 @@ export function ValuePane({
             view={view}
           />
         ) : (
-          <RecordDifference comparisonId={comparison.id} record={row ?? address} columns={columns} />
+          <RecordDifferencePane comparisonId={comparison.id} record={row ?? address} columns={columns} />
         )}
       </section>
       <div className={css.footer}>
@@ -129,7 +129,13 @@ export function ValuePane({
 }
 
 /** Creates a plan for just this row, if it has no checkbox of its own. */
-function RestoreSingleRowButton({ restore, entry: { row, folder } }: { restore: Restore; entry: RowEntry }) {
+function RestoreSingleRowButton({
+  restore,
+  entry: { row, folder },
+}: {
+  restore: DifferenceRestoreState;
+  entry: RowEntry;
+}) {
   const group = restore.groups[folder.groupId ?? -1];
   if (group?.action !== "restore" || row.itemId !== undefined) return null;
   const { kind } = group;
@@ -140,7 +146,9 @@ function RestoreSingleRowButton({ restore, entry: { row, folder } }: { restore: 
       reason={restore.target === null ? "Choose a datacenter" : null}
       leftSection={<IconArrowBackUp aria-hidden />}
       loading={restore.isPending}
-      onClick={() => restore.planOne(kind === "kv" ? { keyId: row.id } : { kind, identity: row.id })}
+      onClick={() =>
+        restore.planSingleDifference(kind === "kv" ? { keyId: row.id } : { kind, identity: row.id })
+      }
     >
       Restore…
     </GuardedButton>

@@ -11,16 +11,16 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
-import { weekdays } from "#app/_ui/text/times.ts";
+import { shortWeekdayNames } from "#app/_ui/text/times.ts";
 import { renderSnapshotLeader, renderSnapshotStaleness } from "#app/(console)/snapshots/index.ts";
 import type { DatacenterCard, FleetRow, Week } from "#core/monitoring/datacenters/contract.ts";
 import { daysPerWeek } from "#core/monitoring/datacenters/names.ts";
 import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { AlertLine } from "../fleet/alert-line.tsx";
-import { isInStatus, type Line } from "../fleet/alert-lines.ts";
+import { isAlertCoveredByStatus, type OverviewAlertLine } from "../fleet/alert-lines.ts";
 import { PhraseText } from "../phrase-text.tsx";
 import { StatusActions } from "../status-actions.tsx";
-import { VerdictGlyph } from "../verdict-head.tsx";
+import { StatusGlyph } from "../verdict-head.tsx";
 import css from "./cards.module.css";
 import { describeWeek, describeWeekBlock, findWorstOutcome } from "./week-words.ts";
 
@@ -29,24 +29,24 @@ type Props = {
   row: FleetRow;
   card: DatacenterCard | undefined;
   href: string;
-  lines: readonly Line[];
+  lines: readonly OverviewAlertLine[];
 };
 
 /**
  * A datacenter with the status and the buttons of its own page. Unlike that page, it asks for no extra deletion checks,
  * because an overview can stay open all day.
  */
-export function Card({ row, card, href, lines }: Props) {
+export function DatacenterOverviewCard({ row, card, href, lines }: Props) {
   const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
   const { verdict, facts } = card ?? row;
   const label = formatDatacenterLabel(row);
-  const otherLines = lines.filter((line) => !isInStatus(verdict.kind, line));
+  const otherLines = lines.filter((line) => !isAlertCoveredByStatus(verdict.kind, line));
   // A safeguard can be missing for months, and a loss has to stand out among such cards.
   const fill = verdict.kind === "gap" ? undefined : verdict.tone;
   return (
     <Panel aria-label={label} className={css.card} data-status={fill}>
       <header className={css.head}>
-        <VerdictGlyph tone={verdict.tone} />
+        <StatusGlyph tone={verdict.tone} />
         <h2 aria-live="polite">
           <Link href={href}>
             {/* An alert of the cluster or of Snapkeep doesn't name the datacenter. */}
@@ -150,7 +150,9 @@ function WeekStrip({ week: { blocks, blocksPerDay }, label }: { week: Week; labe
     text: `to ${times.minute(block.until).replace("00:00", "24:00")}: ${describeWeekBlock(block)}`,
   }));
   const formatDayName = (at: string) =>
-    times.dayKey(at) === times.dayKey(times.now) ? "Today" : weekdays[new Date(times.dayKey(at)).getUTCDay()];
+    times.dayKey(at) === times.dayKey(times.now)
+      ? "Today"
+      : shortWeekdayNames[new Date(times.dayKey(at)).getUTCDay()];
   return (
     <div className={css.week}>
       <p>

@@ -6,27 +6,27 @@ import { pickPanelError } from "#app/_client/staleness.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { cardsQuery } from "../../queries.ts";
-import { Approvals } from "../approvals.tsx";
+import { ApprovalsWaitingForUser } from "../approvals.tsx";
 import { AlertGroups } from "../fleet/alert-groups.tsx";
-import { groupLinesByDatacenter, isShared } from "../fleet/alert-lines.ts";
+import { groupLinesByDatacenter, isSharedAlertGroup } from "../fleet/alert-lines.ts";
 import { KeyNote } from "../fleet/key-note.tsx";
 import { SilencedLink } from "../fleet/silenced-link.tsx";
-import { LateTryIt } from "../late-try-it.tsx";
-import { Card } from "./card.tsx";
+import { LazyTryIt } from "../late-try-it.tsx";
+import { DatacenterOverviewCard } from "./card.tsx";
 import css from "./cards.module.css";
 
 /** The overview of a few datacenters: the shared alerts, their cards with the worst first, and the latest snapshots. */
-export function Cards({ list, demo }: { list: FleetOverviewData; demo: string | null }) {
+export function DatacenterCardsOverview({ list, demo }: { list: FleetOverviewData; demo: string | null }) {
   const [{ key, since }] = useUrlState(datacenterParams);
   const cards = useQuery(cardsQuery(useTimes().timeZone));
   const error = pickPanelError(cards);
-  const shared = list.groups.filter(isShared);
+  const shared = list.groups.filter(isSharedAlertGroup);
   const lines = groupLinesByDatacenter(list.groups);
   return (
     <>
@@ -35,15 +35,15 @@ export function Cards({ list, demo }: { list: FleetOverviewData; demo: string | 
         sub={list.summary.headline}
         actions={<SilencedLink count={list.silencedAlerts} />}
       />
-      <LateTryIt demo={demo} datacenters={list.datacenters} />
-      <Approvals />
+      <LazyTryIt demo={demo} datacenters={list.datacenters} />
+      <ApprovalsWaitingForUser />
       {shared.length > 0 && <AlertGroups groups={shared} />}
       <KeyNote name={key} />
       {error !== null && <ErrorNote title="Could not load the details of the datacenters." error={error} />}
-      <WrittenAt value={cards.dataUpdatedAt}>
+      <WrittenAtContext value={cards.dataUpdatedAt}>
         <div className={css.cards}>
           {list.datacenters.map((row) => (
-            <Card
+            <DatacenterOverviewCard
               key={toScopeKey(row)}
               row={row}
               card={cards.data?.datacenters?.find((card) => toScopeKey(card) === toScopeKey(row))}
@@ -52,7 +52,7 @@ export function Cards({ list, demo }: { list: FleetOverviewData; demo: string | 
             />
           ))}
         </div>
-      </WrittenAt>
+      </WrittenAtContext>
       <LatestSnapshots />
       <TakeHost />
     </>

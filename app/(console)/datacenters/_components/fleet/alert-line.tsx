@@ -7,15 +7,15 @@ import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
+import { AlertActionButton, SilenceButton } from "#app/(console)/alerts/index.ts";
 import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";
-import type { Line } from "./alert-lines.ts";
+import type { OverviewAlertLine } from "./alert-lines.ts";
 
 /** An alert's sentence and actions, above the table or in the row of its datacenter. */
-export function AlertLine({ line }: { line: Line }) {
+export function AlertLine({ line }: { line: OverviewAlertLine }) {
   const { severity, condition, detail, since, alerts } = line;
   const title = formatAlertTitle(line);
   return (
@@ -32,7 +32,7 @@ export function AlertLine({ line }: { line: Line }) {
         <span className={css.since}>
           since <Time at={since} as="short" />
         </span>
-        <ConditionAct alert={line} />
+        <AlertActionButton alert={line} />
         <SilenceButton alerts={alerts} />
       </div>
     </li>
@@ -40,7 +40,7 @@ export function AlertLine({ line }: { line: Line }) {
 }
 
 /** A datacenter's problem while no alert describes it. */
-export function VerdictLine({ row }: { row: FleetRow }) {
+export function DatacenterStatusLine({ row }: { row: FleetRow }) {
   const severity = row.verdict.isInTrouble ? "critical" : "warning";
   return (
     <li className={css.line}>

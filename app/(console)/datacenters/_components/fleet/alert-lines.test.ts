@@ -1,7 +1,13 @@
 import { expect, it } from "vitest";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
-import { groupLinesByDatacenter, isInStatus, isShared, type Line, lacksLine } from "./alert-lines.ts";
+import {
+  groupLinesByDatacenter,
+  isAlertCoveredByStatus,
+  isSharedAlertGroup,
+  type OverviewAlertLine,
+  needsStatusLine,
+} from "./alert-lines.ts";
 
 const action = { kind: "link", label: "Open", href: "/" } as const;
 const createAlert = (datacenter: string | null) =>
@@ -36,7 +42,7 @@ it.each<[string, AlertGroup, boolean, string[]]>([
   "an alert group %s is shown above the table or in its rows, without repeating a text or button",
   (_, group, isAbove, inRows) => {
     const lines = [...groupLinesByDatacenter([group]).values()].flat();
-    expect(isShared(group)).toBe(isAbove);
+    expect(isSharedAlertGroup(group)).toBe(isAbove);
     expect(
       lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),
     ).toEqual(inRows);
@@ -53,8 +59,8 @@ it.each([
 ])(
   "a row with the status %s (in trouble: %s) and the alerts %j needs an extra line: %s",
   (kind, isInTrouble, conditions, lacks) => {
-    const lines = conditions.map((condition) => ({ condition }) as Line);
-    expect(lacksLine({ kind, isInTrouble } as FleetRow["verdict"], lines)).toBe(lacks);
+    const lines = conditions.map((condition) => ({ condition }) as OverviewAlertLine);
+    expect(needsStatusLine({ kind, isInTrouble } as FleetRow["verdict"], lines)).toBe(lacks);
   },
 );
 
@@ -68,6 +74,6 @@ it.each([
 ] as const)(
   "the status %s on a card stands for the alert %s (%s): %s",
   (kind, condition, severity, isSaid) => {
-    expect(isInStatus(kind, { condition, severity })).toBe(isSaid);
+    expect(isAlertCoveredByStatus(kind, { condition, severity })).toBe(isSaid);
   },
 );

@@ -4,19 +4,22 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow, DatacenterStatusKind } from "#core/monitoring/datacenters/contract.ts";
 
 /** What the overview says about one cause. `alerts` are those that its button silences. */
-export type Line = AlertView & { alerts: readonly AlertView[] };
+export type OverviewAlertLine = AlertView & { alerts: readonly AlertView[] };
 
 /** Whether a cause goes above the table: it has no datacenter, or several. */
-export const isShared = ({ datacenters, alerts }: AlertGroup): boolean =>
+export const isSharedAlertGroup = ({ datacenters, alerts }: AlertGroup): boolean =>
   datacenters.length !== 1 || alerts[0]?.datacenter === null;
 
 /** A group has at least one alert. */
-export const toAlertLine = (group: AlertGroup): Line => ({ ...(group.alerts[0] as AlertView), ...group });
+export const toAlertLine = (group: AlertGroup): OverviewAlertLine => ({
+  ...(group.alerts[0] as AlertView),
+  ...group,
+});
 
 const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
 
 /** A datacenter's share of a cause, without the sentences and the action that the line above the table has. */
-function splitByDatacenter(group: AlertGroup): Line[] {
+function splitByDatacenter(group: AlertGroup): OverviewAlertLine[] {
   const shared = splitSentences(group.detail);
   return [...groupBy(group.alerts, toScopeKey).values()].flatMap((alerts) => {
     const [cause] = alerts;
@@ -29,21 +32,28 @@ function splitByDatacenter(group: AlertGroup): Line[] {
 }
 
 /** The lines in the row of each datacenter, by `toScopeKey`, worst first. */
-export const groupLinesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<string, Line[]> =>
+export const groupLinesByDatacenter = (
+  groups: readonly AlertGroup[],
+): ReadonlyMap<string, OverviewAlertLine[]> =>
   groupBy(
-    groups.flatMap((group) => (isShared(group) ? splitByDatacenter(group) : [toAlertLine(group)])),
+    groups.flatMap((group) => (isSharedAlertGroup(group) ? splitByDatacenter(group) : [toAlertLine(group)])),
     toScopeKey,
   );
 
 /** Accepts the kind of a status or the condition of an alert. */
-export const isLoss = (name: string): boolean => name === "loss" || name === "removal";
+export const isLossKind = (name: string): boolean => name === "loss" || name === "removal";
 
 /** Whether a row's problem has no line. Its alert waits for a second check, or is silenced. */
-export function lacksLine({ kind, isInTrouble }: FleetRow["verdict"], lines: readonly Line[]): boolean {
-  return isLoss(kind) ? !lines.some(({ condition }) => isLoss(condition)) : isInTrouble && lines.length === 0;
+export function needsStatusLine(
+  { kind, isInTrouble }: FleetRow["verdict"],
+  lines: readonly OverviewAlertLine[],
+): boolean {
+  return isLossKind(kind)
+    ? !lines.some(({ condition }) => isLossKind(condition))
+    : isInTrouble && lines.length === 0;
 }
 
-const conditionOfKind: Partial<Record<DatacenterStatusKind, Line["condition"]>> = {
+const conditionOfKind: Partial<Record<DatacenterStatusKind, OverviewAlertLine["condition"]>> = {
   unreachable: "unreachable",
   no_leader: "no-leader",
   none: "no-snapshot",
@@ -51,10 +61,10 @@ const conditionOfKind: Partial<Record<DatacenterStatusKind, Line["condition"]>> 
 };
 
 /** Whether a card's status already says this. The status `warning` names the worst alert, and counts the others. */
-export function isInStatus(
+export function isAlertCoveredByStatus(
   kind: DatacenterStatusKind,
-  { condition, severity }: Pick<Line, "condition" | "severity">,
+  { condition, severity }: Pick<OverviewAlertLine, "condition" | "severity">,
 ): boolean {
   if (kind === "warning") return severity !== "notice";
-  return isLoss(kind) ? isLoss(condition) : condition === conditionOfKind[kind];
+  return isLossKind(kind) ? isLossKind(condition) : condition === conditionOfKind[kind];
 }

@@ -4,14 +4,14 @@ import { buildTimelineHref, type DatacenterUrl } from "#app/_client/datacenter-u
 import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { Ago, useTicking } from "#app/_ui/text/time.tsx";
 import { formatElapsedTime } from "#core/kernel/time-words.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { statusTones } from "#core/monitoring/datacenters/names.ts";
 import { type SafeguardName, safeguardLabels, safeguardNames } from "#core/monitoring/protection/names.ts";
-import { stateOfTone } from "../../_lib/tones.ts";
-import { isLoss } from "./alert-lines.ts";
+import { stateNameByStatusTone } from "../../_lib/tones.ts";
+import { isLossKind } from "./alert-lines.ts";
 import { findSafeguard } from "./filters.ts";
 import css from "./fleet-table.module.css";
 
@@ -24,7 +24,7 @@ const safeguardOrder: Record<Fact["state"], number> = { gap: 0, not_needed: 1, o
 export const buildFleetColumns = (
   url: Partial<DatacenterUrl>,
   afterHead: (name: SafeguardName) => ReactNode,
-): Column<FleetRow>[] => [
+): TableColumn<FleetRow>[] => [
   {
     head: "Datacenter",
     rowHead: true,
@@ -43,9 +43,9 @@ export const buildFleetColumns = (
     sortBy: ({ verdict }) => statusTones.indexOf(verdict.tone),
     cell: ({ verdict: { kind, tone, label, headline } }) => (
       <span className={css.state} data-tone={tone} title={headline}>
-        <StateIcon state={stateOfTone[tone]} />
+        <StateIcon state={stateNameByStatusTone[tone]} />
         {/* The line below the row says what is missing. */}
-        <span className="trunc">{isLoss(kind) ? "Data missing" : label}</span>
+        <span className="trunc">{isLossKind(kind) ? "Data missing" : label}</span>
       </span>
     ),
   },
@@ -60,7 +60,7 @@ export const buildFleetColumns = (
     cell: ({ lastGoodAt }) => (lastGoodAt === null ? "None" : <Age at={lastGoodAt} />),
   },
   ...safeguardNames.map(
-    (name): Column<FleetRow> => ({
+    (name): TableColumn<FleetRow> => ({
       id: name,
       // A real restore counts as a test, too.
       head: name === "drill" ? "Restore tested" : safeguardLabels[name],

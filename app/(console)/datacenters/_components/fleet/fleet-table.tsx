@@ -11,10 +11,16 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type SafeguardName, safeguardLabels, safeguardNames } from "#core/monitoring/protection/names.ts";
-import { AlertLine, VerdictLine } from "./alert-line.tsx";
-import { groupLinesByDatacenter, lacksLine } from "./alert-lines.ts";
+import { AlertLine, DatacenterStatusLine } from "./alert-line.tsx";
+import { groupLinesByDatacenter, needsStatusLine } from "./alert-lines.ts";
 import { buildFleetColumns } from "./columns.tsx";
-import { fleetParams, hasGap, hasStanding, type Standing, standings } from "./filters.ts";
+import {
+  fleetParams,
+  isSafeguardMissing,
+  matchesStatusFilter,
+  type FleetStatusFilter,
+  fleetStatusFilters,
+} from "./filters.ts";
 import css from "./fleet-table.module.css";
 import { KeyNote } from "./key-note.tsx";
 
@@ -39,12 +45,16 @@ export function FleetTable({
   const rows = useMemo(
     () =>
       inCluster.filter(
-        (row) => (state === null || hasStanding(row, state)) && (gap === null || hasGap(row, gap)),
+        (row) =>
+          (state === null || matchesStatusFilter(row, state)) &&
+          (gap === null || isSafeguardMissing(row, gap)),
       ),
     [inCluster, state, gap],
   );
   // As a text, so that new data with the same counts keeps the columns, and only changed rows render again.
-  const gapCounts = safeguardNames.map((name) => inCluster.filter((row) => hasGap(row, name)).length).join();
+  const gapCounts = safeguardNames
+    .map((name) => inCluster.filter((row) => isSafeguardMissing(row, name)).length)
+    .join();
   const columns = useMemo(
     () =>
       buildFleetColumns({ key, since }, (name) => (
@@ -62,7 +72,8 @@ export function FleetTable({
     return (row: FleetRow) => {
       const rowLines = lines.get(toScopeKey(row)) ?? [];
       const items = rowLines.map((line) => <AlertLine key={line.id} line={line} />);
-      if (lacksLine(row.verdict, rowLines)) items.unshift(<VerdictLine key="verdict" row={row} />);
+      if (needsStatusLine(row.verdict, rowLines))
+        items.unshift(<DatacenterStatusLine key="verdict" row={row} />);
       return items.length === 0 ? null : <ul className={css.alerts}>{items}</ul>;
     };
   }, [groups]);
@@ -118,13 +129,17 @@ export function FleetTable({
 
 type StandingsProps = {
   rows: readonly FleetRow[];
-  value: Standing | null;
-  onChange: (value: Standing | null) => void;
+  value: FleetStatusFilter | null;
+  onChange: (value: FleetStatusFilter | null) => void;
 };
 
 function Standings({ rows, value, onChange }: StandingsProps) {
-  const counted = standings
-    .map(({ name, label }) => ({ name, label, count: rows.filter((row) => hasStanding(row, name)).length }))
+  const counted = fleetStatusFilters
+    .map(({ name, label }) => ({
+      name,
+      label,
+      count: rows.filter((row) => matchesStatusFilter(row, name)).length,
+    }))
     .filter(({ name, count }) => name !== "unchecked" || count > 0 || name === value);
   return (
     <fieldset className={css.standings} aria-label="State">

@@ -3,27 +3,27 @@
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
-import { Approvals } from "../approvals.tsx";
-import { LateTryIt } from "../late-try-it.tsx";
-import { VerdictHead } from "../verdict-head.tsx";
+import { ApprovalsWaitingForUser } from "../approvals.tsx";
+import { LazyTryIt } from "../late-try-it.tsx";
+import { StatusHead } from "../verdict-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
-import { isShared } from "./alert-lines.ts";
+import { isSharedAlertGroup } from "./alert-lines.ts";
 import { FleetTable } from "./fleet-table.tsx";
 import { SilencedLink } from "./silenced-link.tsx";
 
 type Props = { list: FleetOverviewData; demo: string | null };
 
 /** One status for several datacenters, the shared alerts, and a table with everything else. */
-export function Fleet({ list, demo }: Props) {
+export function FleetOverview({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
-  const shared = list.groups.filter(isShared);
+  const shared = list.groups.filter(isSharedAlertGroup);
   return (
     <>
-      <VerdictHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
+      <StatusHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
         <SilencedLink count={list.silencedAlerts} />
-      </VerdictHead>
-      <LateTryIt demo={demo} datacenters={list.datacenters} />
-      <Approvals />
+      </StatusHead>
+      <LazyTryIt demo={demo} datacenters={list.datacenters} />
+      <ApprovalsWaitingForUser />
       {shared.length > 0 && <AlertGroups groups={shared} />}
       {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} groups={list.groups} />}
       <TakeHost />

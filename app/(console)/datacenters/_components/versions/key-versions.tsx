@@ -35,7 +35,7 @@ type Props = {
 };
 
 /** The history of a key. No version is selected by default, because reading a value is audited. */
-export function KeyVersions({
+export function KeyVersionsPanel({
   dc,
   name,
   versions,

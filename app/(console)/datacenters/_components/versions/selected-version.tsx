@@ -15,7 +15,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
-import { usePlan } from "../../_lib/use-plan.ts";
+import { usePlanPartialRestore } from "../../_lib/use-plan.ts";
 import type { VersionRow } from "./version-rows.ts";
 import { VersionValue } from "./version-value.tsx";
 import css from "./versions.module.css";
@@ -40,7 +40,7 @@ const liveTitles: Record<LiveKeyComparison["state"] | "checking", string> = {
 /** The time, the value and the plan all come from one snapshot, so the button restores what the page shows. */
 export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, onSelect }: Props) {
   const times = useTimes();
-  const plan = usePlan();
+  const plan = usePlanPartialRestore();
   const backButton = <PaneBack label="Back to the versions" onClick={() => onSelect(null)} />;
   if (version === null || version.change === "removed") {
     return (

@@ -3,15 +3,15 @@ import type { ReactNode } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { findEffectiveEntry, type Target } from "../../_lib/settings-draft.ts";
+import { findEffectiveEntry, type ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";
 
 type Props = {
   title: string;
   whyLocked: string | null;
-  dc: Target;
+  dc: ScheduleSettingsTarget;
   /** What the form saves to: `dc`, or its whole cluster. */
-  target: Target;
-  entries: readonly (Target & { clusterName: string })[];
+  target: ScheduleSettingsTarget;
+  entries: readonly (ScheduleSettingsTarget & { clusterName: string })[];
   /** Whether the user opened the form for this part. */
   isWanted: boolean;
   children: ReactNode;

@@ -1,7 +1,7 @@
 "use client";
 import { Fold } from "#app/_ui/layout/fold.tsx";
-import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
-import { ruleWords } from "#app/_ui/retention/rule-words.ts";
+import { RetentionEffectNote } from "#app/_ui/retention/effect-note.tsx";
+import { retentionRuleLabels } from "#app/_ui/retention/rule-words.ts";
 import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
@@ -15,7 +15,12 @@ type Props = { preview: RetentionPreview; isChanged: boolean };
 export function RetentionPreviewChart({ preview: { now, expiring, year, archiveBytes }, isChanged }: Props) {
   return (
     <>
-      <EffectNote effect={now} expiring={expiring} isChanged={isChanged} words={["snapshot", "snapshots"]} />
+      <RetentionEffectNote
+        effect={now}
+        expiring={expiring}
+        isChanged={isChanged}
+        words={["snapshot", "snapshots"]}
+      />
       {year !== null && (
         <Fold title="After one year without failed runs">
           <Year year={year} archiveBytes={archiveBytes} />
@@ -61,7 +66,7 @@ function Year({ year: { runs, keptRuns, kept }, archiveBytes }: YearProps) {
             keptByRule.length > 0 && (
               <Line
                 key={rule}
-                word={ruleWords[rule]}
+                word={retentionRuleLabels[rule]}
                 count={keptByRule.length}
                 kept={keptByRule}
                 newest={newest}

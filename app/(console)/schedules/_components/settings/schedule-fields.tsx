@@ -2,17 +2,21 @@
 import { Switch } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
+import { type TimetableQueryInput, useTimetable } from "#app/_client/use-timetable.ts";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { formatObjective } from "#app/_ui/text/format.ts";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
-import { describeUnmetRpo, ObjectiveNote } from "#app/(console)/_cluster-settings/index.ts";
+import { describeUnmetRpo, UnmetRpoNote } from "#app/(console)/_cluster-settings/index.ts";
 import { runAllowanceMinutes, spreadSecondsMax } from "#core/backup/schedules/names.ts";
-import type { ScheduleDraft, Target } from "../../_lib/settings-draft.ts";
+import type { ScheduleDraft, ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";
 
-type Props = { value: ScheduleDraft; target: Target; onChange: (value: ScheduleDraft) => void };
+type Props = {
+  value: ScheduleDraft;
+  target: ScheduleSettingsTarget;
+  onChange: (value: ScheduleDraft) => void;
+};
 
 /** When snapshots are taken. It shows the next runs before the user saves. */
 export function ScheduleFields({ value, target, onChange }: Props) {
@@ -50,7 +54,7 @@ export function ScheduleFields({ value, target, onChange }: Props) {
               onChange={(event) => set({ mode: event.currentTarget.checked ? "stale" : "consistent" })}
             />
             {isWhole && (
-              <WholeNumber
+              <WholeNumberInput
                 label="Stagger over"
                 description="Delays each datacenter's snapshot by a fixed time within this window, so they don't all run at once."
                 value={spreadSeconds / 60}
@@ -68,7 +72,7 @@ export function ScheduleFields({ value, target, onChange }: Props) {
 }
 
 /** What a schedule that isn't saved yet means for the RPO. */
-function DraftRpoNote({ target, table }: { target: Target; table: Timetable }) {
+function DraftRpoNote({ target, table }: { target: ScheduleSettingsTarget; table: TimetableQueryInput }) {
   const cluster = useQuery(clustersQuery).data?.clusters.find(({ id }) => id === target.clusterId);
   const scheduleGapMinutes = useTimetable(table)?.gapMinutes;
   if (cluster === undefined || scheduleGapMinutes === undefined) return null;
@@ -82,5 +86,5 @@ function DraftRpoNote({ target, table }: { target: Target; table: Timetable }) {
       ? { clusterId: null, datacenter: cluster.name }
       : { clusterId: cluster.id, datacenter: target.datacenter };
   const unmet = describeUnmetRpo([{ ...labelScope, scheduleGapMinutes }], cluster.objectiveMinutes);
-  return unmet && <ObjectiveNote id={cluster.id} name={cluster.name} unmet={unmet} />;
+  return unmet && <UnmetRpoNote id={cluster.id} name={cluster.name} unmet={unmet} />;
 }

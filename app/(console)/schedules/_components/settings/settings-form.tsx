@@ -15,12 +15,12 @@ import {
   findSharedTimeZone,
   pickChangedParts,
   type SettingsDraft,
-  type Target,
-  toDraft,
-  withZone,
+  type ScheduleSettingsTarget,
+  toSettingsDraft,
+  withSharedTimeZone,
 } from "../../_lib/settings-draft.ts";
 import { useRetentionPreview } from "../../_lib/use-retention-preview.ts";
-import { useWhyLocked } from "../../_lib/use-why-locked.ts";
+import { useSettingsLockReason } from "../../_lib/use-why-locked.ts";
 import { DrillFields } from "./drill-fields.tsx";
 import { PartPanel } from "./part-panel.tsx";
 import { RetentionFields } from "./retention-fields.tsx";
@@ -29,7 +29,7 @@ import { ScheduleFields } from "./schedule-fields.tsx";
 import { TargetFields } from "./target-fields.tsx";
 
 export type SettingsRequest = {
-  start: Target;
+  start: ScheduleSettingsTarget;
   /** The form scrolls to this part. */
   part: SettingsPart;
   turnsOn: boolean;
@@ -45,8 +45,12 @@ type Props = SettingsRequest & SavedLists;
 export function SettingsForm({ start, part, schedules, retentions, drills, onClose, ...request }: Props) {
   const mayEditCluster = useCan("schedule.manage", { clusterId: start.clusterId, datacenter: null }).allowed;
   const isInherited =
-    findEffectiveEntry<Target>(part === "retention" ? retentions : schedules, start)?.datacenter === null;
-  const [dc, setDc] = useState<Target>({ clusterId: start.clusterId, datacenter: start.datacenter });
+    findEffectiveEntry<ScheduleSettingsTarget>(part === "retention" ? retentions : schedules, start)
+      ?.datacenter === null;
+  const [dc, setDc] = useState<ScheduleSettingsTarget>({
+    clusterId: start.clusterId,
+    datacenter: start.datacenter,
+  });
   const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
   const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
   const [typedZone, setTypedZone] = useState<string | null>(null);
@@ -57,7 +61,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
 
   const target = isWhole ? { ...dc, datacenter: null } : dc;
   const toSavedDraft = (saved: SavedLists) =>
-    toDraft({
+    toSettingsDraft({
       schedule: findEffectiveEntry(saved.schedules, target),
       retention: findEffectiveEntry(saved.retentions, target),
       drill: findEffectiveEntry(saved.drills, dc),
@@ -65,15 +69,15 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   const before = toSavedDraft(lists);
   const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
   const whyLocked = {
-    schedule: useWhyLocked("schedule.manage", target, schedules),
-    retention: useWhyLocked("schedule.manage", target, retentions),
-    drill: useWhyLocked("drill.run", dc, drills),
+    schedule: useSettingsLockReason("schedule.manage", target, schedules),
+    retention: useSettingsLockReason("schedule.manage", target, retentions),
+    drill: useSettingsLockReason("drill.run", dc, drills),
   };
   const editable = settingsParts.filter((settingsPart) => whyLocked[settingsPart] === null);
   const savedZone = findSharedTimeZone(before, editable);
   const zone = savedZone === null ? null : (typedZone ?? savedZone);
   const edited: SettingsDraft = { ...suggested, ...typed };
-  const draft = zone === null ? edited : withZone(edited, editable, zone);
+  const draft = zone === null ? edited : withSharedTimeZone(edited, editable, zone);
   const changes = pickChangedParts(before, draft, request.turnsOn ? part : null);
 
   const preview = useRetentionPreview(target, draft);

@@ -6,14 +6,14 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
-import type { Target } from "../../_lib/settings-draft.ts";
+import type { ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";
 
 type Props = {
-  dc: Target;
+  dc: ScheduleSettingsTarget;
   isWhole: boolean;
   onWhole: (isWhole: boolean) => void;
   /** null: the datacenter is given. */
-  onChoose: ((dc: Target) => void) | null;
+  onChoose: ((dc: ScheduleSettingsTarget) => void) | null;
 };
 
 /** Asks which datacenters the schedule and the retention rules apply to. */

@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { RestoreWays } from "../../_components/restore-ways.tsx";
+import { RestoreOptionsView } from "../../_components/restore-ways.tsx";
 
 export const metadata: Metadata = { title: "Restore from a snapshot" };
 
@@ -9,7 +9,7 @@ export default async function RestoreWaysPage({ params }: { params: Promise<{ id
   const { id } = await params;
   return (
     <Prefetch queries={[snapshotDetailQuery(id)]}>
-      <RestoreWays id={id} />
+      <RestoreOptionsView id={id} />
     </Prefetch>
   );
 }

@@ -10,11 +10,11 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { formatUtcMinute } from "#core/kernel/time-words.ts";
 import classes from "./charts.module.css";
 import { LanePlot } from "./lane-plot.tsx";
-import { type Lane, measures } from "./lanes.ts";
+import { type ChartLane, measures } from "./lanes.ts";
 import { computeValueTicks, createCompactScale } from "./value-axis.ts";
 
 /** `untilMs` is the end of the filter's period, or now. The axis runs on to it, so that a lack of snapshots shows. */
-type Props = { lanes: readonly Lane[]; measure: Measure; untilMs: number; isExpanded: boolean };
+type Props = { lanes: readonly ChartLane[]; measure: Measure; untilMs: number; isExpanded: boolean };
 
 /** The width of a lane before it is measured. */
 const usualWidth = 800;
@@ -24,7 +24,7 @@ const tickWidth = 100;
 const targetHeight = 24;
 
 /** One lane for each datacenter, with its own scale, above a shared time axis. */
-export function Chart({ lanes, measure, untilMs, isExpanded }: Props) {
+export function SnapshotTrendChart({ lanes, measure, untilMs, isExpanded }: Props) {
   const times = useTimes();
   const axis = useRef<HTMLDivElement>(null);
   const width = useWidth(axis) || usualWidth;

@@ -8,10 +8,10 @@ import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotTrends } from "#core/backup/snapshots/contract.ts";
 import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { Chart } from "./chart.tsx";
+import { SnapshotTrendChart } from "./chart.tsx";
 import classes from "./charts.module.css";
 import { measures, toLane } from "./lanes.ts";
-import { Legend } from "./marks.tsx";
+import { ChartLegend } from "./marks.tsx";
 
 const ValuesTable = lazy(() =>
   import("./values-table.tsx").then((module) => ({ default: module.ValuesTable })),
@@ -77,7 +77,7 @@ export function ChartsPanel({ answer: { trends, matching }, isStale, toMs, expan
         {(isExpanded || asTable) && trends.some(({ isThinned }) => isThinned) && (
           <span>Only highs and lows are shown.</span>
         )}
-        {!asTable && <Legend lanes={lanes} />}
+        {!asTable && <ChartLegend lanes={lanes} />}
       </div>
       {lanes.length === 0 ? (
         <p className={classes.empty}>No snapshots to draw.</p>
@@ -88,7 +88,7 @@ export function ChartsPanel({ answer: { trends, matching }, isStale, toMs, expan
           </Suspense>
         </div>
       ) : (
-        <Chart
+        <SnapshotTrendChart
           lanes={lanes}
           measure={measure}
           untilMs={Math.min(nowMs, toMs ?? nowMs)}

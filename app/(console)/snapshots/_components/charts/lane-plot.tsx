@@ -6,11 +6,11 @@ import { handleSliderKey } from "#app/_ui/controls/slider-step.ts";
 import { buildLinePath, findNearestMark, type Scale } from "#app/_ui/text/chart-math.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import classes from "./charts.module.css";
-import type { Lane } from "./lanes.ts";
-import { Marks } from "./marks.tsx";
+import type { ChartLane } from "./lanes.ts";
+import { ChartMarks } from "./marks.tsx";
 
 type Props = {
-  lane: Lane;
+  lane: ChartLane;
   label: string;
   x: Scale;
   y: Scale;
@@ -82,7 +82,7 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
       <svg height={height} viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" aria-hidden="true">
         {children}
         <path className={classes.line} d={buildLinePath(lane.line, x, y)} />
-        <Marks marks={marks} />
+        <ChartMarks marks={marks} />
         {chosen && <circle className={classes.line} cx={chosen.x} cy={chosen.y} r={6.5} />}
       </svg>
       {chosen && (

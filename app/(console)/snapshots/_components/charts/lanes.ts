@@ -14,7 +14,7 @@ export const measures: Record<Measure, { title: string; format: (value: number |
 export type MarkKind = "snapshot" | "file" | "stale" | "failed" | "unusable" | "restore";
 
 /** A snapshot or a restore in the chart. */
-export type Mark = {
+export type ChartMark = {
   kind: MarkKind;
   href: string;
   atMs: number;
@@ -24,11 +24,11 @@ export type Mark = {
   figures: string;
 };
 
-export type Lane = {
+export type ChartLane = {
   key: string;
   name: string;
   /** Oldest first. */
-  marks: Mark[];
+  marks: ChartMark[];
   /** The marks that have a value. */
   points: Point[];
   /** The same without files, which may be from other servers. */
@@ -44,7 +44,7 @@ const titles: Record<MarkKind, string> = {
   restore: "Restore",
 };
 
-export function toLane(trend: Trend, measure: Measure): Lane {
+export function toLane(trend: Trend, measure: Measure): ChartLane {
   const toPoints = (snapshots: readonly TrendPoint[]): Point[] =>
     snapshots.flatMap(({ takenAt, [measure]: value }) =>
       value === null ? [] : [{ atMs: Date.parse(takenAt), value }],
@@ -71,7 +71,7 @@ function toMarkKind({ state, isFile }: TrendPoint): MarkKind {
   return isFile ? "file" : "snapshot";
 }
 
-function toSnapshotMark(point: TrendPoint, measure: Measure): Mark {
+function toSnapshotMark(point: TrendPoint, measure: Measure): ChartMark {
   const kind = toMarkKind(point);
   return {
     kind,
@@ -86,7 +86,7 @@ function toSnapshotMark(point: TrendPoint, measure: Measure): Mark {
   };
 }
 
-const toRestoreMark = ({ id, sentAt, state }: Trend["restores"][number]): Mark => ({
+const toRestoreMark = ({ id, sentAt, state }: Trend["restores"][number]): ChartMark => ({
   kind: "restore",
   href: `/restores/${id}`,
   atMs: Date.parse(sentAt),

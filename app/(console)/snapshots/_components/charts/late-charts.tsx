@@ -13,7 +13,7 @@ const ChartsPanel = lazy(() =>
 type Props = Omit<ComponentProps<typeof ChartsPanel>, "answer"> & { answer: SnapshotTrends | undefined };
 
 /** Loaded after the rows, because the rows matter more. */
-export function LateCharts({ answer, ...props }: Props) {
+export function LazyChartsPanel({ answer, ...props }: Props) {
   const space = <Panel className={classes.waiting} aria-hidden="true" />;
   if (answer === undefined) return space;
   if (props.expanded === null && answer.trends.every(({ points }) => points.length < 2)) return null;

@@ -1,5 +1,5 @@
 import classes from "./charts.module.css";
-import type { Lane, MarkKind } from "./lanes.ts";
+import type { ChartLane, MarkKind } from "./lanes.ts";
 
 /** Paths around a point, in the order of drawing. Each kind has its own shape, so that none relies on its color. */
 const shapes: readonly (readonly [MarkKind, string])[] = [
@@ -12,7 +12,7 @@ const shapes: readonly (readonly [MarkKind, string])[] = [
 ];
 
 /** One path for each kind keeps the markup small. */
-export function Marks({ marks }: { marks: readonly { kind: MarkKind; x: number; y: number }[] }) {
+export function ChartMarks({ marks }: { marks: readonly { kind: MarkKind; x: number; y: number }[] }) {
   return shapes.map(([kind, shape]) => {
     const path = marks
       .filter((mark) => mark.kind === kind)
@@ -23,14 +23,14 @@ export function Marks({ marks }: { marks: readonly { kind: MarkKind; x: number; 
 }
 
 /** Explains the marks that these lanes have. */
-export function Legend({ lanes }: { lanes: readonly Lane[] }) {
+export function ChartLegend({ lanes }: { lanes: readonly ChartLane[] }) {
   const kinds = new Set(lanes.flatMap(({ marks }) => marks.map(({ kind }) => kind)));
   return shapes
     .filter(([kind]) => kind !== "snapshot" && kinds.has(kind))
     .map(([kind]) => (
       <span key={kind} className={classes.key}>
         <svg width="10" height="10" aria-hidden="true">
-          <Marks marks={[{ kind, x: 5, y: 5 }]} />
+          <ChartMarks marks={[{ kind, x: 5, y: 5 }]} />
         </svg>
         {kind}
       </span>

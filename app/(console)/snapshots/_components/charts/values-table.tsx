@@ -4,10 +4,10 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Measure } from "#core/backup/snapshots/names.ts";
-import { type Lane, measures } from "./lanes.ts";
+import { type ChartLane, measures } from "./lanes.ts";
 
 /** The marks of the chart, newest first. */
-export function ValuesTable({ lanes, measure }: { lanes: readonly Lane[]; measure: Measure }) {
+export function ValuesTable({ lanes, measure }: { lanes: readonly ChartLane[]; measure: Measure }) {
   const rows = lanes
     .flatMap(({ name, marks }) => marks.map((mark) => ({ name, ...mark })))
     .sort((a, b) => b.atMs - a.atMs);

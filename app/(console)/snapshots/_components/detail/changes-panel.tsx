@@ -3,12 +3,12 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { isRestorable } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -24,7 +24,7 @@ import classes from "./detail.module.css";
  * The differences from the previous snapshot. Opening the tab must not download an archive, so the user starts a
  * comparison that needs one.
  */
-export function ChangesPanel({ row }: { row: SnapshotDetail }) {
+export function SnapshotChangesPanel({ row }: { row: SnapshotDetail }) {
   const { data, error } = useQuery(snapshotChangeQuery(row.id));
   const previousId = data?.change?.before?.snapshotId;
   const previous = useQuery({
@@ -40,7 +40,7 @@ export function ChangesPanel({ row }: { row: SnapshotDetail }) {
   if (change === null)
     return <p className={classes.message}>It hasn't been compared with the previous snapshot.</p>;
   if (change.before === null) return <p className={classes.message}>There is no earlier snapshot.</p>;
-  const isComparable = previous !== undefined && isRestorable(previous);
+  const isComparable = previous !== undefined && isSnapshotRestorable(previous);
   const starts = isComparable && (isRequested || !(isRemoteOnly(row) || isRemoteOnly(previous)));
   const counts = (
     <div>
@@ -76,7 +76,7 @@ export function ChangesPanel({ row }: { row: SnapshotDetail }) {
   );
 }
 
-const columns: readonly Column<SnapshotChange["kinds"][number]>[] = [
+const columns: readonly TableColumn<SnapshotChange["kinds"][number]>[] = [
   { head: "Records", cell: ({ kind }) => getRecordKindLabels(kind, kind).title },
   { head: "Added", numeric: true, cell: ({ added }) => formatNumber(added) },
   { head: "Changed", numeric: true, cell: ({ changed }) => formatNumber(changed) },

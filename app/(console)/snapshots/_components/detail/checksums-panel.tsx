@@ -5,7 +5,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, toSnapshotStateName } from "#app/_ui/status/states.ts";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -53,7 +53,7 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
 
 type File = { name: string; digest: string; inList: boolean };
 
-const buildColumns = (fault: StateName | null): Column<File>[] => [
+const buildColumns = (fault: StateName | null): TableColumn<File>[] => [
   { head: "File", className: "mono", cell: ({ name }) => name },
   {
     head: "Digest",

@@ -12,13 +12,13 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { activityQuery } from "../../queries.ts";
 import { ActivityPanel } from "./activity-panel.tsx";
-import { DetailWaiting } from "./detail-waiting.tsx";
+import { SnapshotDetailSkeleton } from "./detail-waiting.tsx";
 
 /** The page of an ID that isn't in the history. The server leaves out what the user's role doesn't cover. */
-export function Deleted({ id, error }: { id: string; error: Error }) {
+export function DeletedSnapshotView({ id, error }: { id: string; error: Error }) {
   const activity = useQuery({ ...activityQuery(id), refetchInterval: false });
   const copies = useQuery(copiesQuery({ snapshotId: id }));
-  if (activity.isPending || copies.isPending) return <DetailWaiting />;
+  if (activity.isPending || copies.isPending) return <SnapshotDetailSkeleton />;
   const deletion = activity.data?.events.find(
     ({ action, outcome }) => action === "snapshot.delete" && outcome === "ok",
   );

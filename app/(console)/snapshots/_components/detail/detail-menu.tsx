@@ -9,26 +9,31 @@ import {
   IconTrash,
 } from "@tabler/icons-react";
 import { buildDifferencesHref } from "#app/_client/restore-url.ts";
-import { explainNoArchive, explainNotRestorable, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
-import { useDecide } from "#app/_client/viewer.tsx";
+import {
+  explainNoArchive,
+  explainNotRestorable,
+  isSnapshotInProgress,
+  isArchiveExpected,
+} from "#app/_client/snapshot-facts.ts";
+import { useAccessDecider } from "#app/_client/viewer.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import { buildNewCopyHref } from "#core/restore/full/names.ts";
 import { usePin } from "../../_lib/use-snapshot-acts.tsx";
-import { useWhyNoCopy } from "../../_lib/use-why-no-copy.ts";
+import { useCopyRestoreBlocker } from "../../_lib/use-why-no-copy.ts";
 
 type Props = { row: SnapshotDetail; onNote: () => void; onDelete: () => void };
 
 export function DetailMenu({ row, onNote, onDelete }: Props) {
-  const decide = useDecide();
+  const decide = useAccessDecider();
   const pin = usePin();
-  const whyNoCopy = useWhyNoCopy(row);
+  const whyNoCopy = useCopyRestoreBlocker(row);
   function explainDisabled(permission: Permission, reason: string | null): string | null {
     const decision = decide(permission, row);
     return decision.allowed ? reason : decision.reason;
   }
-  const inProgress = isInProgress(row) ? "Still in progress" : null;
+  const inProgress = isSnapshotInProgress(row) ? "Still in progress" : null;
   const actions: MenuAction[] = [
     {
       label: "Compare with now",
@@ -53,7 +58,7 @@ export function DetailMenu({ row, onNote, onDelete }: Props) {
       icon: row.pinned ? IconPinnedOff : IconPinned,
       rule: true,
       onSelect: () => pin.mutate({ row, pinned: !row.pinned }),
-      disabledReason: explainDisabled("snapshot.pin", isKept(row) ? null : explainNoArchive(row)),
+      disabledReason: explainDisabled("snapshot.pin", isArchiveExpected(row) ? null : explainNoArchive(row)),
     },
     {
       label: row.note === "" ? "Add note" : "Edit note",

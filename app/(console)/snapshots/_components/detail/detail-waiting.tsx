@@ -2,7 +2,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 
 /** Placeholders of the final size. */
-export function DetailWaiting() {
+export function SnapshotDetailSkeleton() {
   return (
     <>
       <span className="sr-only" role="status">

@@ -4,9 +4,13 @@ import { Button } from "@mantine/core";
 import { IsRestoringProvider, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useState } from "react";
-import { isGone } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { isContactLoud, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
+import {
+  shouldHighlightStaleness,
+  isSnapshotInProgress,
+  isArchiveExpected,
+} from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
@@ -17,12 +21,12 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { useContentsUrl } from "#app/(console)/_contents/index.ts";
-import { Tray } from "#app/(console)/_selection/index.ts";
+import { SelectionTray } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isNearTransferLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
 import { DetailHead } from "./detail-head.tsx";
-import { DetailWaiting } from "./detail-waiting.tsx";
+import { SnapshotDetailSkeleton } from "./detail-waiting.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
 import { SnapshotTabs } from "./snapshot-tabs.tsx";
 import { describeSnapshotStaleness } from "./staleness-words.ts";
@@ -36,13 +40,13 @@ const FailurePanel = lazy(() =>
 );
 const RareNotes = lazy(() => import("./rare-notes.tsx").then((module) => ({ default: module.RareNotes })));
 const DeletedSnapshotView = lazy(() =>
-  import("./deleted.tsx").then((module) => ({ default: module.Deleted })),
+  import("./deleted.tsx").then((module) => ({ default: module.DeletedSnapshotView })),
 );
 const DeleteDialog = lazy(() =>
   import("../delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog })),
 );
 
-export function Detail({ id }: { id: string }) {
+export function SnapshotDetailView({ id }: { id: string }) {
   const times = useTimes();
   const router = useRouter();
   const [deleting, setDeleting] = useState(false);
@@ -66,11 +70,11 @@ export function Detail({ id }: { id: string }) {
   return (
     <>
       <Crumbs items={trail} />
-      {(row === undefined || isGone(query.error)) && query.isError && (
+      {(row === undefined || isGoneError(query.error)) && query.isError && (
         <Unreadable id={id} error={query.error} onRetry={() => void query.refetch()} />
       )}
-      {row === undefined && !query.isError && <DetailWaiting />}
-      {row !== undefined && !isGone(query.error) && (
+      {row === undefined && !query.isError && <SnapshotDetailSkeleton />}
+      {row !== undefined && !isGoneError(query.error) && (
         <IsRestoringProvider value={deleting}>
           <DetailHead row={row} onDelete={() => setDeleting(true)} />
           {hasNotes && (
@@ -79,7 +83,7 @@ export function Detail({ id }: { id: string }) {
             </LazyContent>
           )}
           <Body row={row} />
-          {isKept(row) && <Tray id={row.id} />}
+          {isArchiveExpected(row) && <SelectionTray id={row.id} />}
         </IsRestoringProvider>
       )}
       {deleting && row !== undefined && (
@@ -105,7 +109,7 @@ function useHasNotes(row: SnapshotDetail | undefined): boolean {
 }
 
 function Body({ row }: { row: SnapshotDetail }) {
-  const running = isInProgress(row);
+  const running = isSnapshotInProgress(row);
   const url = useContentsUrl();
   const times = useTimes();
   const drill = useDrillRequest(() => url.showTab("details", "replace"));
@@ -126,19 +130,21 @@ function Body({ row }: { row: SnapshotDetail }) {
           {row.loadProblem.detail} {row.loadProblem.todo}
         </Note>
       )}
-      <FactsStrip row={row} onDrill={drill.ask} />
-      {isKept(row) && row.mode === "stale" && (row.state === "stale" || isContactLoud(row)) && (
-        <Note tone="warn">{describeSnapshotStaleness(row, times)}</Note>
-      )}
+      <FactsStrip row={row} onDrill={drill.requestDrill} />
+      {isArchiveExpected(row) &&
+        row.mode === "stale" &&
+        (row.state === "stale" || shouldHighlightStaleness(row)) && (
+          <Note tone="warn">{describeSnapshotStaleness(row, times)}</Note>
+        )}
       <SnapshotTabs row={row} url={url} drill={drill} />
     </>
   );
 }
 
 function Unreadable({ id, error, onRetry }: { id: string; error: Error; onRetry: () => void }) {
-  if (isGone(error))
+  if (isGoneError(error))
     return (
-      <LazyContent fallback={<DetailWaiting />}>
+      <LazyContent fallback={<SnapshotDetailSkeleton />}>
         <DeletedSnapshotView id={id} error={error} />
       </LazyContent>
     );

@@ -2,12 +2,12 @@
 
 import { IconCrown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { isKept } from "#app/_client/snapshot-facts.ts";
+import { isArchiveExpected } from "#app/_client/snapshot-facts.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { copyState } from "#app/_ui/status/copy-state.ts";
+import { toCopyBadge } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -22,7 +22,7 @@ import { snapshotCopiesQuery } from "../../queries.ts";
 import { ActivityPanel } from "./activity-panel.tsx";
 import { ChecksumsPanel } from "./checksums-panel.tsx";
 import classes from "./detail.module.css";
-import { RequestPanel } from "./request-panel.tsx";
+import { SnapshotRequestPanel } from "./request-panel.tsx";
 import { describeSnapshotStaleness } from "./staleness-words.ts";
 import type { DrillRequest } from "./use-drill-request.ts";
 
@@ -32,8 +32,10 @@ export function DetailsTab({ row, url, drill }: Props) {
   return (
     <div className={classes.grid}>
       <div className={classes.column}>
-        {isKept(row) && <DrillPanel row={row} isAsked={drill.isAsked} onAnswered={drill.done} />}
-        {isKept(row) && <CopiesPanel id={row.id} />}
+        {isArchiveExpected(row) && (
+          <DrillPanel row={row} isAsked={drill.isAsked} onAnswered={drill.clearRequest} />
+        )}
+        {isArchiveExpected(row) && <CopiesPanel id={row.id} />}
         <ActivityPanel id={row.id} />
         <ContentsPanel row={row} onOpen={url.showTable} />
       </div>
@@ -41,7 +43,7 @@ export function DetailsTab({ row, url, drill }: Props) {
         <IdPanel row={row} />
         <ChecksumsPanel row={row} />
         <RaftPanel row={row} />
-        <RequestPanel row={row} />
+        <SnapshotRequestPanel row={row} />
         <HeadersPanel row={row} />
       </div>
     </div>
@@ -58,7 +60,7 @@ function IdPanel({ row }: { row: SnapshotDetail }) {
   return (
     <Panel>
       <PanelHeader title="Snapshot" sub={describeSnapshotSource(row)} />
-      <Facts
+      <FactList
         className={classes.facts}
         facts={[
           { label: "ID", value: id },
@@ -82,8 +84,8 @@ function HeadersPanel({ row }: { row: SnapshotDetail }) {
   return (
     <Panel>
       <PanelHeader title="Response headers" />
-      <Facts className={classes.facts} facts={facts} />
-      {isKept(row) && row.mode !== "file" && (
+      <FactList className={classes.facts} facts={facts} />
+      {isArchiveExpected(row) && row.mode !== "file" && (
         <PanelFooter>{describeSnapshotStaleness(row, times)}</PanelFooter>
       )}
     </Panel>
@@ -115,7 +117,7 @@ function CopiesPanel({ id }: { id: string }) {
             <span className="grow">
               {copy.destinationName} {copy.isElsewhere && <span className="t3">off-host</span>}
             </span>
-            <StateText state={copyState(copy.state).name} word={copyState(copy.state).word} />
+            <StateText state={toCopyBadge(copy.state).name} word={toCopyBadge(copy.state).word} />
           </li>
         ))}
       </ul>
@@ -130,7 +132,7 @@ function RaftPanel({ row }: { row: SnapshotDetail }) {
   return (
     <Panel>
       <PanelHeader title="Raft" actions={<span className="t3 fs12">from meta.json</span>} />
-      <Facts
+      <FactList
         className={classes.facts}
         facts={[
           {

@@ -2,7 +2,12 @@
 
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { isContactLoud, isInProgress, isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
+import {
+  shouldHighlightStaleness,
+  isSnapshotInProgress,
+  isArchiveExpected,
+  isSnapshotRestorable,
+} from "#app/_client/snapshot-facts.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -53,12 +58,12 @@ export function FactsStrip({ row, onDrill }: Props) {
           <Header row={row} name="x-consul-index" />
         </Fact>
         <Fact label="Archive" value={formatBytes(row.archiveBytes)}>
-          {isKept(row) && <OffHostCopies id={row.id} />}
+          {isArchiveExpected(row) && <OffHostCopies id={row.id} />}
         </Fact>
-        {isKept(row) ? (
+        {isArchiveExpected(row) ? (
           <RestoreProofFact row={row} onDrill={onDrill} />
         ) : (
-          <Fact label={isInProgress(row) ? "Running for" : "Duration"} value={renderDuration(row)}>
+          <Fact label={isSnapshotInProgress(row) ? "Running for" : "Duration"} value={renderDuration(row)}>
             {row.firstByteMs === null ? "" : `first byte after ${formatDuration(row.firstByteMs)}`}
           </Fact>
         )}
@@ -80,7 +85,7 @@ function Fact({ label, value, children }: { label: string; value: ReactNode; chi
 /** Shows the latest proof: a drill or a successful restore. */
 function RestoreProofFact({ row, onDrill }: Props) {
   const { drill, restored } = row;
-  const canDrill = useCan("drill.run", row).allowed && isRestorable(row);
+  const canDrill = useCan("drill.run", row).allowed && isSnapshotRestorable(row);
   const label = "Restore proven";
   if (restored !== null && restored.at > (drill?.at ?? ""))
     return (
@@ -117,7 +122,7 @@ function RestoreProofFact({ row, onDrill }: Props) {
 }
 
 function Staleness({ row }: { row: SnapshotDetail }) {
-  const isLoud = row.state === "stale" || isContactLoud(row);
+  const isLoud = row.state === "stale" || shouldHighlightStaleness(row);
   const origin = row.isFoundCopy ? "mode unknown" : "from a file";
   return (
     <>

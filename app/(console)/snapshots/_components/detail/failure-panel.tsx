@@ -9,7 +9,7 @@ import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { openTakeAgain, showTakeProgress } from "../../_lib/take-store.ts";
+import { reopenTakeDialog, showTakeProgress } from "../../_lib/take-store.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import classes from "./detail.module.css";
 
@@ -56,7 +56,7 @@ function Again({ row }: { row: SnapshotDetail }) {
         scopes={[row]}
         size="xs"
         leftSection={<IconCamera size={14} aria-hidden />}
-        onClick={() => openTakeAgain(row)}
+        onClick={() => reopenTakeDialog(row)}
       >
         Take snapshot…
       </GuardedButton>

@@ -8,7 +8,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
-import { takePhases } from "../../_lib/take-phases.tsx";
+import { listSnapshotPhases } from "../../_lib/take-phases.tsx";
 import { cancelTake } from "../../actions.ts";
 import classes from "./detail.module.css";
 
@@ -38,7 +38,7 @@ export function ProgressPanel({ row }: { row: SnapshotDetail }) {
         }
       />
       <PanelBody className={classes.progress}>
-        <Phases phases={takePhases(row)} />
+        <Phases phases={listSnapshotPhases(row)} />
         {cancel.isError && <ErrorNote title="Could not cancel the snapshot." error={cancel.error} />}
         <p className="sr-only" role="status" aria-live="polite">
           {row.progress === null ? "" : describeSnapshotPhase(row.progress.phase, row.mode === "file")}

@@ -14,7 +14,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { fetchArchive } from "../../actions.ts";
-import { NearLimit } from "../near-limit.tsx";
+import { NearTimeLimitNote } from "../near-limit.tsx";
 
 /** Notes that few snapshots have. Loaded on demand. */
 export function RareNotes({ row }: { row: SnapshotDetail }) {
@@ -22,7 +22,7 @@ export function RareNotes({ row }: { row: SnapshotDetail }) {
     <>
       {isRemoteOnly(row) && <RemoteArchiveNote snapshotId={row.id} action={<FetchButton row={row} />} />}
       <LossNote row={row} />
-      <NearLimit row={row} />
+      <NearTimeLimitNote row={row} />
     </>
   );
 }

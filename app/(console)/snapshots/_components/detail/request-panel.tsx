@@ -1,7 +1,7 @@
 "use client";
 
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
@@ -12,7 +12,7 @@ import { getOriginalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
 /** The origin of the snapshot: the request, the server that answered, and the IDs used in the logs. */
-export function RequestPanel({ row }: { row: SnapshotDetail }) {
+export function SnapshotRequestPanel({ row }: { row: SnapshotDetail }) {
   const renderMono = (text: string) => <span className="mono">{text}</span>;
   const renderWithCopyButton = (text: string, label: string) => (
     <span className={classes.withCopy}>
@@ -57,7 +57,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
         title={row.mode === "file" ? describeSnapshotSource(row) : "Request"}
         sub={`by ${isTakenForLoss(row) ? lossCheckLabel : row.byName}`}
       />
-      <Facts className={classes.facts} facts={facts} />
+      <FactList className={classes.facts} facts={facts} />
     </Panel>
   );
 }

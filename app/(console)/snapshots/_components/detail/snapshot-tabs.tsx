@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy, type ReactNode } from "react";
-import { explainNoArchive, isRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNoArchive, isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { LinkTabs } from "#app/_ui/controls/link-tabs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
@@ -21,7 +21,7 @@ import classes from "./detail.module.css";
 import type { DrillRequest } from "./use-drill-request.ts";
 
 const SnapshotChangesPanel = lazy(() =>
-  import("./changes-panel.tsx").then((module) => ({ default: module.ChangesPanel })),
+  import("./changes-panel.tsx").then((module) => ({ default: module.SnapshotChangesPanel })),
 );
 const DetailsTab = lazy(() => import("./details-tab.tsx").then((module) => ({ default: module.DetailsTab })));
 
@@ -30,7 +30,8 @@ type Props = { row: SnapshotDetail; url: ContentsUrl; drill: DrillRequest };
 /** The contents of a snapshot. Keys, records and changes fill the window, and scroll inside the panel. */
 export function SnapshotTabs({ row, url, drill }: Props) {
   const tabs = buildTabs(row);
-  const tab = tabs.find(({ name }) => name === url.tab)?.name ?? (isRestorable(row) ? "keys" : "details");
+  const tab =
+    tabs.find(({ name }) => name === url.tab)?.name ?? (isSnapshotRestorable(row) ? "keys" : "details");
   return (
     <Panel className={tab === "details" ? undefined : pageFill}>
       <LinkTabs
@@ -70,7 +71,7 @@ function buildTabs(row: SnapshotDetail): Tab[] {
   const { records, recordChanges: changes } = row;
   const keys = records.find(({ name }) => name === "KVS")?.count ?? 0;
   const total = records.reduce((sum, { count }) => sum + count, 0);
-  const isCompared = isRestorable(row) && row.clusterId !== null && row.datacenter !== null;
+  const isCompared = isSnapshotRestorable(row) && row.clusterId !== null && row.datacenter !== null;
   // Every archive has records, so a count of 0 means that they weren't counted.
   return [
     createTab("keys", "Keys", total === 0 ? null : keys),

@@ -4,17 +4,17 @@ import { useEffect, useEffectEvent, useState } from "react";
 import { useHydrated } from "#app/_client/use-hydrated.ts";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 
-export type DrillRequest = { isAsked: boolean; ask: () => void; done: () => void };
+export type DrillRequest = { isAsked: boolean; requestDrill: () => void; clearRequest: () => void };
 
 /** Leads "Run drill…" and the links of other pages to the drill's panel, which is in a tab. */
 export function useDrillRequest(showPanel: () => void): DrillRequest {
   const [isAsked, setAsked] = useState(false);
-  function ask(): void {
+  function requestDrill(): void {
     setAsked(true);
     showPanel();
   }
   const followHash = useEffectEvent(() => {
-    if (window.location.hash === runDrillHash) ask();
+    if (window.location.hash === runDrillHash) requestDrill();
     else if (window.location.hash === "#drill") showPanel();
   });
   // Next.js only notices a new address after its own first effect.
@@ -22,5 +22,5 @@ export function useDrillRequest(showPanel: () => void): DrillRequest {
   useEffect(() => {
     if (isHydrated) followHash();
   }, [isHydrated]);
-  return { isAsked, ask, done: () => setAsked(false) };
+  return { isAsked, requestDrill, clearRequest: () => setAsked(false) };
 }

@@ -2,24 +2,24 @@
 
 import { Button } from "@mantine/core";
 import { IconDownload, IconGitCompare, IconPinned, IconTrash } from "@tabler/icons-react";
-import { isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotInProgress, isArchiveExpected } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { compareHref, compareReason } from "../../_lib/compare-link.ts";
+import { buildSnapshotComparisonHref, explainNotComparable } from "../../_lib/compare-link.ts";
 import { describeSelectedSnapshots } from "../../_lib/selection-words.ts";
 import classes from "./bulk-bar.module.css";
-import type { RowActs } from "./row-menu.tsx";
-import type { Selection } from "./use-selection.ts";
+import type { SnapshotRowHandlers } from "./row-menu.tsx";
+import type { SnapshotRowSelection } from "./use-selection.ts";
 
 /** Shows the number of selected rows and the actions for them, without moving the list. */
-export function BulkBar({ selection, acts }: { selection: Selection; acts: RowActs }) {
+export function BulkBar({ selection, acts }: { selection: SnapshotRowSelection; acts: SnapshotRowHandlers }) {
   const times = useTimes();
   const { rows } = selection;
   const [only] = rows;
   if (only === undefined) return null;
   const allPinned = rows.every(({ pinned }) => pinned);
-  const noArchive = rows.every(isKept) ? null : "One of the selected snapshots has no archive";
+  const noArchive = rows.every(isArchiveExpected) ? null : "One of the selected snapshots has no archive";
   return (
     <div className={classes.bar} role="toolbar" aria-label="Selected snapshots">
       <b className="med nowrap" role="status">
@@ -30,10 +30,10 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       <GuardedButton
         permission="snapshot.read"
         scopes={rows}
-        reason={compareReason(rows)}
+        reason={explainNotComparable(rows)}
         size="xs"
         leftSection={<IconGitCompare size={14} aria-hidden />}
-        href={compareHref(rows)}
+        href={buildSnapshotComparisonHref(rows)}
       >
         Compare
       </GuardedButton>
@@ -64,7 +64,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       <GuardedButton
         permission="snapshot.delete"
         scopes={rows}
-        reason={rows.some(isInProgress) ? "One of the selected snapshots is still in progress" : null}
+        reason={rows.some(isSnapshotInProgress) ? "One of the selected snapshots is still in progress" : null}
         size="xs"
         variant="danger-outline"
         leftSection={<IconTrash size={14} aria-hidden />}

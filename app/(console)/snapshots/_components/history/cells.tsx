@@ -9,7 +9,7 @@ import {
   IconUser,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { shouldHighlightStaleness } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -22,12 +22,12 @@ import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly, snapshotMeasures } from "#core/backup/snapshots/names.ts";
 import { formatStalenessBadge } from "../../_lib/contact-words.ts";
-import { modeWords } from "../../_lib/vocabulary.ts";
+import { snapshotModeLabels } from "../../_lib/vocabulary.ts";
 import { DrillMark } from "../drill-mark.tsx";
-import { LoadMark } from "../load-mark.tsx";
-import { RecordChanges } from "../record-changes.tsx";
+import { UnloadableArchiveMark } from "../load-mark.tsx";
+import { RecordChangeCounts } from "../record-changes.tsx";
 import { RemoteArchiveMark } from "../remote-archive-mark.tsx";
-import type { ColumnKey } from "./columns.ts";
+import type { HistoryColumnKey } from "./columns.ts";
 import classes from "./history-table.module.css";
 
 const sourceIcons: Record<SnapshotSource, IconType> = {
@@ -39,7 +39,7 @@ const sourceIcons: Record<SnapshotSource, IconType> = {
 };
 
 /** The content of a cell: null for unknown, 0 for zero. @param hasDay a heading above the row names its day */
-export function renderHistoryCell(key: ColumnKey, row: SnapshotRow, hasDay: boolean): ReactNode {
+export function renderHistoryCell(key: HistoryColumnKey, row: SnapshotRow, hasDay: boolean): ReactNode {
   switch (key) {
     case "state":
       return <StateText state={toSnapshotStateName(row)} detail={renderStateDetail(row)} />;
@@ -50,7 +50,7 @@ export function renderHistoryCell(key: ColumnKey, row: SnapshotRow, hasDay: bool
     case "raftIndex":
       return row.raftIndex === null ? null : formatNumber(row.raftIndex);
     case "mode":
-      return modeWords[row.mode];
+      return snapshotModeLabels[row.mode];
     case "leader":
       return renderSnapshotLeader(row);
     case "lastContact":
@@ -62,7 +62,7 @@ export function renderHistoryCell(key: ColumnKey, row: SnapshotRow, hasDay: bool
     case "change":
       return <ChangeCell row={row} />;
     case "records":
-      return <RecordChanges changes={row.recordChanges} />;
+      return <RecordChangeCounts changes={row.recordChanges} />;
     case "verified":
       return renderVerification(row);
     case "by":
@@ -82,7 +82,7 @@ export function renderHistoryCell(key: ColumnKey, row: SnapshotRow, hasDay: bool
 
 function renderStateDetail(row: SnapshotRow): ReactNode {
   const { loadProblem, drill } = row;
-  if (loadProblem !== null) return <LoadMark problem={loadProblem} />;
+  if (loadProblem !== null) return <UnloadableArchiveMark problem={loadProblem} />;
   if (drill === null && !isRemoteOnly(row)) return null;
   return (
     <>
@@ -130,7 +130,7 @@ export function renderSnapshotStaleness(
   row: Pick<SnapshotRow, "behindIndex" | "knownLeader" | "lastContactMs">,
 ): ReactNode {
   if (snapshotMeasures.staleness(row) === null) return null;
-  if (isContactLoud(row)) return <StateBadge state="stale" word={formatStalenessBadge(row)} />;
+  if (shouldHighlightStaleness(row)) return <StateBadge state="stale" word={formatStalenessBadge(row)} />;
   return <span className="t2">{formatDuration(row.lastContactMs)}</span>;
 }
 

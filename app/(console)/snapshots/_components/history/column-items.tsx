@@ -2,20 +2,20 @@
 
 import { IconCheck } from "@tabler/icons-react";
 import popup from "#app/_ui/popups/popup.module.css";
-import { type Column, type ColumnChoices, columns, isChosen } from "./columns.ts";
+import { type HistoryColumn, type ColumnChoices, historyColumns, isHistoryColumnEnabled } from "./columns.ts";
 import classes from "./filters.module.css";
 
 type Props = { choices: ColumnChoices; onChoices: (choices: ColumnChoices) => void; close: () => void };
 
 export function ColumnItems({ choices, onChoices, close }: Props) {
-  const hideable = columns.filter((column: Column) => column.fixed !== true);
+  const hideable = historyColumns.filter((column: HistoryColumn) => column.fixed !== true);
   return (
     <>
       {hideable.map((column) => (
         <ColumnItem
           key={column.key}
           label={column.label}
-          shown={isChosen(column, choices)}
+          shown={isHistoryColumnEnabled(column, choices)}
           onChange={(isShown) => onChoices({ ...choices, [column.key]: isShown })}
         />
       ))}

@@ -1,7 +1,7 @@
 import type { PhoneSlot } from "#app/_ui/table/column.ts";
 
 /** The columns of the history in order. */
-export const columns = [
+export const historyColumns = [
   { key: "state", label: "State", isValue: false, from: 0, fixed: true, phone: "value" },
   { key: "taken", label: "Taken", isValue: false, from: 0, fixed: true, sorts: true, phone: "side" },
   { key: "datacenter", label: "Datacenter", isValue: false, from: 0, fixed: true, phone: "title" },
@@ -49,13 +49,13 @@ type ColumnSpec = {
   fixed?: boolean;
 };
 
-export type ColumnKey = (typeof columns)[number]["key"];
-export type Column = ColumnSpec & { key: ColumnKey };
+export type HistoryColumnKey = (typeof historyColumns)[number]["key"];
+export type HistoryColumn = ColumnSpec & { key: HistoryColumnKey };
 
 /** Choices that differ from the default, by column. The browser stores them. */
-export type ColumnChoices = Partial<Record<ColumnKey, boolean>>;
+export type ColumnChoices = Partial<Record<HistoryColumnKey, boolean>>;
 
-export function isChosen(column: Column, choices: ColumnChoices): boolean {
+export function isHistoryColumnEnabled(column: HistoryColumn, choices: ColumnChoices): boolean {
   return column.fixed === true || (choices[column.key] ?? column.from !== null);
 }
 
@@ -66,18 +66,18 @@ export const assumedWidth = 1_198;
  * The visible columns for this width. Columns that the user turned on stay, even if the table has to scroll sideways;
  * the others disappear one by one.
  */
-export function listVisibleColumns(choices: ColumnChoices, width: number): Column[] {
-  return columns.filter((column: Column) => {
-    if (!isChosen(column, choices)) return false;
+export function listVisibleColumns(choices: ColumnChoices, width: number): HistoryColumn[] {
+  return historyColumns.filter((column: HistoryColumn) => {
+    if (!isHistoryColumnEnabled(column, choices)) return false;
     return choices[column.key] === true || width >= (column.from ?? 0);
   });
 }
 
 /** The stored choices, without columns that no longer exist. */
-export function readChoices(stored: unknown): ColumnChoices {
+export function parseColumnChoices(stored: unknown): ColumnChoices {
   if (typeof stored !== "object" || stored === null) return {};
   const validChoices = Object.entries(stored).filter(
-    ([key, isShown]) => typeof isShown === "boolean" && columns.some((column) => column.key === key),
+    ([key, isShown]) => typeof isShown === "boolean" && historyColumns.some((column) => column.key === key),
   );
   return Object.fromEntries(validChoices) as ColumnChoices;
 }

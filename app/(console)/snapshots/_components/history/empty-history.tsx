@@ -19,8 +19,8 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import { buildConsulSaveCommand } from "../../_lib/commands.ts";
-import { openTake } from "../../_lib/take-store.ts";
-import { openUpload } from "../../_lib/upload-store.ts";
+import { openTakeDialog } from "../../_lib/take-store.ts";
+import { openUploadDialog } from "../../_lib/upload-store.ts";
 import classes from "./empty-history.module.css";
 
 /** Explains what it means to have no snapshots, and how to take the first. */
@@ -70,14 +70,14 @@ function Actions() {
         permission="snapshot.take"
         variant="primary"
         leftSection={<IconCamera aria-hidden />}
-        onClick={() => openTake()}
+        onClick={() => openTakeDialog()}
       >
         Take first snapshot
       </GuardedButton>
       <GuardedButton
         permission="snapshot.upload"
         leftSection={<IconUpload aria-hidden />}
-        onClick={openUpload}
+        onClick={openUploadDialog}
       >
         Upload an archive
       </GuardedButton>
@@ -134,7 +134,7 @@ function TakeLink({ health }: { health: DatacenterHealth }) {
   const can = useCan("snapshot.take", health);
   if (!can.allowed) return <span className="t3 fs12">{can.reason}</span>;
   return (
-    <button type="button" className={`link fs12 ${classes.plain}`} onClick={() => openTake()}>
+    <button type="button" className={`link fs12 ${classes.plain}`} onClick={() => openTakeDialog()}>
       Take
     </button>
   );

@@ -8,17 +8,17 @@ import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
+import { snapshotSourceLabels } from "#app/_ui/text/snapshot-name.ts";
 import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { type HistoryFilters, isFiltered, noFilters } from "../../_lib/filters.ts";
-import { parseRange, rangePresets } from "../../_lib/range.ts";
+import { type HistoryFilters, hasHistoryFilter, emptyHistoryFilters } from "../../_lib/filters.ts";
+import { parseHistoryTimeRange, rangePresets } from "../../_lib/range.ts";
 import { filterStates } from "../../_lib/vocabulary.ts";
 import type { ColumnChoices } from "./columns.ts";
 import { ColumnsMenu } from "./columns-menu.tsx";
 import classes from "./filters.module.css";
-import { SearchField } from "./search-field.tsx";
+import { HistorySearchField } from "./search-field.tsx";
 
 type NamedDatacenter = Pick<DatacenterSummary, "clusterId" | "clusterName" | "datacenter">;
 
@@ -38,19 +38,30 @@ const stateOptions = filterStates.map((state) => ({
   label: state === "corrupt" ? "Corrupt or missing" : states[state].word,
   icon: <StateIcon state={state} size={14} />,
 }));
-const sourceOptions = snapshotSources.map((source) => ({ value: source, label: sourceWords[source] }));
+const sourceOptions = snapshotSources.map((source) => ({
+  value: source,
+  label: snapshotSourceLabels[source],
+}));
 
 /** The filters of the history. All are in the URL. */
-export function FilterBar({ filters, onChange, datacenters, total, nowMs, choices, onChoices }: Props) {
-  const filtered = isFiltered(filters);
+export function HistoryFilterBar({
+  filters,
+  onChange,
+  datacenters,
+  total,
+  nowMs,
+  choices,
+  onChoices,
+}: Props) {
+  const filtered = hasHistoryFilter(filters);
   return (
     <search className={`${bar.bar} ${classes.bar}`} aria-label="Filter snapshots">
-      <SearchField value={filters.q} onChange={(q) => onChange({ q })} />
+      <HistorySearchField value={filters.q} onChange={(q) => onChange({ q })} />
       <RangeChip
         label="Taken"
         title="Time range"
         value={filters.taken}
-        range={parseRange(filters.taken, nowMs)}
+        range={parseHistoryTimeRange(filters.taken, nowMs)}
         presets={rangePresets}
         onChange={(taken) => onChange({ taken })}
       />
@@ -73,7 +84,7 @@ export function FilterBar({ filters, onChange, datacenters, total, nowMs, choice
         onChange={(on) => onChange({ pinned: on ? true : null })}
       />
       {filtered && (
-        <Button size="xs" variant="ghost" onClick={() => onChange(noFilters)}>
+        <Button size="xs" variant="ghost" onClick={() => onChange(emptyHistoryFilters)}>
           Clear filters
         </Button>
       )}

@@ -5,8 +5,8 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
-import { openTake } from "../../_lib/take-store.ts";
-import { openUpload } from "../../_lib/upload-store.ts";
+import { openTakeDialog } from "../../_lib/take-store.ts";
+import { openUploadDialog } from "../../_lib/upload-store.ts";
 import classes from "./history-head.module.css";
 
 type Props = {
@@ -28,7 +28,7 @@ export function HistoryHead({ page, wide, quietTake }: Props) {
           <GuardedButton
             permission="snapshot.upload"
             leftSection={<IconUpload aria-hidden />}
-            onClick={openUpload}
+            onClick={openUploadDialog}
           >
             Upload
           </GuardedButton>
@@ -54,7 +54,7 @@ function TakeButton({ primary }: { primary: boolean }) {
       permission="snapshot.take"
       variant={primary ? "primary" : "default"}
       leftSection={<IconCamera aria-hidden />}
-      onClick={() => openTake()}
+      onClick={() => openTakeDialog()}
     >
       Take snapshot
     </GuardedButton>

@@ -10,10 +10,10 @@ import type { SnapshotPage, SnapshotRow, SnapshotSort } from "#core/backup/snaps
 import type { ColumnChoices } from "./columns.ts";
 import classes from "./history-panel.module.css";
 import { HistoryTable } from "./history-table.tsx";
-import { Pager } from "./pager.tsx";
-import type { RowActs } from "./row-menu.tsx";
-import { RowsWaiting } from "./rows-waiting.tsx";
-import type { Selection } from "./use-selection.ts";
+import { HistoryPager } from "./pager.tsx";
+import type { SnapshotRowHandlers } from "./row-menu.tsx";
+import { HistoryRowsSkeleton } from "./rows-waiting.tsx";
+import type { SnapshotRowSelection } from "./use-selection.ts";
 
 const BulkBar = lazy(() => import("./bulk-bar.tsx").then((module) => ({ default: module.BulkBar })));
 
@@ -23,8 +23,8 @@ type Props = {
   onSort: (sort: string) => void;
   wide: boolean;
   choices: ColumnChoices;
-  selection: Selection;
-  acts: RowActs;
+  selection: SnapshotRowSelection;
+  acts: SnapshotRowHandlers;
   onOpen: (row: SnapshotRow) => void;
   onPage: (cursor: string | null) => void;
   onClear: () => void;
@@ -37,7 +37,7 @@ export function HistoryPanel(props: Props) {
   const page = list.data;
   const rows = page?.rows ?? [];
   useRowKeys({ area, rows, onSelect: (row) => selection.toggle(row, false), onOpen });
-  if (page === undefined) return list.isError ? null : <RowsWaiting />;
+  if (page === undefined) return list.isError ? null : <HistoryRowsSkeleton />;
   if (page.total === 0) return <NoMatch onClear={onClear} />;
   const edges = { hasPrevious: page.previousCursor !== null, hasNext: page.nextCursor !== null };
   return (
@@ -58,7 +58,7 @@ export function HistoryPanel(props: Props) {
         wide={wide}
         stale={list.isPlaceholderData}
       />
-      <Pager page={page} onPage={onPage} />
+      <HistoryPager page={page} onPage={onPage} />
     </Panel>
   );
 }

@@ -4,25 +4,25 @@ import { IconPinned } from "@tabler/icons-react";
 import { useRef, useState } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { withSortHeading } from "#app/_ui/table/sort-heading.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
-import { describeDayGroup, groupByDay } from "../../_lib/day-groups.ts";
+import { describeDayGroup, groupSnapshotsByDay } from "../../_lib/day-groups.ts";
 import {
   assumedWidth,
   type ColumnChoices,
-  columns,
-  type Column as HistoryColumn,
+  historyColumns,
+  type HistoryColumn,
   listVisibleColumns,
 } from "./columns.ts";
 import classes from "./history-table.module.css";
-import { type RowActs, RowMenu } from "./row-menu.tsx";
+import { type SnapshotRowHandlers, RowMenu } from "./row-menu.tsx";
 import { toColumn } from "./to-column.ts";
-import type { Selection } from "./use-selection.ts";
+import type { SnapshotRowSelection } from "./use-selection.ts";
 
 type Props = {
   rows: SnapshotRow[];
@@ -30,8 +30,8 @@ type Props = {
   sort: SnapshotSort;
   onSort: (sort: string) => void;
   choices: ColumnChoices;
-  selection: Selection;
-  acts: RowActs;
+  selection: SnapshotRowSelection;
+  acts: SnapshotRowHandlers;
   /** The cards of a phone have their own choice of columns. */
   wide: boolean;
   /** The rows belong to another filter or page while the new ones load. */
@@ -49,8 +49,8 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
   if (!stale && isByDay !== (sortKey === "taken")) setByDay(!isByDay);
   const shownColumns = wide
     ? listVisibleColumns({ ...choices, [sortKey]: true }, width || assumedWidth)
-    : columns;
-  const groups = groupByDay(rows, edges, times).map((group) => ({
+    : historyColumns;
+  const groups = groupSnapshotsByDay(rows, edges, times).map((group) => ({
     key: group.day,
     rows: group.rows,
     head: (
@@ -87,9 +87,9 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
 
 function createCheckboxColumn(
   rows: readonly SnapshotRow[],
-  selection: Selection,
+  selection: SnapshotRowSelection,
   times: Times,
-): Column<SnapshotRow> {
+): TableColumn<SnapshotRow> {
   const areAllSelected = rows.length > 0 && rows.every((row) => selection.has(row.id));
   const isAnySelected = rows.some((row) => selection.has(row.id));
   return {
@@ -114,7 +114,7 @@ function createCheckboxColumn(
   };
 }
 
-const pinColumn: Column<SnapshotRow> = {
+const pinColumn: TableColumn<SnapshotRow> = {
   head: "Pinned",
   heading: <span className="sr-only">Pinned</span>,
   columnClass: classes.pin,

@@ -6,35 +6,41 @@ import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import { useStored } from "#app/_client/use-stored.ts";
+import { useLocalStorageValue } from "#app/_client/use-stored.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { useWide } from "#app/_client/use-wide.ts";
-import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
+import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
-import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { LocalTimes, WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { defaultSort } from "#core/backup/snapshots/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
-import { parseRange } from "../../_lib/range.ts";
+import {
+  historyFilterParams,
+  type HistoryFilters,
+  hasHistoryFilter,
+  emptyHistoryFilters,
+  toSnapshotListInput,
+} from "../../_lib/filters.ts";
+import { parseHistoryTimeRange } from "../../_lib/range.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { trendsQuery } from "../../queries.ts";
-import { LateCharts } from "../charts/late-charts.tsx";
+import { LazyChartsPanel } from "../charts/late-charts.tsx";
 import { TakeHost } from "../take/take-host.tsx";
 import { DropArea } from "../upload/drop-area.tsx";
-import { readChoices } from "./columns.ts";
-import { FilterBar } from "./filter-bar.tsx";
+import { parseColumnChoices } from "./columns.ts";
+import { HistoryFilterBar } from "./filter-bar.tsx";
 import { HistoryHead, TakeBar } from "./history-head.tsx";
 import classes from "./history-panel.module.css";
 import { HistoryPanel } from "./history-panel.tsx";
-import type { RowActs } from "./row-menu.tsx";
-import { RowsWaiting } from "./rows-waiting.tsx";
-import { useSelection } from "./use-selection.ts";
+import type { SnapshotRowHandlers } from "./row-menu.tsx";
+import { HistoryRowsSkeleton } from "./rows-waiting.tsx";
+import { useSnapshotRowSelection } from "./use-selection.ts";
 
 const EmptyHistory = lazy(() =>
   import("./empty-history.tsx").then((module) => ({ default: module.EmptyHistory })),
@@ -46,13 +52,13 @@ const DeleteDialog = lazy(() =>
 const noRows: SnapshotRow[] = [];
 
 /** All snapshots. The URL contains the filters and the order, but not the selection. */
-export function History() {
-  const [filters, setFilters] = useUrlState(filterParams);
-  const wide = useWide();
+export function SnapshotHistoryView() {
+  const [filters, setFilters] = useUrlState(historyFilterParams);
+  const wide = useIsWideScreen();
   const nowMs = useNow(hourMs);
-  const input = useMemo(() => toListInput(filters, nowMs), [filters, nowMs]);
+  const input = useMemo(() => toSnapshotListInput(filters, nowMs), [filters, nowMs]);
   const list = useQuery(snapshotListQuery(input));
-  const empty = list.data?.total === 0 && !isFiltered(filters);
+  const empty = list.data?.total === 0 && !hasHistoryFilter(filters);
 
   function updateFilters(next: Partial<HistoryFilters>) {
     // A cursor is only valid for its filter and order. Typing in the search adds no history entries.
@@ -70,7 +76,7 @@ export function History() {
         </ErrorPanel>
       )}
       {empty ? (
-        <LazyContent fallback={<RowsWaiting />}>
+        <LazyContent fallback={<HistoryRowsSkeleton />}>
           <EmptyHistory />
         </LazyContent>
       ) : (
@@ -93,16 +99,16 @@ type RowsProps = {
 
 function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   const router = useRouter();
-  const [choices, setChoices] = useStored("snapkeep.history.columns", readChoices);
+  const [choices, setChoices] = useLocalStorageValue("snapkeep.history.columns", parseColumnChoices);
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
-  const trends = useQuery(trendsQuery(toListInput(filters, nowMs), filters.chart));
-  const selection = useSelection(list.data?.rows ?? noRows);
+  const trends = useQuery(trendsQuery(toSnapshotListInput(filters, nowMs), filters.chart));
+  const selection = useSnapshotRowSelection(list.data?.rows ?? noRows);
   const rowHandlers = useRowHandlers(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
   useReturnFocus(doomed.length > 0);
   return (
     <>
-      <FilterBar
+      <HistoryFilterBar
         filters={filters}
         onChange={onChange}
         datacenters={trends.data?.datacenters ?? []}
@@ -111,8 +117,8 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
         choices={choices}
         onChoices={setChoices}
       />
-      <LateCharts
-        toMs={parseRange(filters.taken, nowMs)?.toMs ?? null}
+      <LazyChartsPanel
+        toMs={parseHistoryTimeRange(filters.taken, nowMs)?.toMs ?? null}
         answer={trends.data}
         isStale={trends.isPlaceholderData}
         expanded={filters.chart}
@@ -121,14 +127,16 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
       <HistoryPanel
         list={list}
         sort={filters.sort ?? defaultSort}
-        onSort={(sort) => onChange({ sort: sort === defaultSort ? null : filterParams.sort.read(sort) })}
+        onSort={(sort) =>
+          onChange({ sort: sort === defaultSort ? null : historyFilterParams.sort.read(sort) })
+        }
         wide={wide}
         choices={choices}
         selection={selection}
         acts={rowHandlers}
         onOpen={open}
         onPage={(cursor) => onChange({ cursor })}
-        onClear={() => onChange(noFilters)}
+        onClear={() => onChange(emptyHistoryFilters)}
       />
       {doomed.length > 0 && (
         <LazyControl>
@@ -146,7 +154,7 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   );
 }
 
-function useRowHandlers(remove: (rows: readonly SnapshotRow[]) => void): RowActs {
+function useRowHandlers(remove: (rows: readonly SnapshotRow[]) => void): SnapshotRowHandlers {
   const { mutate: download } = useDownload();
   const { mutate: pin } = usePin();
   return useMemo(
@@ -157,7 +165,7 @@ function useRowHandlers(remove: (rows: readonly SnapshotRow[]) => void): RowActs
 
 /** A datacenter that is down adds no rows, so the latest snapshots can all be green during an outage. */
 function TroubleBar() {
-  const { data, dataUpdatedAt } = useQuery(worstVerdictsQuery);
+  const { data, dataUpdatedAt } = useQuery(worstStatusesQuery);
   if (data?.summary.tone !== "bad") return null;
   const troubled = data.datacenters.filter(({ verdict }) => verdict.isInTrouble);
   const soleTroubled = troubled.length === 1 && data.unreached.length === 0 ? troubled[0] : undefined;
@@ -166,9 +174,9 @@ function TroubleBar() {
       <IconCircleX aria-hidden />
       <span className="grow trunc">
         <b className="med">
-          <WrittenAt value={dataUpdatedAt}>
+          <WrittenAtContext value={dataUpdatedAt}>
             <LocalTimes text={soleTroubled?.verdict.headlineParts ?? data.summary.headline} />
-          </WrittenAt>
+          </WrittenAtContext>
         </b>{" "}
         {soleTroubled === undefined && (
           <span className="t2 from-768">

@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useRef } from "react";
 import { latestSnapshotsQuery } from "#app/_client/snapshot-queries.ts";
-import { useWide } from "#app/_client/use-wide.ts";
+import { useIsWideScreen } from "#app/_client/use-wide.ts";
 import { useWidth } from "#app/_client/use-width.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -20,7 +20,7 @@ export function LatestSnapshots() {
   const times = useTimes();
   const ref = useRef<HTMLElement>(null);
   const width = useWidth(ref);
-  const shownColumns = listVisibleColumns({ duration: false }, (useWide() && width) || assumedWidth);
+  const shownColumns = listVisibleColumns({ duration: false }, (useIsWideScreen() && width) || assumedWidth);
   return (
     <Panel ref={ref}>
       <PanelHeader

@@ -10,7 +10,7 @@ import classes from "./history-panel.module.css";
 type Props = { page: SnapshotPage; onPage: (cursor: string | null) => void };
 
 /** `Rows 51 to 100 of 868` with the buttons for the previous and the next page. */
-export function Pager({ page, onPage }: Props) {
+export function HistoryPager({ page, onPage }: Props) {
   const first = page.rows.length === 0 ? 0 : page.offset + 1;
   const last = page.offset + page.rows.length;
   return (

@@ -9,7 +9,12 @@ import {
   IconTrash,
 } from "@tabler/icons-react";
 import { buildRestoreOptionsHref } from "#app/_client/restore-url.ts";
-import { explainNoArchive, explainNotRestorable, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
+import {
+  explainNoArchive,
+  explainNotRestorable,
+  isSnapshotInProgress,
+  isArchiveExpected,
+} from "#app/_client/snapshot-facts.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
@@ -19,13 +24,13 @@ import type { Scope } from "#core/kernel/scope.ts";
 /**
  * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.
  */
-export type RowActs = {
+export type SnapshotRowHandlers = {
   download: (row: SnapshotRow) => void;
   pin: (row: SnapshotRow, pinned: boolean) => void;
   remove: (rows: readonly SnapshotRow[]) => void;
 };
 
-type Props = { row: SnapshotRow; acts: RowActs; close: () => void };
+type Props = { row: SnapshotRow; acts: SnapshotRowHandlers; close: () => void };
 
 /** The actions of one row. Disabled ones stay visible with the reason. */
 export function RowActions({ row, acts, close }: Props) {
@@ -65,8 +70,8 @@ export function RowActions({ row, acts, close }: Props) {
 /** The reason why each action is disabled, permissions first; null if it is enabled. */
 function useDisabledReasons(row: SnapshotRow) {
   const noArchive = explainNoArchive(row);
-  const cannotPin = isKept(row) ? null : noArchive;
-  const cannotDelete = isInProgress(row) ? "Still in progress" : null;
+  const cannotPin = isArchiveExpected(row) ? null : noArchive;
+  const cannotDelete = isSnapshotInProgress(row) ? "Still in progress" : null;
   return {
     download: useDisabledReason("snapshot.download", row, noArchive),
     pin: useDisabledReason("snapshot.pin", row, cannotPin),

@@ -5,13 +5,13 @@ import { MenuButton } from "#app/_ui/popups/menu-button.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { RowActs } from "./row-actions.tsx";
+import type { SnapshotRowHandlers } from "./row-actions.tsx";
 
-export type { RowActs };
+export type { SnapshotRowHandlers };
 
 const RowActions = lazy(() => import("./row-actions.tsx").then((module) => ({ default: module.RowActions })));
 
-export function RowMenu({ row, acts }: { row: SnapshotRow; acts: RowActs }) {
+export function RowMenu({ row, acts }: { row: SnapshotRow; acts: SnapshotRowHandlers }) {
   const times = useTimes();
   return (
     <MenuButton label={`Actions for ${formatSnapshotDatacenter(row)} ${times.exact(row.takenAt)}`}>

@@ -3,7 +3,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 
 /** Placeholder rows of the final height. */
-export function RowsWaiting() {
+export function HistoryRowsSkeleton() {
   return (
     <Panel className={pageFill} aria-busy="true">
       <span className="sr-only" role="status">

@@ -9,7 +9,7 @@ type Props = { value: string; onChange: (q: string) => void };
 const pauseMs = 250;
 
 /** The text filter. It waits for a short pause, so that a word causes one request. */
-export function SearchField({ value, onChange }: Props) {
+export function HistorySearchField({ value, onChange }: Props) {
   const [text, setText] = useState(value);
   const sent = useRef(value);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);

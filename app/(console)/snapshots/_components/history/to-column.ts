@@ -1,8 +1,8 @@
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { renderHistoryCell } from "./cells.tsx";
-import type { Column as HistoryColumn } from "./columns.ts";
+import type { HistoryColumn } from "./columns.ts";
 import classes from "./history-table.module.css";
 import { buildSpanningCell } from "./wide-cell.tsx";
 
@@ -12,7 +12,7 @@ export function toColumn(
   shownColumns: readonly HistoryColumn[],
   times: Times,
   isByDay: boolean,
-): Column<SnapshotRow> {
+): TableColumn<SnapshotRow> {
   const findSpanningCell = (row: SnapshotRow) => {
     const wide = buildSpanningCell(row);
     return wide?.keys.includes(key) ? wide : null;

@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
-export type Selection = {
+export type SnapshotRowSelection = {
   /** In the order of selection, with the data at that time. */
   rows: readonly SnapshotRow[];
   has: (id: string) => boolean;
@@ -14,7 +14,7 @@ export type Selection = {
 };
 
 /** The selected rows across pages. `current` are the rows on screen, used for ranges and for up-to-date data. */
-export function useSelection(current: readonly SnapshotRow[]): Selection {
+export function useSnapshotRowSelection(current: readonly SnapshotRow[]): SnapshotRowSelection {
   const [picked, setPicked] = useState<ReadonlyMap<string, SnapshotRow>>(new Map());
   const lastId = useRef<string | null>(null);
   const currentRows = useRef(current);

@@ -1,21 +1,24 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { computeProgressFraction, isInProgress } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, isSnapshotInProgress } from "#app/_client/snapshot-facts.ts";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatRate } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { describeSnapshotProgress } from "../../_lib/snapshot-words.ts";
-import { type ColumnKey, columns } from "./columns.ts";
+import { type HistoryColumnKey, historyColumns } from "./columns.ts";
 import classes from "./history-table.module.css";
 
-const valueKeys: readonly ColumnKey[] = columns.filter(({ isValue }) => isValue).map(({ key }) => key);
+const valueKeys: readonly HistoryColumnKey[] = historyColumns
+  .filter(({ isValue }) => isValue)
+  .map(({ key }) => key);
 
 /** A row without values shows its progress or error in their place. */
 export function buildSpanningCell(
   row: SnapshotRow,
-): { keys: readonly ColumnKey[]; content: ReactNode } | null {
-  if (isInProgress(row) && row.progress) return { keys: valueKeys, content: <ProgressCell row={row} /> };
+): { keys: readonly HistoryColumnKey[]; content: ReactNode } | null {
+  if (isSnapshotInProgress(row) && row.progress)
+    return { keys: valueKeys, content: <ProgressCell row={row} /> };
   if (row.state === "failed" && row.failureText !== null) {
     return { keys: valueKeys, content: <FailureCell text={row.failureText} tone="c-bad" /> };
   }

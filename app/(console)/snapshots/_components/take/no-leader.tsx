@@ -17,7 +17,7 @@ import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
-import { closeTake, showTakeProgress } from "../../_lib/take-store.ts";
+import { closeTakeDialog, showTakeProgress } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import { ServersTable } from "./servers-table.tsx";
@@ -42,7 +42,7 @@ const serversQuery = (clusterId: string, datacenter: string) => ({
  * Without a leader there is no consistent snapshot. Shows the servers that still respond, and the stale snapshot they
  * could provide.
  */
-export function NoLeader({ row }: { row: SnapshotDetail }) {
+export function NoLeaderPanel({ row }: { row: SnapshotDetail }) {
   const clusterId = row.clusterId ?? "";
   const datacenter = row.datacenter ?? "";
   const servers = useQuery({ ...serversQuery(clusterId, datacenter), enabled: clusterId !== "" });
@@ -135,7 +135,7 @@ function Footer({ row, server, pending, onTake }: FooterProps) {
         </Button>
       }
     >
-      <Button variant="ghost" onClick={closeTake} data-autofocus>
+      <Button variant="ghost" onClick={closeTakeDialog} data-autofocus>
         Close
       </Button>
       <Button

@@ -3,7 +3,7 @@
 import { Radio } from "@mantine/core";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
+import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { lastContactQuietMs } from "#core/backup/snapshots/names.ts";
@@ -16,7 +16,7 @@ type Props = {
   onPick: (server: ServerAnswer) => void;
 };
 
-const facts: readonly Column<ServerAnswer>[] = [
+const facts: readonly TableColumn<ServerAnswer>[] = [
   { head: "Server", className: "mono", cell: (server) => formatServerAddress(server) },
   {
     head: "Response",
@@ -39,7 +39,7 @@ const facts: readonly Column<ServerAnswer>[] = [
 
 /** Every server of the datacenter with its state. Those that respond can be selected. */
 export function ServersTable({ servers, picked, onPick }: Props) {
-  const choice: Column<ServerAnswer> = {
+  const choice: TableColumn<ServerAnswer> = {
     head: "Take from",
     heading: <span className="sr-only">Take from</span>,
     cell: (server) => (

@@ -3,8 +3,8 @@
 import { Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { closeTake, type TakeDialogState } from "../../_lib/take-store.ts";
-import { NoLeader } from "./no-leader.tsx";
+import { closeTakeDialog, type TakeDialogState } from "../../_lib/take-store.ts";
+import { NoLeaderPanel } from "./no-leader.tsx";
 import { TakeForm } from "./take-form.tsx";
 import { TakeProgress, TakeProgressTitle } from "./take-progress.tsx";
 
@@ -17,7 +17,7 @@ export function TakeDialog({ dialog }: { dialog: TakeDialogState }) {
   return (
     <Modal.Root
       opened={dialog.kind !== "closed"}
-      onClose={closeTake}
+      onClose={closeTakeDialog}
       size={noLeader ? 680 : 600}
       yOffset={64}
       closeOnClickOutside={false}
@@ -25,7 +25,7 @@ export function TakeDialog({ dialog }: { dialog: TakeDialogState }) {
       <Modal.Overlay />
       <Modal.Content>
         {noLeader && row.datacenter !== null ? (
-          <NoLeader row={row} />
+          <NoLeaderPanel row={row} />
         ) : (
           <>
             <Modal.Header role="presentation">

@@ -9,8 +9,8 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan, useScopePermissionCheck } from "#app/_client/viewer.tsx";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Optional } from "#app/_ui/controls/optional.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { OptionalMark } from "#app/_ui/controls/optional.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -19,7 +19,7 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { maxStaleMsDefault, noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { buildConsulSaveCommand, buildCurlSaveCommand } from "../../_lib/commands.ts";
-import { closeTake, showTakeProgress, type TakeSeed } from "../../_lib/take-store.ts";
+import { closeTakeDialog, showTakeProgress, type TakeDialogDefaults } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
 import classes from "./take.module.css";
 import { useLastGood } from "./use-last-good.ts";
@@ -39,7 +39,7 @@ const staleOptions = [
 ];
 
 /** The options of a snapshot. The rare ones are collapsed, so that the form fits a laptop's screen. */
-export function TakeForm({ seed }: { seed: TakeSeed }) {
+export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
   const [target, setTarget] = useTarget(seed);
   const [options, setOptions] = useState<Options>({ ...usual, mode: seed.mode ?? "consistent" });
   const [token, setToken] = useState("");
@@ -62,7 +62,7 @@ export function TakeForm({ seed }: { seed: TakeSeed }) {
         <NoteFields options={options} onChange={updateOptions} />
         <Fold look="section" title="Advanced" sub="maximum staleness, ACL token, command line">
           <StalenessField options={options} onChange={updateOptions} />
-          <OwnToken value={token} onChange={setToken} purpose="this snapshot" />
+          <OneOffTokenField value={token} onChange={setToken} purpose="this snapshot" />
           {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
         </Fold>
         {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
@@ -76,7 +76,7 @@ export function TakeForm({ seed }: { seed: TakeSeed }) {
           )
         }
       >
-        <Button onClick={closeTake}>Cancel</Button>
+        <Button onClick={closeTakeDialog}>Cancel</Button>
         <Button
           type="submit"
           variant="primary"
@@ -115,7 +115,7 @@ function NoteFields({ options, onChange }: FieldsProps) {
         label={
           <>
             Note
-            <Optional />
+            <OptionalMark />
           </>
         }
         value={options.note}
@@ -178,7 +178,9 @@ function ModeCard({ value, title, children }: { value: Mode; title: string; chil
  * The datacenter given by the opener, or else the first one that has a leader and that the user may take snapshots of.
  * It doesn't change if that datacenter loses its leader while the form is open.
  */
-function useTarget(seed: TakeSeed): [DatacenterChoice | null, (next: DatacenterChoice | null) => void] {
+function useTarget(
+  seed: TakeDialogDefaults,
+): [DatacenterChoice | null, (next: DatacenterChoice | null) => void] {
   const { data } = useQuery(datacentersQuery);
   const canTake = useScopePermissionCheck("snapshot.take");
   const [target, setTarget] = useState<DatacenterChoice | null>(null);

@@ -4,7 +4,7 @@ import { lazy, Suspense, useEffect } from "react";
 import { isTyping } from "#app/_client/is-typing.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
-import { openTake, useTakeDialog } from "../../_lib/take-store.ts";
+import { openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
 
 const TakeDialog = lazy(() => import("./take-dialog.tsx").then((module) => ({ default: module.TakeDialog })));
 
@@ -30,7 +30,7 @@ function useTakeKey(allowed: boolean): void {
       if (event.key !== "t" || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.defaultPrevented || isTyping(event)) return;
       event.preventDefault();
-      openTake();
+      openTakeDialog();
     }
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
@@ -45,6 +45,6 @@ function useTakeLink(allowed: boolean): void {
     if (linkedDatacenter === null) return;
     url.searchParams.delete("take");
     window.history.replaceState(window.history.state, "", url);
-    if (allowed) openTake(linkedDatacenter === "" ? {} : { datacenter: linkedDatacenter });
+    if (allowed) openTakeDialog(linkedDatacenter === "" ? {} : { datacenter: linkedDatacenter });
   }, [allowed]);
 }

@@ -5,10 +5,10 @@ import { IconFolderOpen, IconPlayerStop, IconRefresh } from "@tabler/icons-react
 import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useEffect } from "react";
-import { isInProgress } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotInProgress } from "#app/_client/snapshot-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
-import { Facts } from "#app/_ui/layout/facts.tsx";
+import { FactList } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
@@ -21,11 +21,11 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatConsulHeader } from "../../_lib/headers.ts";
 import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
-import { takePhases } from "../../_lib/take-phases.tsx";
-import { closeTake, openTakeAgain } from "../../_lib/take-store.ts";
+import { listSnapshotPhases } from "../../_lib/take-phases.tsx";
+import { closeTakeDialog, reopenTakeDialog } from "../../_lib/take-store.ts";
 import { cancelTake } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
-import { NearLimit } from "../near-limit.tsx";
+import { NearTimeLimitNote } from "../near-limit.tsx";
 import classes from "./take.module.css";
 
 type Row = SnapshotDetail | undefined;
@@ -33,7 +33,7 @@ type Row = SnapshotDetail | undefined;
 export function TakeProgressTitle({ row }: { row: Row }) {
   if (row === undefined) return "Taking snapshot";
   const subject = formatSnapshotDatacenter(row);
-  if (!isInProgress(row)) {
+  if (!isSnapshotInProgress(row)) {
     const end = row.state === "failed" ? "failed" : row.state === "cancelled" ? "cancelled" : "stored";
     return (
       <span className={classes.title}>
@@ -56,7 +56,7 @@ function Elapsed({ since }: { since: string }) {
 /** A snapshot in progress and its result. Closing the window doesn't cancel it. */
 export function TakeProgress({ id, row, error }: { id: string; row: Row; error: Error | null }) {
   const client = useQueryClient();
-  const running = row === undefined || isInProgress(row);
+  const running = row === undefined || isSnapshotInProgress(row);
   // Reloads the page behind the dialog as soon as the snapshot ends, instead of at its next poll.
   useEffect(() => {
     if (!running) void client.invalidateQueries({ queryKey: ["snapshots"] });
@@ -79,9 +79,9 @@ export function TakeProgress({ id, row, error }: { id: string; row: Row; error: 
 function Body({ row }: { row: SnapshotDetail }) {
   return (
     <>
-      <Phases phases={takePhases(row)} />
+      <Phases phases={listSnapshotPhases(row)} />
       <LiveHeaders row={row} />
-      {isInProgress(row) && (
+      {isSnapshotInProgress(row) && (
         <Note>You can close this window. The archive is stored only after its checksums are verified.</Note>
       )}
       {row.state === "failed" && <FailureLines row={row} />}
@@ -96,7 +96,7 @@ function Body({ row }: { row: SnapshotDetail }) {
           snapshot.
         </Note>
       )}
-      <NearLimit row={row} />
+      <NearTimeLimitNote row={row} />
       {row.state === "cancelled" && (
         <Note title="Cancelled.">The partial archive was discarded. Nothing was stored.</Note>
       )}
@@ -121,7 +121,7 @@ function RunningFooter({ id, row }: { id: string; row: Row }) {
         >
           Cancel snapshot
         </Button>
-        <Button onClick={closeTake} data-autofocus>
+        <Button onClick={closeTakeDialog} data-autofocus>
           Run in background
         </Button>
       </ModalFooter>
@@ -134,7 +134,7 @@ function EndFooter({ row }: { row: Row }) {
   if (row === undefined) return null;
   const canRetry = row.state === "failed" || row.state === "cancelled";
   function open() {
-    closeTake();
+    closeTakeDialog();
     router.push(`/snapshots/${row?.id ?? ""}`);
   }
   return (
@@ -143,11 +143,11 @@ function EndFooter({ row }: { row: Row }) {
         Open
       </Button>
       {canRetry && (
-        <Button leftSection={<IconRefresh aria-hidden />} onClick={() => openTakeAgain(row)}>
+        <Button leftSection={<IconRefresh aria-hidden />} onClick={() => reopenTakeDialog(row)}>
           Try again…
         </Button>
       )}
-      <Button variant="primary" onClick={closeTake}>
+      <Button variant="primary" onClick={closeTakeDialog}>
         {canRetry ? "Close" : "Done"}
       </Button>
     </ModalFooter>
@@ -156,7 +156,7 @@ function EndFooter({ row }: { row: Row }) {
 
 /** Announces each step politely and the result at once, but no numbers. */
 function Announcements({ row }: { row: Row }) {
-  const running = row !== undefined && isInProgress(row);
+  const running = row !== undefined && isSnapshotInProgress(row);
   const step = running && row.progress !== null ? describeSnapshotPhase(row.progress.phase, false) : "";
   return (
     <>
@@ -198,7 +198,7 @@ function LiveHeaders({ row }: { row: SnapshotDetail }) {
   };
   return (
     <div className={classes.headers}>
-      <Facts columns={2} facts={[...facts, leader]} />
+      <FactList columns={2} facts={[...facts, leader]} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Optional } from "#app/_ui/controls/optional.tsx";
+import { OptionalMark } from "#app/_ui/controls/optional.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
@@ -15,9 +15,9 @@ import { pluralize } from "#core/kernel/words.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import {
   addFiles,
-  closeUpload,
-  isMoving,
-  isReady,
+  closeUploadDialog,
+  isUploadInProgress,
+  isReadyToUpload,
   type UploadItem,
   useUploads,
 } from "../../_lib/upload-store.ts";
@@ -31,8 +31,8 @@ export function UploadDialog() {
   const [from, setFrom] = useState<DatacenterChoice | null>(null);
   const [note, setNote] = useState("");
   const refusal = useUploadBlocker(from);
-  const chosen = items.filter(isReady);
-  const moving = items.some(isMoving);
+  const chosen = items.filter(isReadyToUpload);
+  const moving = items.some(isUploadInProgress);
   const finished = items.some(({ phase }) => phase !== "chosen") && chosen.length === 0 && !moving;
   const choosing = !moving && !finished;
 
@@ -43,7 +43,7 @@ export function UploadDialog() {
 
   function close() {
     clearFields();
-    closeUpload();
+    closeUploadDialog();
   }
 
   function start() {
@@ -128,7 +128,7 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
         label={
           <>
             Note
-            <Optional />
+            <OptionalMark />
           </>
         }
         value={note}
@@ -164,7 +164,7 @@ function describeUploadStatus(items: readonly UploadItem[], moving: boolean, fin
       ? `${pluralize(stored, "archive")} stored`
       : `${stored} of ${items.length} stored`;
   }
-  const files = items.filter(isReady);
+  const files = items.filter(isReadyToUpload);
   if (files.length === 0) return "Archives are stored only after their checksums are verified.";
   const bytes = files.reduce((sum, item) => sum + item.file.size, 0);
   return `${pluralize(files.length, "file")}, ${formatBytes(bytes)}`;
@@ -172,7 +172,7 @@ function describeUploadStatus(items: readonly UploadItem[], moving: boolean, fin
 
 /** Only quarters, so that screen readers don't announce every percent. */
 function describeUploadProgress(items: readonly UploadItem[]): string {
-  const item = items.find(isMoving);
+  const item = items.find(isUploadInProgress);
   if (!item) return "";
   if (item.phase === "checking") return `${item.file.name}: verifying checksums`;
   const quarter = Math.floor((item.sentBytes / Math.max(1, item.file.size)) * 4) * 25;

@@ -14,7 +14,7 @@ import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { describeTransferTimeLeft } from "../../_lib/snapshot-words.ts";
 import { dropUpload } from "../../_lib/upload-runner.ts";
-import { closeUpload, isReady, type UploadItem } from "../../_lib/upload-store.ts";
+import { closeUploadDialog, isReadyToUpload, type UploadItem } from "../../_lib/upload-store.ts";
 import { originQuery } from "../../queries.ts";
 import classes from "./upload.module.css";
 
@@ -64,7 +64,7 @@ function Right({ item }: { item: UploadItem }) {
 function Chosen({ item }: { item: UploadItem }) {
   return (
     <>
-      {isReady(item) && <span className="t3 tn fs12">{formatBytes(item.file.size)}</span>}
+      {isReadyToUpload(item) && <span className="t3 tn fs12">{formatBytes(item.file.size)}</span>}
       <ActionIcon
         size="xs"
         aria-label={`Remove ${item.file.name} from the list`}
@@ -95,12 +95,12 @@ function StoredArchiveText({ id }: { id: string | null }) {
       <StateText state="verified" small />
       {data !== undefined && <span className="t3 fs12">{`saved as ${formatSnapshotDatacenter(data)}`}</span>}
       {copy !== undefined && (
-        <Link className="link fs12" href={`/snapshots/${copy}`} onClick={closeUpload}>
+        <Link className="link fs12" href={`/snapshots/${copy}`} onClick={closeUploadDialog}>
           This archive already exists
         </Link>
       )}
       {id !== null && (
-        <Link className="link fs12" href={`/snapshots/${id}`} onClick={closeUpload}>
+        <Link className="link fs12" href={`/snapshots/${id}`} onClick={closeUploadDialog}>
           Open
         </Link>
       )}
