@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { expectGoodLooks, laptop } from "./support/accessible.ts";
 import { openSnapshotTab, take } from "./support/acts.ts";

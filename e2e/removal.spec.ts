@@ -1,7 +1,7 @@
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { stored, takeCompared } from "./support/acts.ts";

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import type { SnapshotPage, SnapshotSummary } from "#core/backup/snapshots/contract.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { datedArchive } from "#testing/data/dated-archive.ts";
 import { runRecordsCommand } from "#testing/records-command.ts";

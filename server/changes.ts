@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { toAppError } from "#core/kernel/errors.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { toWebHeaders } from "./request-context.ts";
 import { onResponseClosed } from "./when-closed.ts";

@@ -1,6 +1,6 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { toReachableAddress, writeCommandAccess } from "#core/kernel/command-access.ts";
+import { toReachableAddress, writeCommandAccess } from "#core/kernel/settings/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { formatOwnAddress, type Runtime } from "#core/runtime/index.ts";
 

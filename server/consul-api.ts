@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
-import type { TicketOwner } from "#core/kernel/operation.ts";
+import type { TicketOwner } from "#core/kernel/operations/operation.ts";
 import { agentPaths, agentQuestion } from "#core/platform/clusters/contract.ts";
 import { parseBearerToken } from "#core/runtime/index.ts";
 import {
@@ -10,7 +10,7 @@ import {
   sendAgentResponse,
   sendConsulStyleError,
   sendText,
-} from "./consul-answers.ts";
+} from "./consul-responses.ts";
 import { sendSnapshot } from "./consul-snapshot.ts";
 
 /** How long a client can send a body that is ignored. */

@@ -1,8 +1,8 @@
 import type { ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { TicketOwner } from "#core/kernel/operation.ts";
-import type { ConsulExchange } from "./consul-answers.ts";
+import type { TicketOwner } from "#core/kernel/operations/operation.ts";
+import type { ConsulExchange } from "./consul-responses.ts";
 import { createBufferFreeingWriter } from "./download.ts";
 import { isResponseClosed, onResponseClosed } from "./when-closed.ts";
 

@@ -13,7 +13,7 @@ import compression from "compression";
 import { RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 import { AppError, errorTable, toAppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
-import { buildHttpProblem } from "#core/kernel/problem.ts";
+import { buildHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import { type Runtime, toClientNetwork } from "#core/runtime/index.ts";
 import { answerConsulClient, isForConsul } from "./consul-api.ts";
 import { answerHealth } from "./health.ts";

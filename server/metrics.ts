@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { type Runtime, renderInactiveMetrics } from "#core/runtime/index.ts";
 import { listen } from "./listen.ts";
 import { toWebHeaders } from "./request-context.ts";

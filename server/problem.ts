@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { toAppError } from "#core/kernel/errors.ts";
-import { toHttpProblem } from "#core/kernel/problem.ts";
+import { toHttpProblem } from "#core/kernel/operations/http-problem.ts";
 
 /** How long a client can continue to send after its request was refused. */
 export const lingerMs = 5_000;

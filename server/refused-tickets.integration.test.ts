@@ -1,7 +1,7 @@
 import { get } from "node:http";
 import type Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
 import { noteSecret } from "#testing/evidence.ts";

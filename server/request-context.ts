@@ -2,7 +2,7 @@ import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { newRequestId } from "#core/kernel/ids.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { forwardedHeader, readForwardedAddress, type InstanceSigner } from "./forwarded.ts";
 
 /** Headers with which the server passes data to Next. Values from clients are replaced. */

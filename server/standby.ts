@@ -14,7 +14,7 @@ import {
   type PeerInstance,
   forwardRequest,
   probePeerFault,
-} from "./pass-on.ts";
+} from "./forward-request.ts";
 import { sendProblem } from "./problem.ts";
 import { resolveClientAddress } from "./request-context.ts";
 import { createHopCounter, type ProxySettings } from "./trusted-proxies.ts";

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { waitForClientAcls } from "./consul/client-acls.ts";
 import {
   type AgentOptions,

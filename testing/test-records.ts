@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
-import { numberPlaceholders } from "#core/engine/db/postgresql/numbered.ts";
+import { numberPlaceholders } from "#core/engine/db/postgresql/number-placeholders.ts";
 import { openPostgresql } from "#core/engine/db/postgresql/open.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { askPostgres } from "./servers/postgres.ts";

@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { administrator, type TestRuntime, testRequest } from "./runtime.ts";
 
 /** Uploads an archive like a user's browser. @returns the snapshot's ID. */

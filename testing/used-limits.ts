@@ -1,4 +1,4 @@
-import { type ConcurrencyLimiter, type LimitedResource, concurrencyLimits } from "#core/kernel/limits.ts";
+import { type ConcurrencyLimiter, type LimitedResource, concurrencyLimits } from "#core/kernel/operations/limits.ts";
 
 /** The limits that have a slot in use. */
 export function usedLimits(counter: ConcurrencyLimiter): LimitedResource[] {

@@ -1,4 +1,4 @@
-import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 
 type LabelStore = { labelOf?: DatacenterLabeler; lastNames?: Map<string | null | undefined, string> };
 const inThisBrowser: LabelStore = {};

@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { createEnumParam, fieldParam, textParam } from "./url-params.ts";
 import { withQuery } from "./with-query.ts";

@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { withQuery } from "./with-query.ts";
 

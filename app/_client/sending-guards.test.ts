@@ -1,7 +1,7 @@
 import { MutationObserver, onlineManager } from "@tanstack/react-query";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
-import { toHttpProblem } from "#core/kernel/problem.ts";
+import { toHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import { createQueryClient } from "./query-client.ts";
 import { awaitActionResponse } from "./sending.ts";
 

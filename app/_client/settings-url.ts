@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { createEnumParam, textParam } from "./url-params.ts";
 
 /** The parts of the form for a datacenter's schedule, retention and drills. */

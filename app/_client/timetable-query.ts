@@ -1,5 +1,5 @@
 import type { SchedulePreview } from "#core/backup/schedules/contract.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { apiListQuery } from "./api-query.ts";
 
 export type TimetableQueryInput = { cron: string; timeZone: string };

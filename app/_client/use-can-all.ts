@@ -1,6 +1,6 @@
 "use client";
-import type { Permission } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
 import { useCan, useScopePermissionCheck } from "./viewer.tsx";
 

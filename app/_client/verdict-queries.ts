@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage, FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { troubledDatacentersListedMax } from "#core/monitoring/datacenters/names.ts";
 import { apiPath, apiQuery } from "./api-query.ts";

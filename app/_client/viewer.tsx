@@ -1,7 +1,7 @@
 "use client";
 import { createContext, type ReactNode, useCallback, useContext } from "react";
-import { isRoleValidInScope, type Permission } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import { isRoleValidInScope, type Permission } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { AccessDecision, Viewer } from "#core/platform/access/contract.ts";
 
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */

@@ -1,7 +1,7 @@
 import "server-only";
 import { headers } from "next/headers";
 import { cache } from "react";
-import type { TicketOwner } from "#core/kernel/operation.ts";
+import type { TicketOwner } from "#core/kernel/operations/operation.ts";
 import { getRuntime } from "./runtime.ts";
 
 /** The caller of the API: a program with a token, or a user with a session cookie. */

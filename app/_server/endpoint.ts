@@ -1,6 +1,6 @@
 import "server-only";
 import { AppError } from "#core/kernel/errors.ts";
-import { buildHttpProblem } from "#core/kernel/problem.ts";
+import { buildHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import { resolveApiCaller } from "./caller.ts";
 import { createJsonResponse, handleApiRequest, readBody, toProblemResponse } from "./route.ts";
 import { getRuntime } from "./runtime.ts";

@@ -2,8 +2,8 @@ import "server-only";
 import { cookies, headers } from "next/headers";
 import { cache } from "react";
 import { zoneCookie } from "#app/_ui/text/zone-cookie.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
-import { normalizeTimeZone } from "#core/kernel/zone.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
+import { normalizeTimeZone } from "#core/kernel/time/time-zone.ts";
 
 /** The client's address and the request ID, which server/main.ts put into the headers. */
 export async function readRequestContext(door: RequestContext["door"]): Promise<RequestContext> {

@@ -5,7 +5,7 @@ import { cookies, headers } from "next/headers";
 import { redirect } from "next/navigation";
 import { cache } from "react";
 import { AppError } from "#core/kernel/errors.ts";
-import type { RequestContext, TicketOwner, UserCaller } from "#core/kernel/operation.ts";
+import type { RequestContext, TicketOwner, UserCaller } from "#core/kernel/operations/operation.ts";
 import { backgroundHeader, toSafeNextPath, type Viewer } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { readRequestUrl } from "./request.ts";

@@ -1,5 +1,5 @@
 import { describeMixedPartitions, exportKeys } from "#core/engine/archive/index.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { printArchiveFindings } from "./findings-text.ts";

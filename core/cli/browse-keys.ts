@@ -11,7 +11,7 @@ import {
   isOutsideDefaultNamespace,
   isNamespacedKeyId,
 } from "#core/inspect/contents/names.ts";
-import { formatCount, pluralize } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openOrBuildIndex } from "./contents.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";

@@ -1,7 +1,7 @@
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/engine/archive/index.ts";
 import { redactRecord } from "#core/engine/archive/redaction/index.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openStoredIndex } from "./contents.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";

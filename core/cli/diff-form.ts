@@ -1,6 +1,6 @@
 import type { CompareResult, KindCounts } from "#core/engine/archive/compare/index.ts";
 import type { VerifyReport } from "#core/engine/archive/contract.ts";
-import { formatCount } from "#core/kernel/words.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import { type FullDifference, toJsonDifference, formatDifference } from "./diff-lines.ts";
 import type { DiffCommandOptions } from "./diff-question.ts";
 import { createJsonList } from "./json-list.ts";

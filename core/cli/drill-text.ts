@@ -1,4 +1,4 @@
-import { formatCount } from "#core/kernel/words.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { TempConsulReport, TempConsulResult } from "#core/restore/temp-consul/index.ts";
 import { writeTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";

@@ -1,6 +1,6 @@
 import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/contract.ts";
 import { describeFindingAdvice } from "#core/engine/archive/index.ts";
-import { formatCount } from "#core/kernel/words.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
 import { type TerminalRow, writeTable } from "./table.ts";
 import { escapeForTerminal } from "./visible-text.ts";

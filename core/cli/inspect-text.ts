@@ -5,7 +5,7 @@ import {
   toConsulInspectTable,
   type VerifyReport,
 } from "#core/engine/archive/index.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { writeLoadProblem } from "./load-text.ts";
 import { formatBinaryBytes } from "./numbers.ts";
 import { type TerminalRow, writeTable } from "./table.ts";

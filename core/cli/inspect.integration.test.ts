@@ -1,6 +1,6 @@
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

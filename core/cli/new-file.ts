@@ -1,7 +1,7 @@
 import { type FileHandle, link, lstat, open, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
+import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import { UsageError } from "./exit.ts";
 import { escapeForTerminal } from "./visible-text.ts";
 

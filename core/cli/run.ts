@@ -1,6 +1,6 @@
 import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { fullVersion } from "#core/kernel/release.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, RequestFailed, UsageError } from "./exit.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
 import { escapeForTerminal } from "./visible-text.ts";

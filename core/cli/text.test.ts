@@ -1,7 +1,7 @@
 import { Writable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { toPlainJson } from "#core/engine/archive/index.ts";
-import { formatCount, pluralize } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import { PipeClosed } from "./exit.ts";
 import { createBufferedOutput } from "./held-output.ts";
 import { createJsonList } from "./json-list.ts";

@@ -1,5 +1,5 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { toUnreadableFileError } from "./archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
 import { verifyCommand } from "./commands/files.ts";

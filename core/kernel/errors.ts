@@ -1,4 +1,4 @@
-import { ensureFullStop } from "./sentence.ts";
+import { ensureFullStop } from "./text/sentence.ts";
 
 /**
  * The codes of all failures that users and programs can meet. The table below sets the HTTP status and the

@@ -1,7 +1,7 @@
 import { AppError, isAppError } from "./errors.ts";
 import type { Logger } from "./logger.ts";
-import { noteFailure, type RunRound, supervision } from "./round-state.ts";
-import type { WorkerName } from "./worker-names.ts";
+import { noteFailure, type RunRound, supervision } from "./workers/round-state.ts";
+import type { WorkerName } from "./workers/worker-names.ts";
 
 type Options = {
   name: WorkerName;

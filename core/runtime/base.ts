@@ -5,9 +5,9 @@ import { logDatabaseRestore, readDatabaseRestoreNote } from "#core/backup/self/i
 import { createSeenTime, type Lease } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { saveArchivesFolderPath } from "#core/kernel/archives-folder.ts";
-import { type Clock, systemClock } from "#core/kernel/clock.ts";
-import { prepareFetch } from "#core/kernel/dispatcher.ts";
+import { saveArchivesFolderPath } from "#core/kernel/settings/archives-folder.ts";
+import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
+import { prepareFetch } from "#core/kernel/network/dispatcher.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";

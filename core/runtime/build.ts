@@ -1,7 +1,7 @@
 import { findUnrecordedCopies } from "#core/backup/destinations/index.ts";
 import { explainDamage } from "#core/engine/db/index.ts";
 import { upgradeLosses } from "#core/inspect/changes/index.ts";
-import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";

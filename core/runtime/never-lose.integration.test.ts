@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { workerNames } from "#core/kernel/worker-names.ts";
+import { workerNames } from "#core/kernel/workers/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";

@@ -14,7 +14,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import { createComparisonOperations } from "#core/inspect/comparisons/index.ts";
 import { createContentsOperations } from "#core/inspect/contents/index.ts";
-import type { Caller, RequestContext } from "#core/kernel/operation.ts";
+import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { createAlertOperations, createSilenceOperations } from "#core/monitoring/alerts/index.ts";
 import { createDatacenterOperations } from "#core/monitoring/datacenters/index.ts";
 import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";

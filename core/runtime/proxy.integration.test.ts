@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { connectToServer as connectCommand } from "#core/cli/server/connect.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
 import { openDriver } from "#core/engine/storage/index.ts";
-import { noProxies } from "#core/kernel/proxies.ts";
+import { noProxies } from "#core/kernel/network/proxies.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
 import { fetchDiscoveryDocument } from "#core/platform/access/provider.ts";
 import { openProxy, policyWithoutDns } from "#testing/fixtures/proxy-fixture.ts";

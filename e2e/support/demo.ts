@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";

@@ -4,7 +4,7 @@ import { forgetPeak, peakBytes } from "./memory.mjs";
 import { toRow } from "./statistics.mjs";
 
 const takes = 20;
-/** One user's limit, in core/kernel/limits.ts. */
+/** One user's limit, in core/kernel/operations/limits.ts. */
 const downloads = 10;
 /** This stays below the rate limit per address. */
 const askEveryMs = 60;

@@ -2,7 +2,7 @@
 // Arguments: the number of keys, and the minutes for each situation. Prints all figures per minute.
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "@playwright/test";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";

@@ -1,7 +1,7 @@
 import { statfsSync } from "node:fs";
 
 /**
- * The free space on a folder's disk, by the rule of core/kernel/disk-size.ts, which plain Node can't load.
+ * The free space on a folder's disk, by the rule of core/kernel/files/disk-size.ts, which plain Node can't load.
  * @param {string} folder
  */
 export function freeBytesIn(folder) {

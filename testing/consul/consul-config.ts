@@ -1,4 +1,4 @@
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import type { ConsulCertificates } from "./consul-tls.ts";
 
 export interface ConsulPorts {

@@ -1,4 +1,4 @@
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { type ConsulTarget, callConsul } from "../consul-http.ts";
 import { type SeedKey, seedKeys } from "./consul-seed.ts";
 

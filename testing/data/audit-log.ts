@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import {
   type AuditColumns,
   computeChainHash,

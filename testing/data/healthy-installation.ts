@@ -1,5 +1,5 @@
 // The data that alert conditions get from a healthy installation, for tests that change one thing.
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 import { nobodyAsked } from "./known-conditions.ts";
 

@@ -1,5 +1,5 @@
-import type { LimitedResource } from "#core/kernel/limits.ts";
-import type { AuditMode } from "#core/kernel/operation.ts";
+import type { LimitedResource } from "#core/kernel/operations/limits.ts";
+import type { AuditMode } from "#core/kernel/operations/operation.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import type { OperationName } from "../runtime.ts";
 

@@ -1,4 +1,4 @@
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 
 /** Reads servers that are written as `ID@ADDRESS ID@ADDRESS`. */
 export const toServers = (text: string): RaftServers =>

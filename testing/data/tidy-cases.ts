@@ -1,4 +1,4 @@
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 
 type TidyCase = [verb: "deletes" | "keeps", what: string, name: string, laterMs: number];
 

@@ -1,4 +1,4 @@
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { OperationName, UserCaller } from "../runtime.ts";
 import type { HoldPoint } from "./hold.ts";
 

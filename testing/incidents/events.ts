@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { datedArchive } from "../data/dated-archive.ts";
 import { uploadArchive } from "../upload-archive.ts";

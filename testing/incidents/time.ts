@@ -1,7 +1,7 @@
 // Lets time pass by running Snapkeep's workers in turn, and checks its notifications and retention on the way.
 import { existsSync } from "node:fs";
 import { usualRules } from "#core/backup/retention/names.ts";
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { clusterId } from "../runtime.ts";
 import { waitFor } from "../wait-for.ts";
 import { firstKeys, typeOf } from "./records.ts";

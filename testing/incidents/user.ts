@@ -1,4 +1,4 @@
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { firstKeys, nameIn, typeOf } from "./records.ts";
 import { openDifferences, restoreEverything, restoreLoss } from "./restores.ts";

@@ -1,5 +1,5 @@
 import type { createRounds } from "#core/kernel/rounds.ts";
-import type { WorkerName } from "#core/kernel/worker-names.ts";
+import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
 
 const neverMs = 2 ** 31 - 1;
 const running = new Set<Promise<unknown>>();

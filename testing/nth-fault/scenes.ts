@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { expect } from "vitest";
-import { workerNames } from "#core/kernel/worker-names.ts";
+import { workerNames } from "#core/kernel/workers/worker-names.ts";
 import { preflightNames } from "#core/restore/full/contract.ts";
 import { actAs } from "./points.ts";
 import { dc1, hourly, keyCount, type World } from "./world.ts";

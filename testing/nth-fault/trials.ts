@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { actorOf, type Point, withFaults } from "./points.ts";
 import type { Scene } from "./scenes.ts";
 import { expectWellAgain } from "./well-again.ts";

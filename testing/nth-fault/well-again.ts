@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { workerNames } from "#core/kernel/worker-names.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { workerNames } from "#core/kernel/workers/worker-names.ts";
 import { dc1, hourly, type World } from "./world.ts";
 
 const sha256Of = (file: string): string => createHash("sha256").update(readFileSync(file)).digest("hex");

@@ -1,5 +1,5 @@
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
-import type { WorkerName } from "#core/kernel/worker-names.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
 import { startConsulServer } from "../consul-cluster.ts";
 import { askConsul, callConsul, writeKey } from "../consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "../leftovers.ts";

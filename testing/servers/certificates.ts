@@ -1,6 +1,6 @@
 import { webcrypto } from "node:crypto";
 import * as x509 from "@peculiar/x509";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 
 export interface Issued {
   certPem: string;

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { findConsul } from "../consul-binary.mjs";
 import type { SingleServer } from "../consul-cluster.ts";
 import { writeKey } from "../consul-http.ts";

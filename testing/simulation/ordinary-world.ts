@@ -13,7 +13,7 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Decrypter } from "age-encryption";
 import { restoreFromDestination } from "#core/backup/self/from-destination.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "../consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "../consul-http.ts";

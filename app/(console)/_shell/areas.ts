@@ -10,7 +10,7 @@ import {
   IconStack2,
   IconUsers,
 } from "@tabler/icons-react";
-import type { Permission } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
 
 export type NavigationArea = {
   href: string;

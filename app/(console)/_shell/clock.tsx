@@ -1,7 +1,7 @@
 "use client";
 import { useTicking, useTimes } from "#app/_ui/text/time.tsx";
 import { useZoneChoice } from "#app/_ui/text/zone-choice.ts";
-import { formatUtcTime } from "#core/kernel/time-words.ts";
+import { formatUtcTime } from "#core/kernel/text/time-text.ts";
 import css from "./clock.module.css";
 
 /** `Thu 23 Jul 03:14:22 CEST`. It switches all pages between the browser's zone and UTC. */

@@ -18,7 +18,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import { usersQuery } from "#app/(console)/access/index.ts";
 import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
 import { signOutAndReload } from "#app/sign-in/index.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import css from "./find.module.css";
 import type { GlobalSearchResult } from "./find.ts";
 import { buildSearchResults } from "./finds.ts";

@@ -1,6 +1,6 @@
 import type { MantineColorScheme } from "@mantine/core";
 import type { MarkedText } from "#app/_ui/text/manual-sections.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 
 /** A search result: a page to open, or an action to start. */
 export type GlobalSearchResult = {

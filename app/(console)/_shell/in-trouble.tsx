@@ -4,7 +4,7 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { troubledDatacentersListedMax } from "#core/monitoring/datacenters/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";

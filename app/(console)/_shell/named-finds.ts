@@ -1,7 +1,7 @@
 import { withQuery } from "#app/_client/with-query.ts";
 import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
-import type { Permission } from "#core/kernel/permission.ts";
-import { everywhere, type Scope } from "#core/kernel/scope.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { navigationAreas, settingsAreas } from "./areas.ts";
 import type { GlobalSearchResult, GlobalSearchActions } from "./find.ts";
 import { colorSchemeOptions } from "./schemes.ts";

@@ -9,7 +9,7 @@ import { toWholePercent } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 type Job = { href: string; text: string };
 

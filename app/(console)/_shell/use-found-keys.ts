@@ -4,9 +4,9 @@ import { apiPagesQuery } from "#app/_client/api-query.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { createKeyHitComparator } from "#core/inspect/changes/names.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { parseKeySearch } from "./finds.ts";
 

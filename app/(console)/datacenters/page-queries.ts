@@ -4,7 +4,7 @@ import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { prefetchFirstPage, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readRequestTimeZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { chooseShownSnapshotId } from "./_lib/picked-id.ts";
 import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
 

@@ -3,7 +3,7 @@ import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api
 import { choosePollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, timelinePeriods } from "#app/_client/datacenter-url.ts";
 import { buildDatacenterApiPath } from "#app/_client/verdict-queries.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type {
   CardList,
   LiveKeyComparison,

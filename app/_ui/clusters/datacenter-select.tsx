@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
+import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { OptionalMark } from "../controls/optional.tsx";
 import { needsSearchField } from "../popups/has-search.ts";
 import { type ListOption, OptionList } from "../popups/option-list.tsx";

@@ -3,8 +3,8 @@
 import { Button, type ButtonProps } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import type { Permission } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { Tip } from "../popups/tip.tsx";
 import { Link } from "./link.tsx";
 

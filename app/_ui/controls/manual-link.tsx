@@ -1,4 +1,4 @@
-import { buildManualTopicHref, isErrorExplainedInManual } from "#core/kernel/manual.ts";
+import { buildManualTopicHref, isErrorExplainedInManual } from "#core/kernel/text/manual-links.ts";
 
 type Props = {
   href: string;

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { IdentityView } from "#core/restore/full/contract.ts";
 import { formatKeyName } from "../values/key-name.tsx";
 

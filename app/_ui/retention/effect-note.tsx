@@ -1,7 +1,7 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 type Props = {
   effect: RetentionEffect;

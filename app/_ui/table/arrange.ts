@@ -1,4 +1,4 @@
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { type TableColumn, type TableSortDirection, getColumnId } from "./column.ts";
 
 export type Sort<Row> = { column: TableColumn<Row>; direction: TableSortDirection };

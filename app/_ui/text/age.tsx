@@ -1,6 +1,6 @@
 "use client";
 
-import { formatElapsedTime } from "#core/kernel/time-words.ts";
+import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import { useTicking } from "./time.tsx";
 import { computeAgeMs } from "./times.ts";
 

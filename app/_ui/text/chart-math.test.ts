@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createTimeZoneConverter } from "#core/kernel/zone.ts";
+import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { buildLinePath, computeTimeTicks, createLinearScale, findNearestMark } from "./chart-math.ts";
 
 const hour = 3_600_000;

@@ -1,5 +1,5 @@
 // The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
-import { monthAbbreviations, toUtcDayKey } from "#core/kernel/time-words.ts";
+import { monthAbbreviations, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { type Times, shortWeekdayNames } from "./times.ts";
 

@@ -1,6 +1,6 @@
 "use client";
 
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { Link } from "../controls/link.tsx";
 import { useTimes } from "./time.tsx";
 import type { Times } from "./times.ts";

@@ -1,5 +1,5 @@
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { findStartOfLocalDay } from "#core/kernel/zone.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { findStartOfLocalDay } from "#core/kernel/time/time-zone.ts";
 import type { Times } from "./times.ts";
 
 /** Both in ms, and null for an open end. `toMs` is exclusive. */

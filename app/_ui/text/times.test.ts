@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { normalizeTimeZone } from "#core/kernel/zone.ts";
+import { normalizeTimeZone } from "#core/kernel/time/time-zone.ts";
 import { createTimes } from "./times.ts";
 
 const now = Date.parse("2026-10-27T23:30:00Z");

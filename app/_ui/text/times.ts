@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   formatUtcDate,
   formatUtcMinute,
@@ -8,8 +8,8 @@ import {
   toDate,
   toUtcDayKey,
   unknownText,
-} from "#core/kernel/time-words.ts";
-import { createTimeZoneConverter, toUtcMoments } from "#core/kernel/zone.ts";
+} from "#core/kernel/text/time-text.ts";
+import { createTimeZoneConverter, toUtcMoments } from "#core/kernel/time/time-zone.ts";
 
 export const shortWeekdayNames = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
 

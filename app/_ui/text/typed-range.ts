@@ -1,4 +1,4 @@
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { isDayStart, type TimeRange } from "./time-range.ts";
 import type { Times } from "./times.ts";
 import { parseTypedTime } from "./typed-time.ts";

@@ -1,6 +1,6 @@
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { monthAbbreviations, toUtcDayKey } from "#core/kernel/time-words.ts";
-import { findStartOfLocalDay, toUtcMoments } from "#core/kernel/zone.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { monthAbbreviations, toUtcDayKey } from "#core/kernel/text/time-text.ts";
+import { findStartOfLocalDay, toUtcMoments } from "#core/kernel/time/time-zone.ts";
 import { normalizeForSearch } from "../table/arrange.ts";
 import { type Times, shortWeekdayNames } from "./times.ts";
 

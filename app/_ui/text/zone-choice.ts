@@ -2,7 +2,7 @@
 import { useEffect, useMemo } from "react";
 import { useHydrated } from "#app/_client/use-hydrated.ts";
 import { useLocalStorageValue } from "#app/_client/use-stored.ts";
-import { normalizeTimeZone } from "#core/kernel/zone.ts";
+import { normalizeTimeZone } from "#core/kernel/time/time-zone.ts";
 import { zoneCookie } from "./zone-cookie.ts";
 
 const yearSeconds = 365 * 86_400;

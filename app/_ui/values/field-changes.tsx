@@ -2,7 +2,7 @@
 import { IconArrowRight } from "@tabler/icons-react";
 import { Fragment, useMemo, useState } from "react";
 import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import classes from "./field-changes.module.css";
 import { toLeaves } from "./field-leaves.ts";
 import { RecordFieldText, isShortFieldValue } from "./field-value.tsx";

@@ -4,7 +4,7 @@ import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { revealReasonCharsMax, revealReasonCharsMin } from "#core/inspect/contents/names.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { Tip } from "../popups/tip.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
 import css from "./reveal-form.module.css";

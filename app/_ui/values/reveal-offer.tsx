@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconEye } from "@tabler/icons-react";
 import type { ComponentProps, ReactNode } from "react";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { RevealForm } from "./reveal-form.tsx";
 import { countSecrets, findRedactionRule, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";

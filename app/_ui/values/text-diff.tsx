@@ -1,6 +1,6 @@
 "use client";
 import { Fragment, useEffect, useRef, useState } from "react";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";
 import { toCopiedText } from "./display-text.ts";
 import css from "./text-diff.module.css";

@@ -1,7 +1,7 @@
 "use client";
 import { type ReactNode, useMemo, useState } from "react";
 import { useIsWideScreen } from "#app/_client/use-wide.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { formatBytes } from "../text/format.ts";
 import { compareValues } from "./compare-values.ts";
 import { RevealedBar } from "./reveal-form.tsx";

@@ -4,7 +4,7 @@ import bar from "#app/_ui/controls/filter-bar.module.css";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { HighlightedText } from "#app/_ui/text/marked.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { Chapter } from "../_lib/manual.ts";
 import type { Rendered } from "../_lib/render.ts";
 import { resultsMax } from "../_lib/search.ts";

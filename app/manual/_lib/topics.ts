@@ -1,4 +1,4 @@
-import type { ExplainedErrorCode } from "#core/kernel/manual.ts";
+import type { ExplainedErrorCode } from "#core/kernel/text/manual-links.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { formerPages } from "./former-anchors.ts";
 

@@ -3,7 +3,7 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError } from "#core/kernel/foreign-text.ts";
+import { createForeignError } from "#core/kernel/text/foreign-text.ts";
 
 /**
  * The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. `hidden`: it is

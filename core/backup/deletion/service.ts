@@ -7,7 +7,7 @@ import type {
   RemovableStore,
   StoredObject,
 } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { createOneDayCache } from "./fresh.ts";
 import { type CopyCondition, hashStream, readBackCopy } from "./read-back.ts";

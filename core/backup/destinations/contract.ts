@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { keepRules, rulesInUrl } from "#core/backup/retention/contract.ts";
 import { destinationKinds, driverConfig } from "#core/engine/storage/contract.ts";
-import { booleanInput } from "#core/kernel/flag.ts";
+import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import {
   coverageStates,
   databaseUses,

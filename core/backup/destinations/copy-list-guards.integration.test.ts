@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { dc1 } from "#testing/fixtures/deletion-fixture.ts";

@@ -1,6 +1,6 @@
 import { formatDestinationLocation, toConfigFormFields } from "#core/engine/storage/contract.ts";
 import { toRestoreLocation } from "#core/engine/storage/index.ts";
-import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Destination, DestinationHoldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { lostKeysText } from "./encryption/keys.ts";

@@ -1,6 +1,6 @@
 // Lists, without zod: the browser imports these.
 
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 
 /** `gone`: it no longer exists. `unreadable`: it exists, but the destination keeps refusing to return it. */
 export const badCopyStates = ["damaged", "gone", "unreadable"] as const;

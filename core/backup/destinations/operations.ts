@@ -2,7 +2,7 @@ import { z } from "zod";
 import { retentionEffect } from "#core/backup/retention/contract.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { canReadForeignMessages } from "#core/platform/access/contract.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";

@@ -1,6 +1,6 @@
 import type { Copy, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { badCopyStates, type ListedCopyState } from "./names.ts";
 import { copyBatchSize, newestCopiesFirst } from "./queries/copy-sql.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { noRules } from "./names.ts";
 import { withSnapshotClocks } from "./own-clocks.ts";
 import { planRetention, type RetentionRules } from "./plan.ts";

@@ -1,5 +1,5 @@
-import { pluralize } from "#core/kernel/words.ts";
-import { createTimeZoneConverter } from "#core/kernel/zone.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { ruleNames } from "./names.ts";
 import { type RetentionCandidate, type PeriodicRule, type RetentionRules, toPeriodNumber } from "./plan.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { explainRetentionDeletion } from "./deletion-reason.ts";
 import { forecastDeletions } from "./forecast.ts";
 import { noRules } from "./names.ts";

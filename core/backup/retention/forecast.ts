@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineOperation, type Tx } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { type KeptList, keptList } from "./contract.ts";
 import type { OldDatabase } from "./old-database.ts";
 import type { RetentionStore } from "./store.ts";

@@ -5,7 +5,7 @@ import {
   type SnapshotService,
 } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { RetentionOutlookView, outlookInput } from "./contract.ts";
 import { explainRetentionDeletion } from "./deletion-reason.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
 import { projectClockToNow, withSnapshotClocks } from "./own-clocks.ts";
 import {

@@ -1,5 +1,5 @@
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { createTimeZoneConverter, type TimeZoneConverter } from "#core/kernel/zone.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
+import { createTimeZoneConverter, type TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { type GuardName, type RuleName, ruleNames } from "./names.ts";
 
 /** When a month begins. Months are counted from January of the year 0. */

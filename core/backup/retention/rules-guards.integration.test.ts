@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { ago, daysAgo, dc1, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";

@@ -1,20 +1,20 @@
 import type { z } from "zod";
 import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { isAlreadySaved } from "#core/kernel/changes-nothing.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import {
   assertCronSchedule,
   assertTimeZone,
   assertUnambiguousZone,
   isTimeZone,
   listRunTimesUntil,
-} from "#core/kernel/cron.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+} from "#core/kernel/time/cron.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { listNextRunTimes } from "#core/kernel/cron.ts";
+import { listNextRunTimes } from "#core/kernel/time/cron.ts";
 import { noRules } from "./names.ts";
 import { planRetention, type RetentionRules } from "./plan.ts";
 import { simulateRetentionYear } from "./simulate.ts";

@@ -1,6 +1,6 @@
-import { listRunsOfPastYear, type CronSchedule } from "#core/kernel/cron.ts";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { createTimeZoneConverter } from "#core/kernel/zone.ts";
+import { listRunsOfPastYear, type CronSchedule } from "#core/kernel/time/cron.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
 import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
 

@@ -1,6 +1,6 @@
 import type { Prisma, Retention, RetentionRun } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 
 export type RetentionRecord = Retention;
 export type RetentionRunRecord = RetentionRun;

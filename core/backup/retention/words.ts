@@ -1,4 +1,4 @@
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import type { GuardName, RuleName } from "./names.ts";
 import type { KeepReason } from "./plan.ts";
 

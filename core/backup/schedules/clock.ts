@@ -1,9 +1,9 @@
-import { getExpiryCutoff } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { getExpiryCutoff } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
-import { noteFailure } from "#core/kernel/round-state.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { endInterruptedRun, performScheduledRun, type ScheduleRunDeps } from "./run.ts";
 import type { DatacenterWithSchedule, ScheduleService } from "./service.ts";
 import {

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { openDatabase } from "#core/engine/db/index.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";

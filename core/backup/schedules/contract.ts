@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { saveRetentionInput } from "#core/backup/retention/contract.ts";
 import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { runStates, spreadSecondsMax } from "./names.ts";
 
 export * from "./names.ts";

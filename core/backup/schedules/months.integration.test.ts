@@ -2,7 +2,7 @@ import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";

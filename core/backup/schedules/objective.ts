@@ -1,5 +1,5 @@
-import { measureYearlyRuns, type CronSchedule } from "#core/kernel/cron.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { measureYearlyRuns, type CronSchedule } from "#core/kernel/time/cron.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { MonitoringSettings } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
 

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";

@@ -2,7 +2,7 @@ import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { pickScope } from "#core/kernel/scope.ts";
+import { pickScope } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {

@@ -1,9 +1,9 @@
 import type { SnapshotDetail, TakeInput } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { retryUntilDone } from "#core/platform/jobs/index.ts";
 import type { ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { HoldPoint } from "#testing/faults/hold.ts";

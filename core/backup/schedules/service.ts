@@ -1,8 +1,8 @@
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
-import { isAlreadySaved } from "#core/kernel/changes-nothing.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import {
   assertCronSchedule,
   assertUnambiguousZone,
@@ -10,13 +10,13 @@ import {
   listNextRunTimes,
   listRunTimesUntil,
   type CronSchedule,
-} from "#core/kernel/cron.ts";
+} from "#core/kernel/time/cron.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
-import { memoizeByKey } from "#core/kernel/once-per-key.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import { memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { countRunsBetween, findLatestDueTime, findNextRunTime } from "#core/kernel/cron.ts";
+import { countRunsBetween, findLatestDueTime, findNextRunTime } from "#core/kernel/time/cron.ts";
 
 /** Counting takes time, and for a long pause an exact number isn't needed. */
 const missedMax = 100;

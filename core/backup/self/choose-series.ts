@@ -2,7 +2,7 @@ import { readMarker } from "#core/backup/destinations/index.ts";
 import { createEncryptingDriver } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import {
   type BackupCriteria,
   describeOtherOwners,

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { parseCopyName } from "#core/backup/destinations/index.ts";
 import { type DriverConfig, driverConfig } from "#core/engine/storage/contract.ts";
 import { openDriver } from "#core/engine/storage/index.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";

@@ -1,7 +1,7 @@
 import { type DriverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { openDriver, resolveBucketRegion } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { groupIntoSeries } from "./series.ts";
 import { listWithDeletedObjects } from "./with-hidden.ts";
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { anchorsName, listCompleteFiles } from "./held.ts";
 import type { BackupFile } from "./series.ts";
 

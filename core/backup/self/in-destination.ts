@@ -7,7 +7,7 @@ import { computeKeyMark, type Database } from "#core/engine/db/index.ts";
 import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { createBackupFileLister, containsConsulValues } from "./held-files.ts";
 import { isLastPartKnown, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";

@@ -1,7 +1,7 @@
 import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { rehearsalFileName } from "#core/kernel/rehearsal.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import { rehearsalFileName } from "#core/kernel/settings/rehearsal.ts";
 import { archivesName, databaseName, backupFolders, keyFileName } from "./held.ts";
 import { changesName } from "./series.ts";
 

@@ -1,8 +1,8 @@
 import { lstat, mkdtemp, rename } from "node:fs/promises";
 import path from "node:path";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
-import { syncFolder } from "#core/kernel/sync-folder.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
+import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 
 /** A `replaced-…` folder, and the files that a restore has moved into it. */
 export type ReplacedFiles = { folder: string; names: string[] };

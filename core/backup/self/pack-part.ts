@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { DatabaseImage } from "#core/engine/db/index.ts";
 import { hasMatchingKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { addAnchors } from "./add-anchors.ts";
 import { databaseName, keyFileName } from "./held.ts";
 import {

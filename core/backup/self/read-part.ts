@@ -4,7 +4,7 @@ import { pipeline, type Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
 import type { Driver } from "#core/engine/storage/index.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { NewFiles } from "./create-data-folder.ts";
 import { anchorsName, databaseName, keyFileName } from "./held.ts";
 import {

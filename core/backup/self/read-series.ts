@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
 import { examineDatabaseCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
+import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./held.ts";
 import { isSentToDestinations } from "./held-files.ts";
 import { applyPart, type SeriesReading, type ReadPart } from "./read-part.ts";

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { z } from "zod";
 import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { encryptedSuffix, type ListedObject } from "#core/engine/storage/index.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 
 // Backups of Snapkeep's own database in a destination:
 // snapkeep-database/<time>-<random>-<installation>-<instance>/000000.tar.gz    the whole database

@@ -4,7 +4,7 @@ import { open, rm } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { pack } from "tar-stream";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 
 const readBytes = 1024 * 1024;
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ListedObject } from "#core/engine/storage/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { isOwnSeries } from "./owner.ts";
 import { selectUnwantedObjects, type ExpectedBackupContents } from "./unwanted.ts";
 

@@ -1,6 +1,6 @@
 import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { encryptedSuffix, type ListedObject } from "#core/engine/storage/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { containsConsulValues, isAuditFileName, isSentToDestinations } from "./held-files.ts";
 import {
   filesPrefix,

@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { content, type DestinationChange, daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";

@@ -10,11 +10,11 @@ import {
   readDatabaseUrl,
   toKeyFilePath,
 } from "#core/engine/db/index.ts";
-import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createRehearsalError } from "#core/kernel/rehearsal.ts";
-import { syncFolder } from "#core/kernel/sync-folder.ts";
+import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
+import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { addAnchors } from "./add-anchors.ts";
 import {
   anchorsName,

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { consulToken } from "#core/kernel/consul-token.ts";
+import { consulToken } from "#core/kernel/consul/consul-token.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { booleanInput } from "#core/kernel/flag.ts";
-import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
+import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import {
   maxStaleMsDefault,
   measureNames,

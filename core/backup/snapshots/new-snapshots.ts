@@ -3,7 +3,7 @@ import type { z } from "zod";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";

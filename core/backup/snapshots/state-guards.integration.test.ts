@@ -3,7 +3,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { ago, inTurn, type SnapshotChange, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";

@@ -1,9 +1,9 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
 import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { statesWithArchive, type SnapshotState } from "./contract.ts";

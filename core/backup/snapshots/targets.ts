@@ -1,4 +1,4 @@
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** A snapshot in the audit log: `dc1, s-7f3k…`. */

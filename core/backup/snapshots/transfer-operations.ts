@@ -1,6 +1,6 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
-import { requireTicketOwnerId } from "#core/kernel/operation.ts";
+import { requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { archiveFacts, beginUploadInput, snapshotRef, ticket, uploadTicket } from "./contract.ts";

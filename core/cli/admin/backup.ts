@@ -8,11 +8,11 @@ import {
   readCommandEnv,
   resolveArchivesFolder,
   applySavedArchivesFolder,
-} from "#core/kernel/archives-folder.ts";
+} from "#core/kernel/settings/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { formatByteSize, formatShortList, pluralize, quoteForShell } from "#core/kernel/words.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import { formatByteSize, formatShortList, pluralize, quoteForShell } from "#core/kernel/text/format-text.ts";
 import {
   type BackupOptions,
   countUnlistedArchives,

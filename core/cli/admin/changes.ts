@@ -1,8 +1,8 @@
 import type { DatacenterLosses, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
-import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { changesCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";

@@ -1,5 +1,5 @@
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
-import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { destinationCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";

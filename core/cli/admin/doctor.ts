@@ -1,4 +1,4 @@
-import { readCommandEnv } from "#core/kernel/archives-folder.ts";
+import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { checkInstallation } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";

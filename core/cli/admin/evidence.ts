@@ -1,5 +1,5 @@
-import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { tryParseInput } from "#core/kernel/input-words.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
+import { tryParseInput } from "#core/kernel/operations/parse-input.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { evidenceCommand } from "../commands/records.ts";

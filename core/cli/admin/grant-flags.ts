@@ -1,4 +1,4 @@
-import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { roles } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";

@@ -7,7 +7,7 @@ import { createRetentionStore } from "#core/backup/retention/store.ts";
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { createSnapshotStore } from "#core/backup/snapshots/store.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import {

@@ -1,9 +1,9 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { detectFileKind } from "#core/engine/archive/index.ts";
-import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { decodeText } from "#core/kernel/text-file.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
+import { decodeText } from "#core/kernel/files/text-file.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
 import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";

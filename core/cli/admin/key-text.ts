@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { Rotation } from "#core/runtime/index.ts";
 
 const formatUtcTime = (at: string): string => `${at.slice(0, 19).replace("T", " ")} UTC`;

@@ -1,4 +1,4 @@
-import { readCommandEnv } from "#core/kernel/archives-folder.ts";
+import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { rotateKey } from "#core/runtime/index.ts";

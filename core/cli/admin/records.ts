@@ -1,7 +1,7 @@
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { moveDatabaseToPostgresql } from "#core/runtime/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";

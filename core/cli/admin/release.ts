@@ -1,5 +1,5 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
-import { formatByteSize, pluralize } from "#core/kernel/words.ts";
+import { formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { releaseCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";

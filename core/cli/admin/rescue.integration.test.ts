@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,4 +1,4 @@
-import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { tokenCommand as command } from "../commands/records.ts";

@@ -1,4 +1,4 @@
-import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
 import {
   parseArguments,

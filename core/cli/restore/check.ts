@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
-import { systemClock } from "#core/kernel/clock.ts";
-import { areDisjointServerIds, extractServerIds, type RaftServerIds } from "#core/kernel/consul-servers.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { areDisjointServerIds, extractServerIds, type RaftServerIds } from "#core/kernel/consul/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import {

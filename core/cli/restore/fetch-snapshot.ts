@@ -5,7 +5,7 @@ import {
   explainSnapshotNotStarted,
   toConsulConnectionError,
 } from "#core/engine/consul/index.ts";
-import { extractServers } from "#core/kernel/consul-servers.ts";
+import { extractServers } from "#core/kernel/consul/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { assertForwarded } from "#core/platform/clusters/index.ts";
 import { describeUnwritableFile, isWriteError } from "../new-file.ts";

@@ -1,7 +1,7 @@
 import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import {
   type ArchivedNodeFacts,
   buildNodeRepairPlan,

@@ -1,5 +1,5 @@
-import { readSecretFile } from "#core/kernel/secret-file.ts";
-import { formatOrList } from "#core/kernel/words.ts";
+import { readSecretFile } from "#core/kernel/files/secret-file.ts";
+import { formatOrList } from "#core/kernel/text/format-text.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";

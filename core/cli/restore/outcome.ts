@@ -1,6 +1,6 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import {
   buildDeletedTokenSteps,
   buildWorkloadSteps,

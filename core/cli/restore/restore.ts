@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { type ArchiveRestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
-import { formatCount, pluralize } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFileIsAbsent, toUnreadableFileError } from "../archive-file.ts";

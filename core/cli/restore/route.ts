@@ -1,6 +1,6 @@
 import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { extractServerIds } from "#core/kernel/consul-servers.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { extractServerIds } from "#core/kernel/consul/consul-servers.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { determineSnapshotOrigin, type OriginContext } from "#core/restore/origin/index.ts";
 import type { RestoreTarget } from "./target.ts";

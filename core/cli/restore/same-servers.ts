@@ -1,4 +1,4 @@
-import { areDisjointServerIds, type RaftServerIds, toServerIds } from "#core/kernel/consul-servers.ts";
+import { areDisjointServerIds, type RaftServerIds, toServerIds } from "#core/kernel/consul/consul-servers.ts";
 import { OtherServersError, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import type { RestoreTarget } from "./target.ts";
 

@@ -13,8 +13,8 @@ import {
 } from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";

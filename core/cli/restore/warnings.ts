@@ -1,5 +1,5 @@
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightCheckView, PreflightCheckName } from "#core/restore/full/contract.ts";
 import { type PreflightCheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
 import { escapeForTerminal } from "../visible-text.ts";

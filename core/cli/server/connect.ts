@@ -1,11 +1,11 @@
 import path from "node:path";
-import { appendUserToToken, readCommandAccess } from "#core/kernel/command-access.ts";
+import { appendUserToToken, readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network-faults.ts";
-import { readProcessUserName } from "#core/kernel/owner.ts";
-import { formatProxyHint, readNonConsulProxies } from "#core/kernel/proxies.ts";
-import { isBareToken, readSecretFile } from "#core/kernel/secret-file.ts";
-import { stripQuotes } from "#core/kernel/typed-text.ts";
+import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network/network-faults.ts";
+import { readProcessUserName } from "#core/kernel/files/owner.ts";
+import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/proxies.ts";
+import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
+import { stripQuotes } from "#core/kernel/text/pasted-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 
@@ -103,7 +103,7 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
   const env = readEnv();
   const proxies = readNonConsulProxies(env);
   // Loaded only here, because undici would slow down the start of every command.
-  if (!isLocal) (await import("#core/kernel/dispatcher.ts")).prepareFetch(env, address);
+  if (!isLocal) (await import("#core/kernel/network/dispatcher.ts")).prepareFetch(env, address);
   return fetch(`${address}/api/v1${path}`, {
     ...init,
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";

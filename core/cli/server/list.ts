@@ -1,7 +1,7 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
-import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { formatByteSize } from "#core/kernel/words.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
 import {
   parseArguments,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readCommandAccess } from "#core/kernel/command-access.ts";
+import { readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { createTokenInProcess, runInProcess } from "#testing/command-in-process.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatByteSize } from "#core/kernel/words.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { takeCommand } from "../commands/server.ts";

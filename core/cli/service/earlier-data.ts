@@ -1,5 +1,5 @@
 import path from "node:path";
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 
 /**
  * The shell commands for the data of a Snapkeep that ran without a service. Both folders can be mount points, so only the

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readSettingsFile } from "#core/runtime/index.ts";
 import { withDatabase } from "../admin/with-records.ts";

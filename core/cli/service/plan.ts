@@ -1,4 +1,4 @@
-import { isPathSetting } from "#core/kernel/setting-text.ts";
+import { isPathSetting } from "#core/kernel/settings/setting-text.ts";
 import { toEnvironmentFile, type Variables } from "./environment-file.ts";
 import type { ServiceFolders } from "./installation.ts";
 import { type SystemdUnit, unitFile, unitName } from "./systemd.ts";

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync } from "node:fs";
 import path from "node:path";
-import { normalizeSettingValue } from "#core/kernel/setting-text.ts";
+import { normalizeSettingValue } from "#core/kernel/settings/setting-text.ts";
 import type { Variables } from "./environment-file.ts";
 import { hasSystemd, readIfPossible, readUnit, readUnitVariables, unitFile } from "./systemd.ts";
 

@@ -49,7 +49,7 @@ export async function findArchive(
 /** Prefers the archive folder of this host, which needs no running server. */
 async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
   // Loaded on demand, because validating the environment needs a library.
-  const { resolveArchivesFolder, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
+  const { resolveArchivesFolder, readCommandEnv } = await import("#core/kernel/settings/archives-folder.ts");
   const env = readEnvOrThrowUsage(readCommandEnv);
   const folder = resolveArchivesFolder(env);
   const file = path.join(folder, `${id}.snap`);

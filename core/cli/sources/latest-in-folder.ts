@@ -2,9 +2,9 @@ import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
 import { lostRecordsMin, isLargeFall } from "#core/inspect/changes/index.ts";
-import { hourMs } from "#core/kernel/durations.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import {
   type RestoreCandidate,
   chooseSnapshot,

@@ -1,6 +1,6 @@
 import { decrypt } from "#core/engine/storage/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { readSecretFile } from "#core/kernel/secret-file.ts";
+import { readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { type ArchiveFile, asBuffers } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";

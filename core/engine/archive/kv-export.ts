@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import { cleanText } from "#core/kernel/clean-text.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { defaultArchiveLimits, type VerifyReport } from "./contract.ts";
 import type { KvRecord } from "./records/visitor.ts";
 import { createArchiveVerifier } from "./verify/verifier.ts";

@@ -1,4 +1,4 @@
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import type { RecordKind } from "./records/visitor.ts";
 
 type KindLabels = { title: string; one: string; many: string };

@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
-import type { StalenessHeaders, HeaderPair } from "./headers.ts";
-import type { RateLimitPatience } from "./rate-limit.ts";
+import type { StalenessHeaders, HeaderPair } from "./responses/headers.ts";
+import type { RateLimitPatience } from "./retries/rate-limit.ts";
 
 export type ConsulJsonResponse = StalenessHeaders & {
   json: unknown;

@@ -1,15 +1,15 @@
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { isNeverConnected } from "#core/kernel/network-faults.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { explainRefusal } from "./acl-replication.ts";
-import type { ConsulAddress } from "./address.ts";
+import { isNeverConnected } from "#core/kernel/network/network-faults.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { explainRefusal } from "./acl/acl-replication.ts";
+import type { ConsulAddress } from "./connection/address.ts";
 import {
   createAddressOrder,
   createNoAddressError,
   isConnectionFailure,
   parseDatacenterParameter,
   readFromFirst,
-} from "./address-order.ts";
+} from "./retries/address-order.ts";
 import {
   acceptGzip,
   bodyBufferBytes,
@@ -17,20 +17,20 @@ import {
   openDecompressedBody,
   readJsonBody,
   readTextBody,
-} from "./answer-bodies.ts";
+} from "./responses/response-bodies.ts";
 import type { ConsulChangeRequest, ConsulJsonResponse, ItemsOptions, QueryOptions } from "./client-types.ts";
-import type { ConsulConnection } from "./connection.ts";
-import { toConsulResponseError } from "./errors.ts";
-import type { ConsulTextResponse } from "./gateway-answers.ts";
-import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
-import { splitJsonItems } from "./json-items.ts";
-import { isLostStream, repeatAfterLostStream } from "./lost-stream.ts";
-import { isReadOnlyRequest } from "./only-reads.ts";
-import { type RateLimitPatience, waitOutRateLimit } from "./rate-limit.ts";
-import { type RawConsulResponse, createSender, toConsulRequestError } from "./sender.ts";
-import { type AddressQuery, readRaftStatus, restartedText, statusTimeoutMs } from "./server-status.ts";
-import { extractHtmlTitle } from "./server-text.ts";
-import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
+import type { ConsulConnection } from "./connection/connection.ts";
+import { toConsulResponseError } from "./errors/errors.ts";
+import type { ConsulTextResponse } from "./errors/gateway-responses.ts";
+import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./responses/headers.ts";
+import { splitJsonItems } from "./responses/json-items.ts";
+import { isLostStream, repeatAfterLostStream } from "./retries/lost-stream.ts";
+import { isReadOnlyRequest } from "./retries/read-only-requests.ts";
+import { type RateLimitPatience, waitOutRateLimit } from "./retries/rate-limit.ts";
+import { type RawConsulResponse, createSender, toConsulRequestError } from "./connection/sender.ts";
+import { type AddressQuery, readRaftStatus, restartedText, statusTimeoutMs } from "./cluster/server-status.ts";
+import { extractHtmlTitle } from "./responses/html-title.ts";
+import { createSnapshotEndpoint } from "./snapshots/snapshot-endpoint.ts";
 
 /** Answers of a fixed size and single items of a list are far below this. */
 const jsonBytesMax = 16 * 1024 * 1024;

@@ -1,8 +1,8 @@
-export { describeNetworkFault, isNeverConnected } from "#core/kernel/network-faults.ts";
-export { parseConsulAddress } from "./address.ts";
-export { mayDifferByAddress, parseDatacenterParameter, pickMoreUsefulError } from "./address-order.ts";
-export { estimateMaxApplyMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./after-restore.ts";
-export { fetchRespondingAgents } from "./agents.ts";
+export { describeNetworkFault, isNeverConnected } from "#core/kernel/network/network-faults.ts";
+export { parseConsulAddress } from "./connection/address.ts";
+export { mayDifferByAddress, parseDatacenterParameter, pickMoreUsefulError } from "./retries/address-order.ts";
+export { estimateMaxApplyMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./snapshots/after-restore.ts";
+export { fetchRespondingAgents } from "./cluster/agents.ts";
 export {
   type AuthMethod,
   authMethod,
@@ -11,20 +11,20 @@ export {
   readAuthMethod,
   sendAuthMethod,
   writeAuthMethod,
-} from "./auth-methods.ts";
+} from "./acl/auth-methods.ts";
 export {
   type AuthRoute,
   createAuthRoute,
   createUnknownAgentWarning,
   describeWriteNotArrived,
-} from "./auth-route.ts";
+} from "./acl/auth-route.ts";
 export { type ConsulClient, createConsulClient } from "./client.ts";
 export type { ConsulSnapshotResponse } from "./client-types.ts";
-export { assertEnteredAddressAllowed, type ConsulConnection } from "./connection.ts";
-export { tokenHelp } from "./consul-refusals.ts";
-export { hasConsulErrorText, parseUnknownFields, stripForwardingPrefix } from "./consul-texts.ts";
-export { assertCompletePem, readCaFromFile, readCaFromFolder, readPem } from "./credential-files.ts";
-export { toConsulResponseError, toConsulConnectionError, isBareStatus, tooLargeHelp } from "./errors.ts";
+export { assertEnteredAddressAllowed, type ConsulConnection } from "./connection/connection.ts";
+export { tokenHelp } from "./errors/consul-refusals.ts";
+export { hasConsulErrorText, parseUnknownFields, stripForwardingPrefix } from "./errors/consul-texts.ts";
+export { assertCompletePem, readCaFromFile, readCaFromFolder, readPem } from "./connection/credential-files.ts";
+export { toConsulResponseError, toConsulConnectionError, isBareStatus, tooLargeHelp } from "./errors/errors.ts";
 export {
   parseConsulResponse,
   readAgentSelf,
@@ -35,20 +35,20 @@ export {
   readDatacenters,
   readLeader,
   readTokenSelf,
-} from "./facts.ts";
-export type { HeaderPair } from "./headers.ts";
-export { splitJsonItems } from "./json-items.ts";
-export { readJsonStrings } from "./json-texts.ts";
+} from "./cluster/facts.ts";
+export type { HeaderPair } from "./responses/headers.ts";
+export { splitJsonItems } from "./responses/json-items.ts";
+export { readJsonStrings } from "./responses/json-strings.ts";
 export {
   type CheckCounts,
   readHealthCheckCounts,
   readAgentNodes,
   readChecksIndex,
   readConsulList,
-} from "./lists.ts";
-export { type GossipMember, readGossipMembers } from "./members.ts";
-export { isRefusedBeforeWork } from "./no-work.ts";
-export { isReadOnlyRequest } from "./only-reads.ts";
+} from "./cluster/lists.ts";
+export { type GossipMember, readGossipMembers } from "./cluster/members.ts";
+export { isRefusedBeforeWork } from "./retries/work-not-started.ts";
+export { isReadOnlyRequest } from "./retries/read-only-requests.ts";
 export {
   describeFirstTokenHelp,
   type ConsulPrimary,
@@ -57,17 +57,17 @@ export {
   readReportedPrimary,
   readWriteTarget,
   type WriteTarget,
-} from "./primary.ts";
-export { isRateLimited, RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
-export { type ListedResource, readFullyReadableResources } from "./readable.ts";
-export { redactConsulResponse } from "./redact-answer.ts";
-export { followConnectionFromEnv, type RenewedConnection, omitValuesFromFiles } from "./renewal.ts";
-export { assertMayTakeSnapshots, type AclPermission, readAclPermissions } from "./rights.ts";
-export { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "./send-archive.ts";
-export { readServerBuild } from "./server-build.ts";
-export { readServerStatus, type ServerStatus, statusTimeoutMs } from "./server-status.ts";
-export { createTransfer, explainSnapshotNotStarted } from "./snapshot-transfer.ts";
-export { type ListRequest, openStaleList } from "./stale-list.ts";
-export { parseGoDuration } from "./transfer-limits.ts";
-export { createVaultWarning, isVaultActive } from "./vault.ts";
-export { findWriteRestriction } from "./write-restriction.ts";
+} from "./acl/primary.ts";
+export { isRateLimited, RateLimitError, waitOutRateLimit } from "./retries/rate-limit.ts";
+export { type ListedResource, readFullyReadableResources } from "./acl/readable-resources.ts";
+export { redactConsulResponse } from "./responses/redact-response.ts";
+export { followConnectionFromEnv, type RenewedConnection, omitValuesFromFiles } from "./connection/renewal.ts";
+export { assertMayTakeSnapshots, type AclPermission, readAclPermissions } from "./acl/permissions.ts";
+export { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "./snapshots/send-archive.ts";
+export { readServerBuild } from "./cluster/server-build.ts";
+export { readServerStatus, type ServerStatus, statusTimeoutMs } from "./cluster/server-status.ts";
+export { createTransfer, explainSnapshotNotStarted } from "./snapshots/snapshot-transfer.ts";
+export { type ListRequest, openStaleList } from "./cluster/stale-list.ts";
+export { parseGoDuration } from "./snapshots/transfer-limits.ts";
+export { createVaultWarning, isVaultActive } from "./snapshots/vault.ts";
+export { findWriteRestriction } from "./snapshots/write-restriction.ts";

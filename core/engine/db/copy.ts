@@ -2,10 +2,10 @@ import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
-import { flushToDiskSync } from "#core/kernel/sync-folder.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
+import { flushToDiskSync } from "#core/kernel/files/sync-folder.ts";
 import { collapseToOneLine } from "./check.ts";
-import { isSqliteDamaged, toFileOpenError, toCauseMessage } from "./open-fault.ts";
+import { isSqliteDamaged, toFileOpenError, toCauseMessage } from "./file-errors.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 /**

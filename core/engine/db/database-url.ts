@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 
 /** The file that marks a data folder as that of a PostgreSQL database. */
 export const postgresqlMarkName = "postgresql.used";

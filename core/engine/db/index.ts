@@ -1,4 +1,4 @@
-export { createEventLoopBreaks } from "./breaks.ts";
+export { createEventLoopBreaks } from "./event-loop-breaks.ts";
 export { checkDatabase, describeDamagedDatabase, explainDamage } from "./check.ts";
 export {
   copyDatabase,
@@ -28,7 +28,7 @@ export {
   toKeyFilePath,
 } from "./key-file.ts";
 export { computeKeyMark, computeMarkFromKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
-export { toFileOpenError, toDatabaseFullError } from "./open-fault.ts";
+export { toFileOpenError, toDatabaseFullError } from "./file-errors.ts";
 export { defineOperation } from "./operation.ts";
 export type { PostgresqlSource } from "./postgresql/connect.ts";
 export { type PostgresqlContents, readPostgresqlContents } from "./postgresql/contents.ts";

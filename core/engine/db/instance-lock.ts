@@ -1,7 +1,7 @@
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
-import { isSqliteLocked, toFileOpenError } from "./open-fault.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
+import { isSqliteLocked, toFileOpenError } from "./file-errors.ts";
 
 /**
  * Stops a second process from using the same data folder: it would treat rows in progress as leftovers of a crash. The

@@ -3,10 +3,10 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
-import { flushToDiskSync } from "#core/kernel/sync-folder.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
+import { flushToDiskSync } from "#core/kernel/files/sync-folder.ts";
 import { computeMarkFromKey } from "./key-mark.ts";
-import { toFileOpenError } from "./open-fault.ts";
+import { toFileOpenError } from "./file-errors.ts";
 
 export const toKeyFilePath = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 

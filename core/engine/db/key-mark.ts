@@ -1,4 +1,4 @@
-import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { Database } from "./database.ts";
 import { readSetting, writeSetting } from "./settings.ts";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Operation } from "#core/kernel/operation.ts";
+import type { Operation } from "#core/kernel/operations/operation.ts";
 import type { OperationRunContext } from "./database.ts";
 
 const emptyInput = z.object({});

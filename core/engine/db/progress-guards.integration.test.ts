@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { supervision } from "#core/kernel/round-state.ts";
+import { supervision } from "#core/kernel/workers/round-state.ts";
 import { prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 
 const newFixture = prepareDeletionFixtures();

@@ -1,4 +1,4 @@
-import type { Clock, SeenClock } from "#core/kernel/clock.ts";
+import type { Clock, SeenClock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Database } from "./database.ts";

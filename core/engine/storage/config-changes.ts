@@ -1,6 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { describeInputFault, tryParseInput } from "#core/kernel/input-words.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { describeInputFault, tryParseInput } from "#core/kernel/operations/parse-input.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type AzureAccess, parseAzureAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { describeInputFault, tryParseInput } from "#core/kernel/input-words.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { describeInputFault, tryParseInput } from "#core/kernel/operations/parse-input.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatAccountForAddress, parseAzureAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 import { defaultPrefix } from "./names.ts";

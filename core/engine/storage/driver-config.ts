@@ -1,6 +1,6 @@
 import path from "node:path";
 import { z } from "zod";
-import { caFileSetting } from "#core/kernel/ca-file.ts";
+import { caFileSetting } from "#core/kernel/network/ca-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { parseAzureAccess } from "./azure/access.ts";
 import { addressingStyles, defaultPrefix } from "./names.ts";

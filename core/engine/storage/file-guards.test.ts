@@ -2,7 +2,7 @@ import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import type { RemovableDriver, RemovableStore } from "./contract.ts";

@@ -3,7 +3,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { blockAt } from "#testing/faults/folder-faults.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";

@@ -3,7 +3,7 @@
 
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 
 /** With two, a folder can be read while it flushes a large copy. */

@@ -3,7 +3,7 @@ import type { Stats } from "node:fs";
 import { lstat, readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
+import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import type { CanSkipFolder, ListedObject, RemovableDriver } from "./contract.ts";
 import { callsPerFolder, createFolderCalls, type FolderCalls } from "./folder-calls.ts";
 import { partialSuffix, readFolderFile, writeFolderFile } from "./folder-streams.ts";

@@ -2,9 +2,9 @@ import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { isIPv6, Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { openTunnel } from "#core/kernel/proxy-tunnel.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { loadSecureContext, noteOtherCa } from "#core/kernel/trust.ts";
+import { openTunnel } from "#core/kernel/network/proxy-tunnel.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { loadSecureContext, noteOtherCa } from "#core/kernel/network/trust.ts";
 
 /** `idleMs` ends a connection on which nothing moves. */
 type AgentOptions = { targets: TargetPolicy; ca: string | undefined; idleMs?: number };

@@ -1,4 +1,4 @@
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig, RemovableDriver } from "./contract.ts";
 import { wrapPutToDestroySource } from "./destroying-source.ts";
 import { createFolderDriver } from "./folder-driver.ts";

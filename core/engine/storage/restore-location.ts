@@ -1,4 +1,4 @@
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import { formatAccountForAddress, parseAzureAccess } from "./azure/access.ts";
 import { toFolderPrefix } from "./driver-address.ts";
 import type { DriverConfig } from "./driver-config.ts";

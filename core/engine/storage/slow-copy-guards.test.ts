@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createFolderCalls } from "./folder-calls.ts";

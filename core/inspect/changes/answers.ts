@@ -1,5 +1,5 @@
 import { ignoreDamagedIndex } from "#core/engine/archive/contents-index/index.ts";
-import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
+import { setRecentlyUsed } from "#core/kernel/collections/recently-used.ts";
 
 const answersMax = 20;
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson, parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { TimedCounts } from "./rule/counts.ts";
 

@@ -2,7 +2,7 @@ import type { SnapshotBeforeRemoval, KeyPath } from "#core/engine/archive/change
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parsePathChanges } from "./rows.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 

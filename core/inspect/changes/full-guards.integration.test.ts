@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from "vitest";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createCountStore } from "./count-store.ts";

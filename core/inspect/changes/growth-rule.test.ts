@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { detectSteadyGrowth, type TimedArchiveSize } from "./growth-rule.ts";
 
 /** The days on which the alert is open at some time, with hourly snapshots. */

@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 
 /** The size of an archive, and the time of its snapshot. */
 export type TimedArchiveSize = { atMs: number; bytes: number };

@@ -1,7 +1,7 @@
 import type { ContentsIndex, IndexedKeyName, KvTotals } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { listChildFolders } from "./folders.ts";
 import { detectSteadyGrowth, type SizeChange } from "./growth-rule.ts";
 import type { ChangeStore } from "./store.ts";

@@ -1,6 +1,6 @@
 // Texts and lists, without zod, because the browser imports this file.
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 
 /** The effect of a loss, lowest first. A small one is a notice that is only listed, without a status or an alert. */
 export const lossLevels = ["small", "notice", "warning", "critical"] as const;

@@ -1,7 +1,7 @@
 import type { z } from "zod";
-import type { Clock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";

@@ -1,7 +1,7 @@
 import { isOverlappingVault } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FolderSuggestions } from "./contract.ts";
 import { type IndexAccess, openSnapshotIndex } from "./earlier-snapshots.ts";

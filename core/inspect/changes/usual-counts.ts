@@ -1,8 +1,8 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { countRecords, type LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
 import { isLargeLoss, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";

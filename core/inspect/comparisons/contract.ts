@@ -8,8 +8,8 @@ import {
   maskedInput,
   revealReason,
 } from "#core/inspect/contents/contract.ts";
-import { booleanInput } from "#core/kernel/flag.ts";
-import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
+import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
 export * from "./names.ts";

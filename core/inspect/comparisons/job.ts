@@ -1,7 +1,7 @@
 import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { type ConsulPrimary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
-import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";

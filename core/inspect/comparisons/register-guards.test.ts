@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { ComparisonSide } from "./contract.ts";
 import { createComparisonRegister, type ComparisonEntry } from "./register.ts";

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";

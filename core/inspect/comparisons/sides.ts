@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ComparisonSide } from "./contract.ts";
 

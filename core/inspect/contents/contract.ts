@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { booleanInput } from "#core/kernel/flag.ts";
+import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { folderCharsMax, revealReasonCharsMax, revealReasonCharsMin } from "./names.ts";
 
 export * from "./names.ts";

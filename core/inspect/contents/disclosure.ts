@@ -1,5 +1,5 @@
-import type { Caller } from "#core/kernel/operation.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { findSessionPolicyError } from "#core/platform/access/index.ts";
 

@@ -5,7 +5,7 @@ import {
   createTestKvRecord,
   makeIndex,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type HistorySnapshot, readKeyHistory } from "./key-history.ts";
 
 type Open = HistorySnapshot["open"];

@@ -1,6 +1,6 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
+import { setRecentlyUsed } from "#core/kernel/collections/recently-used.ts";
 
 /** Indexes stay open that were looked into last; each holds its directory and some decoded blocks. */
 const openIndexesMax = 4;

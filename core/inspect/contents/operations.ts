@@ -1,7 +1,7 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
 import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
-import { requireTicketOwnerId } from "#core/kernel/operation.ts";
+import { requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import {
   childrenInput,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import {
   openPartialRestoreFixture,

@@ -16,7 +16,7 @@ import {
 import { type RecordFields, type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
 import { redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import {

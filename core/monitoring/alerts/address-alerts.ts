@@ -1,4 +1,4 @@
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import {
   type AddressSide,
   type ClusterView,

@@ -1,9 +1,9 @@
 import { setTimeout as after } from "node:timers/promises";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import type { CallerRoles } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/scope.ts";
-import type { Supervisor } from "#core/kernel/supervisor.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import type { CallerRoles } from "#core/kernel/operations/operation.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
+import type { Supervisor } from "#core/kernel/workers/supervisor.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";

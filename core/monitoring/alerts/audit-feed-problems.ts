@@ -1,4 +1,4 @@
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatUtcTimestamp } from "./condition-words.ts";
 

@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
 import type { MonitoredDatacenter, CredentialExpiry } from "./system-status.ts";

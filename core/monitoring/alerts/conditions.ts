@@ -1,8 +1,8 @@
 import { isMissing } from "#core/backup/snapshots/names.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatRpo } from "#core/kernel/time-words.ts";
-import { formatAndList, formatByteSize, pluralize } from "#core/kernel/words.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatRpo } from "#core/kernel/text/time-text.ts";
+import { formatAndList, formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
 import { describeRequestPublicly } from "#core/platform/approvals/index.ts";
 import {
   assessDatacenterCondition,

@@ -6,10 +6,10 @@ import {
   hasConsulErrorText,
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
-import { readCaFile } from "#core/kernel/ca-file.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 

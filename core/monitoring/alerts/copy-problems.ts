@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import {
   formatUtcTimestamp,

@@ -1,5 +1,5 @@
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type {
   OutageAftermath,

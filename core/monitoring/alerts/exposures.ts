@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AlertFinding, ConditionContext, AlertContent } from "./condition.ts";
 import { createLinkAction, destinationsLinkAction } from "./condition-words.ts";
 

@@ -1,9 +1,9 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
-import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
-import { createRehearsalError } from "#core/kernel/rehearsal.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
+import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { sendToChannel } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

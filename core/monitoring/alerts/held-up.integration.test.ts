@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { SMTPServer } from "smtp-server";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 

@@ -8,8 +8,8 @@ import {
   lossKeptMs,
   type ShownLoss,
 } from "#core/inspect/changes/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, AlertOutcomeRule } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";

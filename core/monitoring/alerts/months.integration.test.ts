@@ -2,7 +2,7 @@ import path from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";

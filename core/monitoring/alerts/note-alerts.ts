@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { newAlertId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ConditionContext, AlertOutcome } from "./condition.ts";

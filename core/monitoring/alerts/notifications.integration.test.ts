@@ -1,7 +1,7 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { webhooks } from "#core/runtime/api/webhooks.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";

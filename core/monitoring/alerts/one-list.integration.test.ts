@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";

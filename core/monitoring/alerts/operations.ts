@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { channelAuditFields } from "./audited.ts";
 import {

@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { hourMs } from "#core/kernel/durations.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { findWorstSeverity, type Severity, severities } from "#core/monitoring/channels/names.ts";
 import { parseStoredMessage, toOccurrenceKey } from "./ended.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
 import { isMoreSevere } from "#core/monitoring/channels/names.ts";
 import { parseStoredMessage, type StoredMessage, toOccurrenceKey } from "./ended.ts";

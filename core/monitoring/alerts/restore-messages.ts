@@ -1,8 +1,8 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreAnnouncement } from "#core/restore/full/index.ts";

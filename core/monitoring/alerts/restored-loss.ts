@@ -1,6 +1,6 @@
 import type { MissingPart } from "#core/inspect/changes/contract.ts";
 import { getLargestLossParts, type StoredLoss } from "#core/inspect/changes/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { WrittenItem } from "#core/restore/partial/index.ts";
 import type { ConditionContext } from "./condition.ts";
 

@@ -1,5 +1,5 @@
-import type { CallerRoles } from "#core/kernel/operation.ts";
-import type { Permission } from "#core/kernel/permission.ts";
+import type { CallerRoles } from "#core/kernel/operations/operation.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
 import { computeReach, isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { AlertView } from "./contract.ts";
 import { getConditionKind } from "./find-conditions.ts";

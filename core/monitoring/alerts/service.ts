@@ -3,10 +3,10 @@ import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/co
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import {
   describeSmtpHostFault,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { createSilenceFinder, getSilenceState, type Silence, type SilenceScope } from "./silence.ts";
 
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };

@@ -1,11 +1,11 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newSilenceId } from "#core/kernel/ids.ts";
-import type { CallerRoles } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import type { CallerRoles } from "#core/kernel/operations/operation.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { silenceLimits } from "./names.ts";

@@ -1,6 +1,6 @@
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { detectSizeJump, type SizeChange } from "#core/inspect/changes/index.ts";
-import { formatByteSize, formatCount } from "#core/kernel/words.ts";
+import { formatByteSize, formatCount } from "#core/kernel/text/format-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 

@@ -1,7 +1,7 @@
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { formatChangeCounts } from "#core/kernel/change-words.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { DeliveryQueue } from "./deliveries.ts";

@@ -1,5 +1,5 @@
-import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.ts";
-import type { WorkerName } from "#core/kernel/worker-names.ts";
+import { stalledAfterMinutes, type WorkerState } from "#core/kernel/workers/supervisor.ts";
+import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
 import type { AlertWording, AlertOutcomeRule, AlertContent } from "./condition.ts";
 import { createLinkAction } from "./condition-words.ts";
 

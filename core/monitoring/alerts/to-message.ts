@@ -1,6 +1,6 @@
-import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
-import { buildManualTopicHref } from "#core/kernel/manual.ts";
+import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";

@@ -1,5 +1,5 @@
-import { toScopeKey } from "#core/kernel/scope.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { parseOpenRepairs } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { type AlertFixture, createAlertFixture } from "#testing/fixtures/alert-fixture.ts";
 import { inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import type { SaveChannelInput } from "./contract.ts";

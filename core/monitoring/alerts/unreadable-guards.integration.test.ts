@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { createAlertStore } from "./store.ts";

@@ -1,5 +1,5 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { onUnreadable } from "#core/kernel/stored-json.ts";
 

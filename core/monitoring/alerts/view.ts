@@ -1,5 +1,5 @@
 import { toJson } from "#core/engine/db/index.ts";
-import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
+import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { type ChannelConfig, channelSecretFields } from "#core/monitoring/channels/contract.ts";
 import { formatAlertsTitle } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";

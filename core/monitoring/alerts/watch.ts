@@ -1,10 +1,10 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { getExpiryCutoff, type SeenClock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { noteFailure } from "#core/kernel/round-state.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { ConditionContext } from "./condition.ts";
 import type { DeliveryQueue } from "./deliveries.ts";
 import { findConditions } from "./find-conditions.ts";

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { SMTPServer } from "smtp-server";
 import { Webhook } from "standardwebhooks";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ChannelConfig } from "./contract.ts";
 import { channelConfig } from "./contract.ts";
 import { type ChannelMessage, sendToChannel } from "./index.ts";

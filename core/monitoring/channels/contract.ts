@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { caFileSetting } from "#core/kernel/ca-file.ts";
+import { caFileSetting } from "#core/kernel/network/ca-file.ts";
 import { pagerdutyUrl } from "./names.ts";
 
 export * from "./names.ts";

@@ -4,7 +4,7 @@ import os from "node:os";
 import { SMTPServer } from "smtp-server";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { formatFullMessage } from "#core/kernel/errors.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { sendEmail } from "./email.ts";
 
 const [domain, loopback] = ["example.com", "[127.0.0.1]"];

@@ -1,4 +1,4 @@
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { sendHttp } from "./send-http.ts";
 
 /** Tells a monitoring service that all is well. The service sends an alert when the pings stop. */

@@ -1,4 +1,4 @@
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ChannelConfig } from "./contract.ts";
 import { sendEmail } from "./email.ts";
 import { sendHeartbeat } from "./heartbeat.ts";

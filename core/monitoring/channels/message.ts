@@ -1,4 +1,4 @@
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { compareBySeverity, type Severity } from "./names.ts";
 
 /** An alert about a datacenter or about Snapkeep itself. */

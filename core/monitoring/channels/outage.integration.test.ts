@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, expect, it } from "vitest";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "./contract.ts";
 import { type ChannelMessage, sendToChannel } from "./index.ts";
 

@@ -12,7 +12,7 @@ import path from "node:path";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { type AppError, formatFullMessage } from "#core/kernel/errors.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";

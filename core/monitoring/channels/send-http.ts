@@ -1,19 +1,19 @@
 import { request } from "undici";
-import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
-import { readCaFile } from "#core/kernel/ca-file.ts";
-import { createDispatcher } from "#core/kernel/dispatcher.ts";
+import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
+import { createDispatcher } from "#core/kernel/network/dispatcher.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError, extractUrlSecrets } from "#core/kernel/foreign-text.ts";
+import { createForeignError, extractUrlSecrets } from "#core/kernel/text/foreign-text.ts";
 import {
   describeNetworkFault,
   explainConnectionFault,
   findInnermostFault,
   isNeverConnected,
-} from "#core/kernel/network-faults.ts";
-import { formatProxyHint } from "#core/kernel/proxies.ts";
-import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
-import { noteOtherCa } from "#core/kernel/trust.ts";
+} from "#core/kernel/network/network-faults.ts";
+import { formatProxyHint } from "#core/kernel/network/proxies.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
+import { noteOtherCa } from "#core/kernel/network/trust.ts";
 
 const timeoutMs = 10_000;
 /** Enough for a complete address in the response. A truncated one would not be recognized and redacted. */

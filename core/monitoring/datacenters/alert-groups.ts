@@ -1,7 +1,7 @@
-import { groupBy } from "#core/kernel/group-by.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";

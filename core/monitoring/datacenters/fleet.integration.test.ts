@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import type { FoundKey, FoundKeys } from "#core/inspect/changes/contract.ts";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,4 +1,4 @@
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";

@@ -1,6 +1,6 @@
-import { formatUtcShort, toUtcDayKey } from "#core/kernel/time-words.ts";
-import { pluralize } from "#core/kernel/words.ts";
-import type { TimeZoneConverter } from "#core/kernel/zone.ts";
+import { formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import type { TimelineRow } from "./contract.ts";
 import { buildPhrase } from "./phrase.ts";
 import { createTimelineRow } from "./timeline-rows.ts";

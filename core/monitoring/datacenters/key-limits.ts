@@ -1,8 +1,8 @@
 // What the timeline of a key has left out, so that a limit never looks like "nothing found".
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import type { KeyHistory } from "#core/inspect/contents/contract.ts";
-import { formatUtcShort } from "#core/kernel/time-words.ts";
-import { formatCount, pluralize } from "#core/kernel/words.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import type { KeyPresence } from "./key-presence.ts";
 import { joinSentences } from "./phrase.ts";
 

@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import type { LossService, StoredLoss } from "#core/inspect/changes/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 
 export type LastGoodDeps = {
   snapshots: Pick<SnapshotService, "findLatestGood">;

@@ -1,8 +1,8 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { formatElapsedTime } from "#core/kernel/time-words.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import {
   buildLossPhrase,
   createMarkIntendedAction,

@@ -1,6 +1,6 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { plannedKeysMax } from "#core/restore/partial/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
 import { buildPhrase, toNamePhrase } from "./phrase.ts";

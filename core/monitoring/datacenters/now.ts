@@ -1,7 +1,7 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
-import { isEnterprise } from "#core/kernel/consul-version.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
+import { isEnterprise } from "#core/kernel/consul/consul-version.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { TimelineLiveState } from "./contract.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import type { Caller } from "#core/kernel/operation.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import {
   openPartialRestoreFixture,

@@ -1,4 +1,4 @@
-import { formatAndList, formatCount } from "#core/kernel/words.ts";
+import { formatAndList, formatCount } from "#core/kernel/text/format-text.ts";
 import type { OutageStep } from "./contract.ts";
 import {
   judgeSurvivors,

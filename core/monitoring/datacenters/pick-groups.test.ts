@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { buildMissingGroups, createRecurringPartTest } from "./pick-groups.ts";
 
 const nowMs = Date.parse("2026-07-23T12:00:00Z");

@@ -5,7 +5,7 @@ import {
   type MissingPart,
 } from "#core/inspect/changes/contract.ts";
 import { createRecurringChangeFilter } from "#core/inspect/changes/index.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "./contract.ts";
 import { buildPhrase, toNamePhrase } from "./phrase.ts";

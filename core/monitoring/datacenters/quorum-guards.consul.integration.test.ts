@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { createConsulClient, followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { readQuorum } from "./read-quorum.ts";

@@ -1,4 +1,4 @@
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import type { ServerState } from "./contract.ts";
 import type { Survivor } from "./outages/standing.ts";

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import {
   type ClusterService,
   type HealthMonitor,

@@ -1,4 +1,4 @@
-import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { createMarkIntendedAction } from "./loss-words.ts";
 import { buildPhrase } from "./phrase.ts";
 import {

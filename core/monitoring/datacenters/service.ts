@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { LossService } from "#core/inspect/changes/index.ts";
-import type { CallerRoles } from "#core/kernel/operation.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import type { CallerRoles } from "#core/kernel/operations/operation.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type {
   CardList,

@@ -1,11 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { LossService } from "#core/inspect/changes/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import type { CallerRoles } from "#core/kernel/operation.ts";
-import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/scope.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import type { CallerRoles } from "#core/kernel/operations/operation.ts";
+import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
 import type { Safeguard } from "#core/monitoring/protection/contract.ts";

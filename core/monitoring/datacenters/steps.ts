@@ -1,5 +1,5 @@
-import { isCertificateExpiryMessage } from "#core/kernel/tls-faults.ts";
-import { formatAndList, formatOrList, pluralize } from "#core/kernel/words.ts";
+import { isCertificateExpiryMessage } from "#core/kernel/network/tls-faults.ts";
+import { formatAndList, formatOrList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";

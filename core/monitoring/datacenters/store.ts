@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { type Datacenter, pickScope } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import { createApprovalReader } from "#core/platform/audit/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { listUndos } from "#core/restore/partial/index.ts";

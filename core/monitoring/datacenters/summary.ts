@@ -1,4 +1,4 @@
-import { formatAndList, formatCount, formatShortList } from "#core/kernel/words.ts";
+import { formatAndList, formatCount, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import {
   type DatacenterStatusView,

@@ -1,10 +1,10 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
-import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatUtcShort } from "#core/kernel/time-words.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { formatSelectionNames, parseStoredPlanFacts, parseSelections } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
 import {

@@ -8,9 +8,9 @@ import {
   toSnapshotChange,
   type UnusualChanges,
 } from "#core/inspect/changes/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
-import { createTimeZoneConverter, normalizeTimeZone, type TimeZoneConverter } from "#core/kernel/zone.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { createTimeZoneConverter, normalizeTimeZone, type TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { buildChangeRow } from "./change-row.ts";
 import type { TimelinePage, TimelineRow, timelineInput } from "./contract.ts";
 import {

@@ -1,4 +1,4 @@
-import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { DatacenterAction, Phrase, DatacenterTone, DatacenterStatusKind } from "./contract.ts";
 import type { DatacenterSituation } from "./situation.ts";
 import type { StatusText } from "./verdict-text.ts";

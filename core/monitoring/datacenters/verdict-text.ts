@@ -1,4 +1,4 @@
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { Phrase } from "./contract.ts";
 import { buildPhrase, joinSentencePhrases, toPlainText } from "./phrase.ts";
 

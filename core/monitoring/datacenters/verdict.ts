@@ -1,8 +1,8 @@
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
-import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { formatElapsedTime, formatRpo } from "#core/kernel/time-words.ts";
-import { formatAndList, pluralize } from "#core/kernel/words.ts";
+import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { formatElapsedTime, formatRpo } from "#core/kernel/text/time-text.ts";
+import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
 import {
   describeDoubtAfterOutage,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ContentsService, readArchivedValue } from "#core/inspect/contents/index.ts";
-import { setRecentlyUsed } from "#core/kernel/recently-used.ts";
+import { setRecentlyUsed } from "#core/kernel/collections/recently-used.ts";
 
 export type VersionDigestDeps = {
   contents: Pick<ContentsService, "openForSinglePass">;

@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { Week, WeekBlock, WeekTrouble } from "./contract.ts";
 

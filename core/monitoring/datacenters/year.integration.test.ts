@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";

@@ -1,8 +1,8 @@
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
-import { describeCron } from "#core/kernel/cron.ts";
-import { type Datacenter as Known, toScopeKey } from "#core/kernel/scope.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
+import { describeCron } from "#core/kernel/time/cron.ts";
+import { type Datacenter as Known, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { countPeriod, readLastGoodTimes } from "./count-period.ts";

@@ -1,4 +1,4 @@
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditCluster } from "#core/platform/audit/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { restoreActions } from "#core/platform/audit/names.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { ReportSpan } from "./slices.ts";
 
 type RecordedPeriods = {

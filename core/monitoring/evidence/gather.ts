@@ -1,7 +1,7 @@
 import type { z } from "zod";
-import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
-import { dayMs } from "#core/kernel/durations.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { actorKinds, type ChainReport, type SentenceFacts } from "#core/platform/audit/contract.ts";
 import {
   type ApprovalLookup,

@@ -1,4 +1,4 @@
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 
 /** The time with one RPO. `gapMs`: the highest age that the latest good snapshot reached in it. */
 type Stretch = { fromMs: number; untilMs: number; gapMs: number };

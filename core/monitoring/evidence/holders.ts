@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Grant, Permission } from "#core/kernel/permission.ts";
+import type { Grant, Permission } from "#core/kernel/operations/permission.ts";
 import { parseIfJson } from "#core/kernel/stored-json.ts";
 import { grantView, permissionsOfRole, roles, type UserView } from "#core/platform/access/contract.ts";
 import type { AccessService } from "#core/platform/access/index.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { addGoodTime, createEmptyGoodTimes, findLongestGapsMinutes } from "./good-times.ts";
 import { judgeRpoPeriods, listRpoChangeTimes } from "./objectives.ts";
 

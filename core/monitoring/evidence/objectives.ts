@@ -1,5 +1,5 @@
 import type { RpoRecord } from "#core/backup/schedules/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { EvidenceReport } from "./contract.ts";
 import type { SnapshotCoverage } from "./coverage.ts";

@@ -1,5 +1,5 @@
-import { groupBy } from "#core/kernel/group-by.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";

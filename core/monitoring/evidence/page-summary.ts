@@ -1,4 +1,4 @@
-import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { relabelExceptions } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { insertDatacenterLabel } from "#core/kernel/datacenter-label.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { formatAuditEdit } from "#core/platform/audit/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel, relabelExceptions } from "./labels.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { withoutKeyNames } from "#core/platform/audit/names.ts";
 import { formatSelectionNames, parseSelections } from "#core/restore/partial/index.ts";
 import type { EvidenceReport } from "./contract.ts";

@@ -1,6 +1,6 @@
 import { createRpoHistory } from "#core/backup/schedules/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import {

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 

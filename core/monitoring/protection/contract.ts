@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { permissions } from "#core/kernel/permission.ts";
+import { permissions } from "#core/kernel/operations/permission.ts";
 import { safeguardNames, safeguardStates, safeguardForms } from "./names.ts";
 
 /** Users need `permission` for the action: in the datacenter, or everywhere for destinations and channels. */

@@ -1,8 +1,8 @@
 import { describeKeepRules } from "#core/backup/retention/names.ts";
-import { describeCron } from "#core/kernel/cron.ts";
-import { dayMs } from "#core/kernel/durations.ts";
-import type { Permission } from "#core/kernel/permission.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { describeCron } from "#core/kernel/time/cron.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { restoreProofDaysMax } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";

@@ -5,8 +5,8 @@ import {
   isOnHold,
 } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Safeguard, NotNeededMark } from "./contract.ts";
 import { judgeSafeguards, type SafeguardActivity } from "./facts.ts";
 import type { SafeguardName } from "./names.ts";

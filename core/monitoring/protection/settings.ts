@@ -10,7 +10,7 @@ import { ruleNames } from "#core/backup/retention/names.ts";
 import { createScheduleStore } from "#core/backup/schedules/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type DriverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import {
   type ChannelRecord,
   createAlertStore,

@@ -8,7 +8,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { notNeededMark } from "./contract.ts";
 import { safeguardLabels, safeguardNames } from "./names.ts";

@@ -1,9 +1,9 @@
 import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
-import { measureYearlyRuns } from "#core/kernel/cron.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import {
   type ChannelSettings,
   type ClusterSettings,

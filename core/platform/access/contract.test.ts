@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { type Grant, type Permission, permissions } from "#core/kernel/operations/permission.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import {
   computeReach,
   evaluateAccess,

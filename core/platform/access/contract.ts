@@ -1,7 +1,7 @@
-import type { Caller, CallerRoles } from "#core/kernel/operation.ts";
-import { isRoleValidInScope, type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
-import { everywhere, type Scope } from "#core/kernel/scope.ts";
-import { formatOrList } from "#core/kernel/words.ts";
+import type { Caller, CallerRoles } from "#core/kernel/operations/operation.ts";
+import { isRoleValidInScope, type Grant, type Permission, permissions } from "#core/kernel/operations/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
+import { formatOrList } from "#core/kernel/text/format-text.ts";
 import { type Role, roles } from "./names.ts";
 
 export * from "./account-shapes.ts";

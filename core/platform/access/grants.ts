@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { grantView } from "./contract.ts";
 

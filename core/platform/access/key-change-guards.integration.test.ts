@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { address, browserAfter, password, verdict } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { changeSignInKey } from "./key-change.ts";

@@ -1,6 +1,6 @@
 import { symmetricDecrypt, symmetricEncrypt } from "better-auth/crypto";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 
 /** The sign-in library signs cookies with it, and encrypts authenticator secrets and recovery codes. */
 export const deriveAuthLibrarySecret = (box: SecretBox): string => box.sign("auth", "session cookies");

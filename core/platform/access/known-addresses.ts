@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type AccessStore, userKeys } from "./store.ts";
 

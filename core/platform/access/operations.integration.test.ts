@@ -1,6 +1,6 @@
 import { Secret, TOTP } from "otpauth";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Caller, UserCaller } from "#core/kernel/operation.ts";
+import type { Caller, UserCaller } from "#core/kernel/operations/operation.ts";
 import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/fixtures/access-fixture.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
 

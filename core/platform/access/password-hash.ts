@@ -1,5 +1,5 @@
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
-import { createTurns } from "#core/kernel/turns.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 
 /** scrypt's parameters, with N = 2^ln. A hash takes 128 · N · r bytes of memory, and time in proportion to N · r · p. */
 export type ScryptCost = { ln: number; r: number; p: number };

@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newOneTimePassword, oneTimeLifeMs } from "./one-time-password.ts";
 import type { PasswordHasher } from "./password-hash.ts";

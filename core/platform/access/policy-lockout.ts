@@ -1,8 +1,8 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import type { UserCaller } from "#core/kernel/operation.ts";
-import type { Grant } from "#core/kernel/permission.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { isLocalUser } from "./administrators.ts";
 import type { SignInPolicy } from "./contract.ts";
 import { parseGrants } from "./grants.ts";

@@ -1,6 +1,6 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { assertCallerNotLockedOut, readLockoutWarning } from "./policy-lockout.ts";
 import { savedSignInPolicy, setSignInPolicyInput, signInPolicy } from "./policy-shapes.ts";
 import type { AccessService } from "./service.ts";

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { Secret, TOTP } from "otpauth";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import type { UserCaller } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/fixtures/access-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import {

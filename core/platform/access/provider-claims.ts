@@ -1,4 +1,4 @@
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import type { GroupRole, OidcSettings } from "./oidc-settings.ts";
 
 /** The identity provider's verified claims about a user. */

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { noProxies } from "#core/kernel/proxies.ts";
+import { noProxies } from "#core/kernel/network/proxies.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import {
   address,

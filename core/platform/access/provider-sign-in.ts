@@ -1,11 +1,11 @@
 import { getOAuthState } from "better-auth/api";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { UserCaller } from "#core/kernel/operation.ts";
-import type { Grant } from "#core/kernel/permission.ts";
-import type { Proxies } from "#core/kernel/proxies.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
+import type { Proxies } from "#core/kernel/network/proxies.ts";
 import { isLocalUser } from "./administrators.ts";
 import { type SignInAttempt, getCurrentSignInAttempt, withSignInAttempt } from "./attempt.ts";
 import { type Auth, providerCallbackPath, providerId } from "./auth.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { noProxies } from "#core/kernel/proxies.ts";
+import { noProxies } from "#core/kernel/network/proxies.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { fetchDiscoveryDocument } from "./provider.ts";
 

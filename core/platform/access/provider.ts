@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import { z } from "zod";
-import { describeNetworkFault } from "#core/kernel/network-faults.ts";
-import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
+import { describeNetworkFault } from "#core/kernel/network/network-faults.ts";
+import { formatProxyHint, type Proxies } from "#core/kernel/network/proxies.ts";
 import { providerId } from "./auth.ts";
 import type { ProviderProblem } from "./contract.ts";
 import type { OidcSettings } from "./oidc-settings.ts";

@@ -1,7 +1,7 @@
 import { hashPassword } from "better-auth/crypto";
 import Sqlite from "better-sqlite3";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import {
   address,
   browserAfter,

@@ -1,10 +1,10 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Grant } from "#core/kernel/permission.ts";
-import { noProxies, type Proxies } from "#core/kernel/proxies.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
+import { noProxies, type Proxies } from "#core/kernel/network/proxies.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { createAccount } from "./account.ts";
 import type { LocalSignIn } from "./administrators.ts";
 import { buildCookiePrefix, createAuth } from "./auth.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { UserCaller } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { recommendedPolicy, roles, type SignInPolicy } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
 import { findUnmetRequirement, needsTwoFactor } from "./policy.ts";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Caller, Operation } from "#core/kernel/operation.ts";
+import type { Caller, Operation } from "#core/kernel/operations/operation.ts";
 import { describeUnreportedTwoFactor } from "./names.ts";
 
 type Need = Operation<z.ZodType, z.ZodType, unknown>["signIn"];

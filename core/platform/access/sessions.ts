@@ -1,5 +1,5 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import type { UserCaller } from "#core/kernel/operation.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { isLocalUser } from "./administrators.ts";
 import type { Auth } from "./auth.ts";
 import { findStrongestRole } from "./contract.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { address, browserAfter, password } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";

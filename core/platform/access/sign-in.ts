@@ -1,7 +1,7 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { UserCaller } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { type LocalSignIn, listFallbackAdministrators } from "./administrators.ts";
 import { type SignInAttempt, withSignInAttempt } from "./attempt.ts";
 import type { Auth } from "./auth.ts";

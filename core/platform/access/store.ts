@@ -5,7 +5,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
-import { sortByName } from "#core/kernel/compare-names.ts";
+import { sortByName } from "#core/kernel/text/compare-names.ts";
 
 export type NewTicket = {
   id: string;

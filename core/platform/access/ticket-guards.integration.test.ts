@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { openAccess, type TestAccess } from "#testing/fixtures/access-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import type { TicketKind, TicketUse } from "./tickets.ts";

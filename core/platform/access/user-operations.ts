@@ -1,5 +1,5 @@
 import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import {
   createUserInput,
   endedSessions,

@@ -1,7 +1,7 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import { describeAdministratorLockout, isLocalUser, type LocalSignIn } from "./administrators.ts";
 import { type Auth, providerId } from "./auth.ts";
 import { findStrongestRole, type UserView } from "./contract.ts";

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
-import type { Caller, RequestContext } from "#core/kernel/operation.ts";
-import { everywhere, type Scope } from "#core/kernel/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import type { Reach, Role, UserView } from "#core/platform/access/contract.ts";
 import {
   type ApprovalFixture,

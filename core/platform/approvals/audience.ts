@@ -1,4 +1,4 @@
-import { everywhere, type Scope } from "#core/kernel/scope.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 
 /** Destinations and channels belong to no cluster, whichever ones they serve. */
 const globalOperationTexts: Partial<Record<string, string>> = {

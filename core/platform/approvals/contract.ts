@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { permissions } from "#core/kernel/permission.ts";
+import { permissions } from "#core/kernel/operations/permission.ts";
 
 export const waitingApproval = z.object({
   id: z.string(),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ApprovalRecord } from "./store.ts";
 

@@ -1,4 +1,4 @@
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { AuditFacets } from "./contract.ts";
 import { getActionWording } from "./sentence.ts";
 import { auditTargetTexts } from "./target-words.ts";

@@ -1,4 +1,4 @@
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ActivityEvent, AuditEntry } from "./contract.ts";
 import { activityMax } from "./reads.ts";
 import type { AuditService } from "./service.ts";

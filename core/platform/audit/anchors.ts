@@ -1,13 +1,13 @@
 import { open, readFile } from "node:fs/promises";
 import path from "node:path";
 import { z } from "zod";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
-import { noteFailure } from "#core/kernel/round-state.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { Seals } from "./canonical.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import type { AuditStore, SegmentRow } from "./store.ts";

@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { createSeals, type EarlierKey, type Seals, type StoredRow } from "./canonical.ts";
 import { isIntact } from "./chain-check.ts";
 import { mapWithBreaks } from "./with-breaks.ts";

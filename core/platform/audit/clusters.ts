@@ -1,4 +1,4 @@
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditCluster, AuditEntry } from "./contract.ts";
 import { auditSql } from "./filter-sql.ts";
 import { buildOwnOrIntentSql } from "./row-sql.ts";

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { startRuntime } from "#testing/runtime.ts";

@@ -1,4 +1,4 @@
-import type { DownloadName } from "#core/kernel/download-name.ts";
+import type { DownloadName } from "#core/kernel/text/download-name.ts";
 import { buildRowsByEntrySql } from "./page-sql.ts";
 import { toAuditEntry } from "./rows.ts";
 import type { AuditStore } from "./store.ts";

@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { AuditedAction } from "#core/kernel/operation.ts";
-import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
+import type { AuditedAction } from "#core/kernel/operations/operation.ts";
+import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type AuditOutcome, secretActions } from "./names.ts";
 import type { AuditStore } from "./store.ts";
 

@@ -3,8 +3,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import { hostname } from "node:os";
 import path from "node:path";
 import { z } from "zod";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/owner.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { AuditStore } from "./store.ts";
 

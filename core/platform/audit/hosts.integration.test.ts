@@ -1,7 +1,7 @@
 import { existsSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import type { AuditService } from "./service.ts";

@@ -1,4 +1,4 @@
-export { listFieldEdits } from "#core/kernel/edits.ts";
+export { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 export { readAnchors } from "./anchors.ts";
 export { type ApprovalLookup, createApprovalReader } from "./approvals.ts";
 export { verifyAuditArchiveFile } from "./archive-file.ts";

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import {
   type AuditFixture,

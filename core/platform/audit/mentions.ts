@@ -1,4 +1,4 @@
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import type { AuditEntry, Mentions } from "./contract.ts";
 import type { AuditStore } from "./store.ts";
 

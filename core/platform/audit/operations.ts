@@ -1,11 +1,11 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
-import { listFieldEdits } from "#core/kernel/edits.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { buildActionFilters } from "./action-filters.ts";
 import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./activity.ts";
 import {

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { findDownloadName } from "#core/kernel/download-name.ts";
+import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import { countMax } from "./contract.ts";
 import { resolveFileNameTerm } from "./file-term.ts";
 import { type AuditPageDirection, type AuditQueryFilter, parseSearchTerms } from "./filter-sql.ts";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { formatSegmentFileName, hashSegmentBytes, readAuditArchive } from "./archive-file.ts";
 import {
   computeChainHash,

@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
-import { makePrivateFolder } from "#core/kernel/owner.ts";
+import { makePrivateFolder } from "#core/kernel/files/owner.ts";
 import {
   checkAuditArchive,
   findFirstChangedEntry,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
-import { listFieldEdits } from "#core/kernel/edits.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { auditActionTexts } from "./action-words.ts";
 import { auditOutcomes, formatAuditEdit } from "./contract.ts";

@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { AuditedAction, Caller } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts";
 import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createApprovalReader } from "./approvals.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";

@@ -6,7 +6,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
-import type { DownloadName } from "#core/kernel/download-name.ts";
+import type { DownloadName } from "#core/kernel/text/download-name.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import {
   type AuditColumns,

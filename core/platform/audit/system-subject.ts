@@ -1,5 +1,5 @@
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import type { AuditedAction, RequestContext } from "#core/kernel/operation.ts";
+import type { AuditedAction, RequestContext } from "#core/kernel/operations/operation.ts";
 
 /** The request context of Snapkeep's own actions. */
 export const createSystemRequest = (): RequestContext => ({

@@ -1,4 +1,4 @@
-import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { AuditApproval, AuditCluster, SentencePart, SentenceFacts } from "./contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Anchor, KnownAnchors } from "./anchors.ts";
 import { getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";

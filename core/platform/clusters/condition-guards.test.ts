@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { assessDatacenterCondition } from "./names.ts";
 
 it.each<[string, string, Partial<Parameters<typeof assessDatacenterCondition>[0]>, number | null]>([

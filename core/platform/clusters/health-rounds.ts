@@ -1,8 +1,8 @@
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { noteProgress } from "#core/kernel/round-state.ts";
+import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Listings, readListings } from "./listings.ts";

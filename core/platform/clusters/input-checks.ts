@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { z } from "zod";
 import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseClusterTextList, readCertificate } from "./view.ts";

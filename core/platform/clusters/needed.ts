@@ -1,4 +1,4 @@
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SavedDatacenters } from "./seen.ts";
 
 /** The backups that depend on a datacenter. */

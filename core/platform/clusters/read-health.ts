@@ -6,10 +6,10 @@ import {
   readAutopilot,
   readLeader,
 } from "#core/engine/consul/index.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
 import { toServersFromAutopilot } from "./servers/answering.ts";
 

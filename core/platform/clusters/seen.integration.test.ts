@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { raftServerList } from "#core/kernel/consul-servers.ts";
+import { raftServerList } from "#core/kernel/consul/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
 import { serverTrail } from "./servers/trail.ts";

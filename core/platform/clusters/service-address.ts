@@ -1,5 +1,5 @@
 import { parseConsulAddress } from "#core/engine/consul/index.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 
 /** A lookup in Consul's DNS, with or without a datacenter. `consul-server.consul` is a Service of Kubernetes instead. */
 const serviceLookup = /\.service(?:\.[^.]+)*\.consul\.?$/i;

@@ -1,6 +1,6 @@
 import type { Cluster } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { sortByName } from "#core/kernel/compare-names.ts";
+import { sortByName } from "#core/kernel/text/compare-names.ts";
 
 export type ClusterRow = Cluster;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { AuditedAction } from "#core/kernel/operation.ts";
+import type { AuditedAction } from "#core/kernel/operations/operation.ts";
 import { createCancelledByError, createJobs, type RunningJob, type JobsDeps } from "./jobs.ts";
 
 const subject: AuditedAction = {

@@ -1,4 +1,4 @@
-import { waitAtMost } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 
 /** How a job waits for another system without keeping other jobs waiting. It waits for one thing at a time. */
 export type Turn = {

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import { createTokenService } from "./service.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 

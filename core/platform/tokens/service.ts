@@ -1,13 +1,13 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
-import type { Caller } from "#core/kernel/operation.ts";
-import type { Grant } from "#core/kernel/permission.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   evaluateAccess,

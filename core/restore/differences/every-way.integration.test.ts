@@ -2,7 +2,7 @@
 // selection in the snapshot. Each story follows a week of recurring deletions.
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { RestorableKind, PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { type RecordState, readRecordState, tagsIn } from "#testing/consul/record-state.ts";
 import { type Datacenter, recordWriters, type Version } from "#testing/consul/record-writers.ts";

@@ -1,7 +1,7 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList } from "./contract.ts";
 import { type DifferenceFocusRules, isPreselected } from "./focus.ts";

@@ -2,7 +2,7 @@
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toDifferenceRow, createDifferenceMatcher } from "#core/inspect/comparisons/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { FolderRows, DifferenceOutline, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
 import { differenceLabelCharsMax } from "./list.ts";

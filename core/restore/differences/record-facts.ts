@@ -12,7 +12,7 @@ import {
   toRecordName,
 } from "#core/engine/archive/index.ts";
 import { readLinkedAclIds } from "#core/inspect/changes/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { isAclKind, restorableKinds } from "#core/restore/partial/contract.ts";
 import {
   compareStoredRecords,

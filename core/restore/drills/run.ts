@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";

@@ -1,9 +1,9 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { findLatestDueTime } from "#core/kernel/cron.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { findLatestDueTime } from "#core/kernel/time/cron.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
-import { noteFailure } from "#core/kernel/round-state.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";

@@ -5,11 +5,11 @@ import {
   assertUnambiguousZone,
   describeCron,
   findNextRunTime,
-} from "#core/kernel/cron.ts";
+} from "#core/kernel/time/cron.ts";
 import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newDrillId, newDrillScheduleId } from "#core/kernel/ids.ts";
-import type { OperationCause } from "#core/kernel/operation.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { OperationCause } from "#core/kernel/operations/operation.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import {

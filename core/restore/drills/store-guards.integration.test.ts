@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import {

@@ -1,6 +1,6 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { PreparedJob } from "#core/platform/jobs/index.ts";
 import { approvalValidMs } from "./contract.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
-import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul } from "#testing/consul-http.ts";

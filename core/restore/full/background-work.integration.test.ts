@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AppError } from "#core/kernel/errors.ts";
-import { workerNames } from "#core/kernel/worker-names.ts";
+import { workerNames } from "#core/kernel/workers/worker-names.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { createHold } from "#testing/faults/hold.ts";

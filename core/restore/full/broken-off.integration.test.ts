@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { hideTable, refuseWrites } from "#testing/faults/refuse-writes.ts";

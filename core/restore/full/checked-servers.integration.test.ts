@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { toAppError } from "#core/kernel/errors.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import { reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
-import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
+import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createConsulClient, followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { type AppToken, aclWords } from "#testing/consul/consul-acls.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";

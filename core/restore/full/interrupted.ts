@@ -1,5 +1,5 @@
 import type { RemovableStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { RestoreJobs } from "./jobs.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { askConsul, callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { consulToken } from "#core/kernel/consul-token.ts";
-import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
+import { consulToken } from "#core/kernel/consul/consul-token.ts";
+import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";

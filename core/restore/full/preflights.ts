@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";

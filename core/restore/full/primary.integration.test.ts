@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,

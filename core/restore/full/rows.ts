@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { toJson } from "#core/engine/db/index.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { evaluateAccess, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";

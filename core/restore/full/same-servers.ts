@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ConsulClient } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { type RaftServers, raftServerList } from "#core/kernel/consul-servers.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { type RaftServers, raftServerList } from "#core/kernel/consul/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   areOtherThanChecked,

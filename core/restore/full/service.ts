@@ -7,10 +7,10 @@ import {
   nullIfExpected,
   nullIfNotFound,
 } from "#core/kernel/errors.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { createCancelledByError, type PreparedJob } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,

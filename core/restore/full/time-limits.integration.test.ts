@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 /** What lookups return for nodes that wait for their agents. */
 export const unsyncedText =

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { createConsulClient, followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { GossipMember } from "#core/engine/consul/index.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { ArchivedNodeFacts } from "./archived.ts";
 import { type LiveNode, readCatalog, readMembers, type DatacenterAccess } from "./consul-nodes.ts";
 

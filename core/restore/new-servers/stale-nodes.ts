@@ -1,5 +1,5 @@
 import { readAgentNodes } from "#core/engine/consul/index.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import {
   type CatalogNode,
   type LiveNode,

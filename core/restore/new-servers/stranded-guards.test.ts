@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createArchivedFactsCollector } from "./archived.ts";
 import type { LiveNode, LiveMember } from "./consul-nodes.ts";
 import { areStillStranded, findStrandedClients } from "./stranded.ts";

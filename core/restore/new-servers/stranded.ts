@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { ArchivedNodeFacts } from "./archived.ts";
 import type { LiveNode, LiveMember } from "./consul-nodes.ts";
 

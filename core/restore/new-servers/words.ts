@@ -1,4 +1,4 @@
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { DatacenterBoundAcl } from "./archived.ts";
 import { oldIdsText } from "./names.ts";
 import type { ReplacedNode } from "./replaced.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toServerIds } from "#core/kernel/consul-servers.ts";
+import { toServerIds } from "#core/kernel/consul/consul-servers.ts";
 import { readKnownServers } from "#core/platform/clusters/servers/known.ts";
 import { daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { snapshotOf } from "#testing/fixtures/outage-rows.ts";

@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import type { DatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Origin } from "./contract.ts";
 
 /** What follows "data from" if a snapshot isn't the target's own, such as `production/dc1`. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { extractServerIds } from "#core/kernel/consul-servers.ts";
+import { extractServerIds } from "#core/kernel/consul/consul-servers.ts";
 import type { SnapshotOriginSource } from "./contract.ts";
 import { determineSnapshotOrigin } from "./origin.ts";
 

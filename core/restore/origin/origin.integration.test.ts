@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
+import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";

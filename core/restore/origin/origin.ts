@@ -1,5 +1,5 @@
-import { type RaftServerIds, type RaftServers, toServerIds } from "#core/kernel/consul-servers.ts";
-import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
+import { type RaftServerIds, type RaftServers, toServerIds } from "#core/kernel/consul/consul-servers.ts";
+import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Origin, SnapshotOriginSource } from "./contract.ts";
 
 export type SnapshotTraces = {

@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { Origin } from "./contract.ts";
 import { describeOriginSource } from "./names.ts";

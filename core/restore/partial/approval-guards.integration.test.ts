@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
-import type { Caller, RequestContext } from "#core/kernel/operation.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import {
   type ApprovalFixture,
   at,

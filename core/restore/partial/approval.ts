@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

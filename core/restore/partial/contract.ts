@@ -6,7 +6,7 @@ import {
   maskedInput,
   revealReason,
 } from "#core/inspect/contents/contract.ts";
-import { consulToken } from "#core/kernel/consul-token.ts";
+import { consulToken } from "#core/kernel/consul/consul-token.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {

@@ -1,9 +1,9 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { type ClusterService, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { createJobs, type RunningJob, type JobEnd } from "#core/platform/jobs/index.ts";

@@ -1,7 +1,7 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { formatUtcTime, toUtcDayKey } from "#core/kernel/time-words.ts";
+import { formatUtcTime, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contract.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";

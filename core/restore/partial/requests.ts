@@ -1,4 +1,4 @@
-import { type Caller, findCallerUserId } from "#core/kernel/operation.ts";
+import { type Caller, findCallerUserId } from "#core/kernel/operations/operation.ts";
 import type { ApprovalService, PlanApprovalRequest } from "#core/platform/approvals/index.ts";
 import type { AuditService, LoggedRequest } from "#core/platform/audit/index.ts";
 import type { ApprovalRequest, PartialRestore } from "./contract.ts";

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
-import { raftServerList } from "#core/kernel/consul-servers.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { raftServerList } from "#core/kernel/consul/consul-servers.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import {

@@ -1,11 +1,11 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { RequestedPlan } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";

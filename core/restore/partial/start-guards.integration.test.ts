@@ -1,6 +1,6 @@
 import path from "node:path";
 import { expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,

@@ -1,7 +1,7 @@
 import type { Prisma, Recovery as Row } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { PartialRestoreState } from "./contract.ts";
 

@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { readDiskSize } from "#core/kernel/disk-size.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { isEnterprise } from "#core/kernel/consul-version.ts";
+import { isEnterprise } from "#core/kernel/consul/consul-version.ts";
 import type { TempConsulResult } from "./contract.ts";
 
 type DrillResult = Pick<TempConsulResult, "outcome" | "text" | "isProof">;

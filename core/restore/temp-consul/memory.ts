@@ -1,4 +1,4 @@
-import { formatByteSize } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { DrillFailed } from "./failure.ts";
 
 type State = { stateBytes: number; records: { total: number } };

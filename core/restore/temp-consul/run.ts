@@ -9,7 +9,7 @@ import {
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { formatCount, pluralize } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDrillDiskSpace } from "./disk-space.ts";

@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";

@@ -1,7 +1,7 @@
 import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, sideOf } from "#testing/data/verdict-sides.ts";

@@ -1,6 +1,6 @@
 import { AppError, type ErrorCode, type ErrorReason, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { systemTimer, type Timer } from "#core/kernel/timer.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { systemTimer, type Timer } from "#core/kernel/time/timer.ts";
 
 /** Right after a restore, Consul elects a leader first. The election can take longer. */
 const pausesMs = [250, 500, 1_000, 2_000, 5_000];

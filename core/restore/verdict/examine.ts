@@ -4,10 +4,10 @@ import {
   type ConsulPrimary,
   replicatedAfterRestoreMs,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import type { Timer } from "#core/kernel/timer.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import type { Timer } from "#core/kernel/time/timer.ts";
 import { compareRestoreSides, type RestoreComparison, type RestoreComparisonSides } from "./compare.ts";
 import { retryComparisonUntil, sleepOrThrowOnAbort, type FailedRestoreComparison } from "./examine-until.ts";
 import { verdictDataTexts } from "./words.ts";

@@ -1,12 +1,12 @@
 import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import { exportFolderInput } from "#core/inspect/contents/contract.ts";
 import { type ContentsService, formatFolderLabel } from "#core/inspect/contents/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { formatByteSize, pluralize } from "#core/kernel/words.ts";
+import { formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { formatAuditExportName, auditExportTypes } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";

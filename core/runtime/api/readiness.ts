@@ -1,8 +1,8 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Database, probeDatabaseWrite } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Supervisor, stalledAfterMinutes } from "#core/kernel/supervisor.ts";
+import { type Supervisor, stalledAfterMinutes } from "#core/kernel/workers/supervisor.ts";
 
 /** These checks need no permission, so the disk is checked only this often. */
 const freshMs = 5_000;

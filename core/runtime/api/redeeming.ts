@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import {
@@ -8,9 +8,9 @@ import {
   type RequestContext,
   requireTicketOwnerId,
   type TicketOwner,
-} from "#core/kernel/operation.ts";
-import type { Permission } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+} from "#core/kernel/operations/operation.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import {
   type RedeemedTicket,

@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import type { UserCaller } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { createAccessStore } from "#core/platform/access/store.ts";
 import { createTicketService, type TicketKind } from "#core/platform/access/tickets.ts";
 import {

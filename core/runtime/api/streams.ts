@@ -5,9 +5,9 @@ import {
   uploadContext,
 } from "#core/backup/snapshots/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { formatByteSize } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { createExportStreams } from "./export-streams.ts";

@@ -1,9 +1,9 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { type RunRound, supervision } from "#core/kernel/round-state.ts";
-import type { WorkerName } from "#core/kernel/worker-names.ts";
-import { workerNames } from "#core/kernel/worker-names.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { type RunRound, supervision } from "#core/kernel/workers/round-state.ts";
+import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
+import { workerNames } from "#core/kernel/workers/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { hideTable, refuseWrites } from "#testing/faults/refuse-writes.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { recommendedPolicy } from "#core/platform/access/contract.ts";
 import { createAuditService } from "#core/platform/audit/index.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { makePrivateIfOwn } from "#core/kernel/owner.ts";
+import { makePrivateIfOwn } from "#core/kernel/files/owner.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { checkDataFolderPermissions, removeFormerPrograms } from "./data-folder.ts";

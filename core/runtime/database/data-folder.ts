@@ -2,7 +2,7 @@ import { accessSync, constants, mkdirSync, readdirSync, rmSync, statSync } from 
 import { hostname } from "node:os";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { readProcessUserName } from "#core/kernel/owner.ts";
+import { readProcessUserName } from "#core/kernel/files/owner.ts";
 
 /** @throws AppError with the name of the variable if this user can't write there */
 export function prepareDataFolder(folder: string): void {

@@ -3,7 +3,7 @@ import path from "node:path";
 import { z } from "zod";
 import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
 import { readPostgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { nullIfMissing } from "#core/kernel/missing-file.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
 import { startCounterFileName } from "./missing-database.ts";

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { open, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { readDiskSize } from "#core/kernel/disk-size.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 

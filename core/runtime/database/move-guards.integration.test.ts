@@ -9,7 +9,7 @@ import {
   readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";

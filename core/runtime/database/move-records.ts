@@ -9,7 +9,7 @@ import {
   readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";

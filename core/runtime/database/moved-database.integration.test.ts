@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { type CopyFixture, copyDataFolder, prepareCopyFixtures } from "#testing/fixtures/copy-fixture.ts";
 import type { TestRuntime } from "#testing/runtime.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";

@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Services } from "../services.ts";
 
 type Deps = Pick<Services, "backups" | "clock" | "copyStore" | "listingTimes" | "oldDatabase" | "ownership">;

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import path from "node:path";
 import { postgresqlMarkName, type PostgresqlSource } from "#core/engine/db/index.ts";
 import { type Env, followSecret } from "#core/kernel/env.ts";
-import { inheritFolderOwner } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 
 // What a data folder knows about its PostgreSQL database, for when the database itself can't be trusted.
 

@@ -3,7 +3,7 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { roles } from "#core/platform/access/contract.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";

@@ -5,11 +5,11 @@ import {
   type Tx,
   toDatabaseFullError,
 } from "#core/engine/db/index.ts";
-import { toAuditChanges } from "#core/kernel/audit-changes.ts";
+import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
 import { AppError, createNotFoundError, revealServerMessage, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
-import { parseInput } from "#core/kernel/input-words.ts";
-import type { ConcurrencyLimiter } from "#core/kernel/limits.ts";
+import { parseInput } from "#core/kernel/operations/parse-input.ts";
+import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import {
   type AuditedAction,
@@ -19,9 +19,9 @@ import {
   type Operation,
   type OperationTarget,
   type RequestContext,
-} from "#core/kernel/operation.ts";
-import type { Permission } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+} from "#core/kernel/operations/operation.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import {
   type AccessDecision,
   canReadForeignMessages,

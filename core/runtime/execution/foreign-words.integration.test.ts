@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { type DestinationKind, destinationKinds } from "#core/engine/storage/names.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { type ChannelKind, channelKinds } from "#core/monitoring/channels/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,8 +1,8 @@
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import type { TicketOwner } from "#core/kernel/operation.ts";
-import type { Grant } from "#core/kernel/permission.ts";
+import type { TicketOwner } from "#core/kernel/operations/operation.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";

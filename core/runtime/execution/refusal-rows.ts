@@ -1,4 +1,4 @@
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { toClientNetwork } from "#core/platform/access/index.ts";
 
 const windowMs = 5 * 60_000;

@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
-import { createConcurrencyLimiter } from "#core/kernel/limits.ts";
+import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { UserCaller } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
 

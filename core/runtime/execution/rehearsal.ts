@@ -1,4 +1,4 @@
-import { createRehearsalError, type RehearsalLimit } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError, type RehearsalLimit } from "#core/kernel/settings/rehearsal.ts";
 import type { Operations } from "../operations.ts";
 
 const refused: Partial<Record<keyof Operations, RehearsalLimit>> = {

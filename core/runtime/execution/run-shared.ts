@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
-import type { Operation } from "#core/kernel/operation.ts";
+import type { Operation } from "#core/kernel/operations/operation.ts";
 
 type AnyOperation = Pick<Operation<z.ZodType, z.ZodType, OperationRunContext>, "run" | "sharesRun">;
 type Queue = { last: Promise<void>; waiting: Map<string, Promise<unknown>> };

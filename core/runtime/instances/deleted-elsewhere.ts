@@ -1,8 +1,8 @@
 import path from "node:path";
 import { createDeletion, type DeletionService } from "#core/backup/deletion/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
-import { systemClock } from "#core/kernel/clock.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { openDatabaseForCommand } from "../database/open-records.ts";

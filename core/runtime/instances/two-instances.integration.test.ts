@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";

@@ -10,8 +10,8 @@ import {
   hasDestinationSecret,
   parseStoredDriverConfig,
 } from "#core/engine/storage/contract.ts";
-import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import { tryDecryptSecret } from "#core/kernel/secret-box.ts";
+import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import { tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
 import { parseIfJson } from "#core/kernel/stored-json.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import type { Keyring } from "./keyring.ts";

@@ -14,8 +14,8 @@ import {
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { inheritFolderOwner, makePrivateIfOwn } from "#core/kernel/owner.ts";
-import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
+import { inheritFolderOwner, makePrivateIfOwn } from "#core/kernel/files/owner.ts";
+import { createSecretBox, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { type Keyring, readKeyring } from "./keyring.ts";
 
 type Installation = { env: Env; dataFolder: string };

@@ -9,10 +9,10 @@ import {
   toKeyFilePath,
   writeKeyMark,
 } from "#core/engine/db/index.ts";
-import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { refusal } from "#testing/refusal.ts";

@@ -12,7 +12,7 @@ import { Decrypter } from "age-encryption";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { parseDestinationKeys } from "#core/backup/destinations/index.ts";
 import { lockInstance } from "#core/engine/db/index.ts";
-import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { runInProcess } from "#testing/command-in-process.ts";

@@ -7,13 +7,13 @@ import {
   readKeyMark,
   finishKeyFileRotation,
 } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { readProcessUserName } from "#core/kernel/owner.ts";
+import { readProcessUserName } from "#core/kernel/files/owner.ts";
 import { version } from "#core/kernel/release.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { changeSignInKey } from "#core/platform/access/index.ts";
 import { createSystemRequest, createSystemSubject } from "#core/platform/audit/index.ts";
 import { createPlatformServices } from "../services/records.ts";

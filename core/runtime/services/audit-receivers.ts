@@ -1,6 +1,6 @@
 import { type Env, followSecret } from "#core/kernel/env.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
 import type { AuditReceiver } from "#core/platform/audit/index.ts";
 

@@ -1,4 +1,4 @@
-import { createSupervisor } from "#core/kernel/supervisor.ts";
+import { createSupervisor } from "#core/kernel/workers/supervisor.ts";
 import {
   createAlertService,
   createSilenceService,

@@ -1,4 +1,4 @@
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type ApprovalStore, findPlanId } from "#core/platform/approvals/index.ts";
 import type { PartialRestoreService } from "#core/restore/partial/index.ts";
 

@@ -1,6 +1,6 @@
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import type { OwnWrites } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { RestoreStore } from "#core/restore/full/index.ts";
 import {
   estimateRemovedByUndo,

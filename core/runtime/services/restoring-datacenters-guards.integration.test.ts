@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { restoreStates } from "#core/restore/full/names.ts";
 import { createPartialRestoreStore } from "#core/restore/partial/index.ts";

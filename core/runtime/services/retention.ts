@@ -1,6 +1,6 @@
 import { createOldDatabase, createOutlook, createRetentionService } from "#core/backup/retention/index.ts";
 import { createScheduleService } from "#core/backup/schedules/index.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SnapshotServices } from "./snapshots.ts";
 
 export type RetentionServices = ReturnType<typeof wireRetention>;

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { type DriverConfig, driverConfig } from "#core/engine/storage/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { tryParseInput } from "#core/kernel/input-words.ts";
+import { tryParseInput } from "#core/kernel/operations/parse-input.ts";
 
 /** The agent's storage locations. Each becomes a destination. */
 export const agentDestinations = ["local_storage", "aws_storage", "azure_blob_storage", "google_storage"];

@@ -1,7 +1,7 @@
 import { noRules } from "#core/backup/retention/names.ts";
 import { readCaFromFile, readCaFromFolder, readPem } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 import {
   agentDestinations,
   convertAgentDestination,

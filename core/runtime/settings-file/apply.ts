@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ManagedSettings } from "#core/kernel/managed-settings.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";

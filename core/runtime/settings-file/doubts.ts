@@ -1,4 +1,4 @@
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 import type { JsonFile } from "./read-json.ts";
 
 export type SettingsFileEntry = { name: string } | { cluster: string; datacenter: string | null };

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import JSON5 from "json5";
-import { decodeText } from "#core/kernel/text-file.ts";
+import { decodeText } from "#core/kernel/files/text-file.ts";
 
 export type JsonFile = {
   value: unknown;

@@ -1,4 +1,4 @@
-import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operation.ts";
+import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { findWeakenings } from "#core/monitoring/protection/index.ts";
 import { createLocalSettingsOperations } from "../commands/local-plans.ts";
 import { executeAllOrNone } from "../execution/all-or-none.ts";

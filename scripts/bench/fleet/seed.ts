@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { planRetention } from "#core/backup/retention/index.ts";
 import { noRules, usualRules } from "#core/backup/retention/names.ts";
 import { openDatabase, openPostgresql } from "#core/engine/db/index.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createPostgresqlSource } from "#core/runtime/database/postgresql-marks.ts";
 import { chainKeysOf } from "#core/runtime/keyring/keyring.ts";

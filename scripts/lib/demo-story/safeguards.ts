@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { usualRules } from "#core/backup/retention/names.ts";
-import type { Caller } from "#core/kernel/operation.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { clusterId, dc1, dc2, type Stage, until } from "./stage.ts";
 
 /** Names the cluster, and sets up all safeguards except the drills. */

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import type { Caller, UserCaller } from "#core/kernel/operation.ts";
+import type { Caller, UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Role } from "#core/platform/access/names.ts";
 import { newRequest, type Stage } from "./stage.ts";
 

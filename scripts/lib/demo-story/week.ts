@@ -1,4 +1,4 @@
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { sayDoing } from "../demo-program.ts";
 import { lastAccidentMs, loseAndRestoreSearch, loseRoutes } from "./accidents.ts";
 import { work, writeSettings } from "./applications.ts";

@@ -3,8 +3,8 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { describeUnmetRpo } from "../_lib/unmet-objective.ts";
 
 const UnmetRpoNote = lazy(() =>

@@ -1,5 +1,5 @@
 import type { EveryField } from "#app/_client/every-field.ts";
-import { tidyAddress } from "#core/kernel/typed-text.ts";
+import { tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import type { ClusterInput, ClusterView, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { clusterDefaults, type PlainSettings, pickClusterSettings } from "#core/platform/clusters/names.ts";
 

@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatObjective } from "#app/_ui/text/format.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes"> & { clusterId: string | null };

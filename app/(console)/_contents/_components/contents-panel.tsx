@@ -10,7 +10,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
 import { recordTableTitles, listKindsForType, type TableKind } from "./kinds.ts";

@@ -8,7 +8,7 @@ import { markInvisibleCharactersInLine } from "#app/_ui/values/show-unseen.ts";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import {
   type BrowsedRecordField,
   type BrowsedRecordFields,

@@ -10,7 +10,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { parsePrefixPattern } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { keyChildrenQuery, keySearchQuery, keysPerPage } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { listAncestorIds, listFoldersToOpen } from "./key-path.ts";

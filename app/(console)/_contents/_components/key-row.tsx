@@ -16,7 +16,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
 

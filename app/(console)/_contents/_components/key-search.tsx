@@ -5,7 +5,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { toSubstringPattern } from "./inside-pattern.ts";

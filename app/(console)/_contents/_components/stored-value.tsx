@@ -10,7 +10,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
 import type { KeyValue } from "#core/inspect/contents/contract.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { revealValue } from "../actions.ts";
 import { keyValueQuery } from "../queries.ts";
 import { useHasElapsed } from "./use-later.ts";

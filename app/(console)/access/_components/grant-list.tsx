@@ -1,5 +1,5 @@
 "use client";
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import { describeGrantScope, encodeScopeOption } from "../_lib/grant-words.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";

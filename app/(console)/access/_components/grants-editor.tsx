@@ -2,8 +2,8 @@
 import { ActionIcon, Button, Select } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useId, useRef } from "react";
-import { isRoleValidInScope } from "#core/kernel/permission.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
 import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-names.ts";

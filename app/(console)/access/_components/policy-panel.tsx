@@ -9,7 +9,7 @@ import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-words.ts";
 import { policyQuery } from "../queries.ts";

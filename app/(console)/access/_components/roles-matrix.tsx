@@ -2,7 +2,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { Panel, PanelFooter } from "#app/_ui/layout/panel.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import type { Grant, Permission } from "#core/kernel/permission.ts";
+import type { Grant, Permission } from "#core/kernel/operations/permission.ts";
 import { permissionsOfRole, type Role, roles } from "#core/platform/access/contract.ts";
 import { groupPermissions } from "../_lib/permission-words.ts";
 import { roleTexts } from "../_lib/role-names.ts";

@@ -6,7 +6,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { isExpiringSoon, isTokenInactive } from "../_lib/token-words.ts";
 import { GrantList } from "./grant-list.tsx";

@@ -1,5 +1,5 @@
 import type { CliCommand } from "#app/_ui/layout/cli-tabs.tsx";
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { ClusterScopes } from "./use-scopes.ts";
 

@@ -1,4 +1,4 @@
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant } from "#core/kernel/operations/permission.ts";
 import { areGrantsWithin, roles } from "#core/platform/access/contract.ts";
 import type { GrantableScopesByRole } from "./role-names.ts";
 

@@ -1,4 +1,4 @@
-import type { Permission } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
 
 export type PermissionDescription = { permission: Permission; does: string; note?: string };
 export type PermissionGroup = { title: string; permissions: readonly PermissionDescription[] };

@@ -1,4 +1,4 @@
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 
 /** The lifetime of a new token in days. null: no expiry, which is never the default. */

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { UserView } from "#core/platform/access/contract.ts";
 
 /** Actions on a user besides changing roles. */

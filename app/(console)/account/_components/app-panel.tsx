@@ -6,7 +6,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 

@@ -1,7 +1,7 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { endOtherSessions } from "../actions.ts";
 
 type Props = { others: number; opened: boolean; onClose: () => void };

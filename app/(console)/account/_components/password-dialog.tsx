@@ -5,7 +5,7 @@ import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";
 import { changePassword } from "../actions.ts";
 

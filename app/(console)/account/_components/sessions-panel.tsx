@@ -12,7 +12,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { SessionView } from "#core/platform/access/contract.ts";
 import { describeUserAgent } from "../_lib/agent-words.ts";
 import { endSession } from "../actions.ts";

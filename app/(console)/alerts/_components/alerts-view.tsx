@@ -10,7 +10,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PendingApprovals } from "#app/(console)/schedules/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { ChannelsPanel, type OpenChannelDialog } from "./channels-panel.tsx";
 import { OpenAlertsPanel } from "./open-panel.tsx";
 import { SilenceButton } from "./silence-button.tsx";

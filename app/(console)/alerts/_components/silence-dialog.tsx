@@ -10,9 +10,9 @@ import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { everywhere } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
   type AlertRef,

@@ -2,8 +2,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { isRoleValidInScope } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
 import { silencesQuery } from "../queries.ts";
 

@@ -10,7 +10,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { isChannelNotified, isHeartbeatChannelKind } from "../_lib/channel-words.ts";

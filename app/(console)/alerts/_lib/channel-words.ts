@@ -1,7 +1,7 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";

@@ -1,5 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { everywhere, type Scope } from "#core/kernel/scope.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { findCommonScope } from "#core/monitoring/alerts/names.ts";
 
 export type NamedScope = Scope & { clusterName: string };

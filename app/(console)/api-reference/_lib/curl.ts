@@ -1,4 +1,4 @@
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import type { ApiBodyContent, ApiSchemaField } from "./schema-fields.ts";
 
 type Given = {

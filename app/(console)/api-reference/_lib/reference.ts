@@ -1,4 +1,4 @@
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 import { buildEndpointCurl } from "./curl.ts";
 import {
   type ApiBodyContent,

@@ -1,4 +1,4 @@
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 
 /** `fields` is empty for bytes, and for JSON that has none. */
 export type ApiBodyContent = { types: string[]; fields: ApiSchemaField[] };

@@ -10,7 +10,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { emptyAuditFilters } from "../_lib/filters.ts";
 import { auditListQuery } from "../queries.ts";
 import { AuditHead } from "./audit-head.tsx";

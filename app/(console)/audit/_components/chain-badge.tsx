@@ -5,7 +5,7 @@ import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatDigest, formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";
 

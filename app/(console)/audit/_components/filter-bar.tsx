@@ -9,7 +9,7 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { restoreActions, secretActions } from "#core/platform/audit/names.ts";
 import { filterOutcomes, emptyAuditFilters } from "../_lib/filters.ts";

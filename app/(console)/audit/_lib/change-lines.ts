@@ -1,4 +1,4 @@
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 /** A line of a record. A heading has no value, so it never counts as a changed field. */

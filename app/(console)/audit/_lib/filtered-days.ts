@@ -1,6 +1,6 @@
 import { isDayStart, type TimeRange } from "#app/_ui/text/time-range.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { toUtcDayKey } from "#core/kernel/time-words.ts";
+import { toUtcDayKey } from "#core/kernel/text/time-text.ts";
 
 /**
  * The days of the time filter for a report, without those before the installation. A report has UTC days. Whole days of

@@ -1,5 +1,5 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { auditRowsPerPage } from "./filters.ts";
 

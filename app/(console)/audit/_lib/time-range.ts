@@ -1,5 +1,5 @@
 import { parseUrlTimeRange, type TimeRange } from "#app/_ui/text/time-range.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 
 /** The period in the URL: `24h`, or what `parseUrlTimeRange` reads. */
 export const timePresets = [

@@ -10,7 +10,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { dismissMove } from "../actions.ts";
 import css from "./address-notes.module.css";

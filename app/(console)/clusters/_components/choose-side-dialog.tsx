@@ -8,7 +8,7 @@ import {
   draftToClusterInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { describeAddressServers } from "#core/platform/clusters/names.ts";
 

@@ -6,7 +6,7 @@ import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
 import type { FolderSuggestions as SuggestedFoldersResponse } from "#core/inspect/changes/contract.ts";
 import { toWatchedPrefixes } from "#core/inspect/changes/names.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 type Props = {
   clusterId: string;

@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { folderCheckQuery } from "../queries.ts";
 
 type Props = {

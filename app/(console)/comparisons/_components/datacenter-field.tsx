@@ -1,7 +1,7 @@
 "use client";
 
 import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import css from "./compare.module.css";
 
 type Props = { label: string; value: Datacenter | null; onChange: (dc: Datacenter) => void };

@@ -7,7 +7,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { churnText } from "../_lib/kinds.ts";
 import { buildEarlierSnapshotQueries } from "../_lib/listed.ts";
 import type { UpdateCompareParams } from "../_lib/params.ts";

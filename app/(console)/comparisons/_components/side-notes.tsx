@@ -2,7 +2,7 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { describeSideSnapshot, type DisplayedSide } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 

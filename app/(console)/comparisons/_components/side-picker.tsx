@@ -14,7 +14,7 @@ import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { liveSideParam as liveChoice } from "../_lib/params.ts";
 import {
   describeSideDetails,

@@ -8,7 +8,7 @@ import { Tip } from "#app/_ui/popups/tip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
 import { formatSideName } from "../_lib/side-words.ts";
 import css from "./compare.module.css";

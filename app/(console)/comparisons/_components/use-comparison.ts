@@ -10,7 +10,7 @@ import { pickPanelError } from "#app/_client/staleness.ts";
 import { useStreamedResults } from "#app/_client/use-followed.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartComparisonInput } from "#core/inspect/comparisons/contract.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { chooseLiveDatacenter, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
 import { type DisplayedSide, toDisplayedSide } from "../_lib/side-words.ts";

@@ -2,7 +2,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type {
   DifferenceGroup,
   DifferenceList,

@@ -1,5 +1,5 @@
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 type Counts = Pick<KindDifference, "added" | "changed" | "removed">;
 

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DifferenceList, LeftOutReason } from "#core/restore/differences/contract.ts";
 
 const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {

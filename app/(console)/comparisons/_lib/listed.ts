@@ -1,6 +1,6 @@
 import { snapshotDetailQuery, snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import type { OutlineInput } from "#core/restore/differences/contract.ts";
 import { outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 import { sumDifferences } from "./kinds.ts";

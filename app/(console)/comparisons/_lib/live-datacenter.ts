@@ -1,5 +1,5 @@
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import type { Datacenter, Scope } from "#core/kernel/scope.ts";
+import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import type { CompareParams } from "./params.ts";
 
 const toDatacenter = ({ clusterId, datacenter }: Scope): Datacenter | null =>

@@ -5,7 +5,7 @@ import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 
 export type DisplayedSide = Omit<ComparisonSide, "state"> & { state: StateName };
 

@@ -2,7 +2,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatSideName, formatSideTimes } from "./side-words.ts";
 
 /** The two columns of a value. A restore replaces the left one with the right one. */

@@ -1,7 +1,7 @@
 "use client";
 
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { useDatacenterActions } from "./use-actions.tsx";
 

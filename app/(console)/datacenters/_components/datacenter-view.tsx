@@ -11,7 +11,7 @@ import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { UnmetRpoNotes } from "#app/(console)/_cluster-settings/index.ts";
 import { SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { isIncident } from "../_lib/incident.ts";
 import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
 import { useFrequentDeletionChecks } from "../_lib/use-checks.ts";

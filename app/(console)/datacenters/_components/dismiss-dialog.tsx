@@ -3,7 +3,7 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { dismissOffer } from "../actions.ts";
 
 type Props = { snapshotId: string; isKept: boolean; dc: Datacenter; opened: boolean; onClose: () => void };

@@ -4,7 +4,7 @@ import type { SettingsPart } from "#app/_client/settings-url.ts";
 import { ChannelDialog } from "#app/(console)/alerts/index.ts";
 import { AddDestination } from "#app/(console)/destinations/index.ts";
 import { SettingsDialog } from "#app/(console)/schedules/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { SafeguardFormName } from "#core/monitoring/protection/names.ts";
 
 export type SafeguardFormRequest = { form: SafeguardFormName | SettingsPart; isGap: boolean };

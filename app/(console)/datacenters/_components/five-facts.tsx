@@ -15,7 +15,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { drillQuery } from "#app/(console)/drills/index.ts";
-import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
+import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
 import { stateNameBySafeguardState } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";

@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { markIntended } from "../actions.ts";
 

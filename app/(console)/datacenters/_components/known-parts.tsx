@@ -8,7 +8,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";

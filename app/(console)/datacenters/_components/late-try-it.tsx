@@ -2,7 +2,7 @@
 
 import { lazy } from "react";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 
 const TryIt = lazy(() => import("./try-it.tsx").then((module) => ({ default: module.TryIt })));

@@ -2,7 +2,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import strip from "#app/_ui/layout/cli-strip.module.css";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { OutageStep } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import css from "./picked.module.css";

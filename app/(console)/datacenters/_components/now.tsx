@@ -9,7 +9,7 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtcInPhrase } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { TimelineLiveState, ServerState, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 

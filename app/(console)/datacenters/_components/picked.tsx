@@ -12,7 +12,7 @@ import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { pickQuery } from "../queries.ts";
 import { actionButtonLooks } from "./action-button.tsx";

@@ -4,7 +4,7 @@ import { IconGitCompare, IconRestore } from "@tabler/icons-react";
 import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { MissingRecordsForm } from "./known-parts.tsx";

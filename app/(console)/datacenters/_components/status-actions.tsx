@@ -6,7 +6,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { MenuButton } from "#app/_ui/popups/menu-button.tsx";
 import { SilenceDialog } from "#app/(console)/alerts/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import { useDatacenterActions } from "./use-actions.tsx";

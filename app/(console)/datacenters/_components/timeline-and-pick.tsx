@@ -9,7 +9,7 @@ import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import input from "#app/_ui/theme/input.module.css";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { isIncident } from "../_lib/incident.ts";
 import { chooseDifferenceFocus } from "../_lib/picked-focus.ts";

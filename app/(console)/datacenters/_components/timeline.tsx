@@ -11,7 +11,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { actionButtonLooks } from "./action-button.tsx";
 import { KeyNowRow, TimelineNowRow } from "./now.tsx";

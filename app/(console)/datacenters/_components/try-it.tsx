@@ -7,7 +7,7 @@ import { useLocalStorageValue } from "#app/_client/use-stored.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { usePermissionCheck } from "#app/_client/viewer.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import css from "./try-it.module.css";
 import { findRestorableLoss, renderDemoSteps } from "./try-it-steps.tsx";
 

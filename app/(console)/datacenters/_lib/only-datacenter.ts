@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 
 /** The datacenter whose page is the overview, because there is no other one and no cluster that never responded. */

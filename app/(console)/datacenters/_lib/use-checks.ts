@@ -3,7 +3,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { backgroundHeader } from "#core/platform/access/names.ts";
 

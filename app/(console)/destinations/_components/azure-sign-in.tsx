@@ -1,6 +1,6 @@
 import { Switch } from "@mantine/core";
 import { azureSasPermissions, azureRole } from "#core/engine/storage/names.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { RequiredPermissions } from "./key-policy.tsx";
 
 type Props = { typed: Record<string, string>; onChange: (typed: Record<string, string>) => void };

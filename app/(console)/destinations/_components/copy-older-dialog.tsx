@@ -2,7 +2,7 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { copyOlder } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };

@@ -8,7 +8,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
 import { useRetryCopies } from "./loss-answer.tsx";

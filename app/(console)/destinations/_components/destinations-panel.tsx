@@ -13,7 +13,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, type SnapkeepHostRow, isSnapkeepHostRow } from "./destination-columns.tsx";
 import type { DestinationDialogName, OpenDestinationDialog } from "./destination-dialogs.tsx";

@@ -9,7 +9,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
 import { coverageQuery } from "../queries.ts";

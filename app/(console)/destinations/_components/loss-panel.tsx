@@ -7,8 +7,8 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 
 type Datacenter = CopyCoverage["datacenters"][number];

@@ -6,7 +6,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
 

@@ -2,7 +2,7 @@ import type { Phase } from "#app/_ui/status/phases.tsx";
 import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
 
 const stateNames = {

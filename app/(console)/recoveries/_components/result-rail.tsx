@@ -14,7 +14,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isInEffect } from "../_lib/partial-restore-words.ts";
 import { latestSnapshotQuery } from "../queries.ts";

@@ -3,7 +3,7 @@ import { restorableKindLabels } from "#app/_ui/restores/restorable-kinds.ts";
 import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { formatAndList, pluralize } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
 import type {
   UnrestoredItems,
   PartialRestore,

@@ -1,4 +1,4 @@
-import { buildManualCheckHref } from "#core/kernel/manual.ts";
+import { buildManualCheckHref } from "#core/kernel/text/manual-links.ts";
 
 /** The section of the manual about a plan's warning. */
 export const findWarningDocs = (warning: string): string =>

@@ -9,7 +9,7 @@ import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/res
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes, WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { buildManualCheckHref } from "#core/kernel/manual.ts";
+import { buildManualCheckHref } from "#core/kernel/text/manual-links.ts";
 import type { PreflightCheckView } from "#core/restore/full/contract.ts";
 import { needsUserDecision, isExpandedByDefault, suggestCheckAction } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";

@@ -11,7 +11,7 @@ import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 
 type Props = { dc: Datacenter; hasNewServers: boolean };

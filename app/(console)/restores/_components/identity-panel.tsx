@@ -10,7 +10,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
-import { formatAndList, pluralize } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 

@@ -11,7 +11,7 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { describeImpact } from "../_lib/impact-text.ts";
 import { describePreflightPhase, isTargetEmpty } from "../_lib/preflight-words.ts";

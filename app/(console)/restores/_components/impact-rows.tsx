@@ -8,7 +8,7 @@ import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { RestoreImpact, PreflightView } from "#core/restore/full/contract.ts";
 import {
   changesOnlyKeys,

@@ -6,7 +6,7 @@ import { unwrapAsync } from "#app/_client/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { revealImpactValue } from "../actions.ts";
 import { impactValueQuery } from "../queries.ts";
 import classes from "./impact.module.css";

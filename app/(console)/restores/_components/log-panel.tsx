@@ -5,7 +5,7 @@ import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useCopy } from "#app/_ui/controls/copy-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { formatRestoreLog } from "../_lib/log-words.ts";
 import classes from "./restores.module.css";

@@ -5,7 +5,7 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { newRestoreParams } from "../_lib/url.ts";
 
 const RestoreReview = lazy(() =>

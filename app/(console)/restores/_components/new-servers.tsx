@@ -18,7 +18,7 @@ import {
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
 import { testConnection, useAddressChangeBlocker } from "#app/(console)/clusters/index.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ClusterInput, ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { toAddressChange } from "../_lib/move.ts";
 import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";

@@ -10,7 +10,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../actions.ts";

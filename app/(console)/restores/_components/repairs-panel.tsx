@@ -11,7 +11,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";

@@ -13,7 +13,7 @@ import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { mergePages } from "../_lib/merge-pages.ts";
 import {
   getRestoreCreationTime,

@@ -11,8 +11,8 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatAndList, pluralize } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import {

@@ -9,7 +9,7 @@ import { useCanAll } from "#app/_client/use-can-all.ts";
 import { useStreamedResults } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";

@@ -7,7 +7,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { NewerStaleSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";

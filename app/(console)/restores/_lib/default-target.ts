@@ -1,4 +1,4 @@
-import type { Datacenter, Scope } from "#core/kernel/scope.ts";
+import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 
 /**
  * The target with which the form opens: that of its link, or else the snapshot's own datacenter. If that is gone, the user

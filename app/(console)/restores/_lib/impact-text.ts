@@ -1,5 +1,5 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { RestoreImpact } from "#core/restore/full/contract.ts";
 
 export type ImpactKey = RestoreImpact["keys"][number];

@@ -1,4 +1,4 @@
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 /** Why the cluster still has its old addresses. */

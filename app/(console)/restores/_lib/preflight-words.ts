@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { withQuery } from "#app/_client/with-query.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type {
   RestoreImpact,
   ImpactGroup,

@@ -6,7 +6,7 @@ import { formatRestorePoint, rolledBackBadge, toRestoreBadge } from "#app/_ui/re
 import type { StateName, UiTone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";

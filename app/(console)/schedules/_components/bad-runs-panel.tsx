@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { toRunBadge } from "../_lib/run-words.ts";
 import { recentRunsQuery } from "../queries.ts";
 import css from "./watch.module.css";

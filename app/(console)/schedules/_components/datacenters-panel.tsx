@@ -20,8 +20,8 @@ import type {
   ScheduledDatacenter,
   ScheduleList,
 } from "#core/backup/schedules/contract.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";

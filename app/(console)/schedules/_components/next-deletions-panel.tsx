@@ -13,7 +13,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
 import type { RetentionOutlookView } from "#core/backup/retention/contract.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { retentionOutlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 

@@ -4,7 +4,7 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { BackupPlanState } from "../_lib/use-plan.ts";
 
 const parts = [

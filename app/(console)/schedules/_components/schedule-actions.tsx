@@ -9,7 +9,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { RemoveDrillScheduleDialog } from "#app/(console)/drills/index.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import css from "./datacenters.module.css";
 

@@ -1,6 +1,6 @@
 import type { Retention } from "#core/backup/retention/contract.ts";
 import { describeKeepRules, type RuleName } from "#core/backup/retention/names.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 type Summary = {
   /** The rule with the longest period: `Keeps 12 monthly`. */

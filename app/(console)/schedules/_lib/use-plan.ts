@@ -8,7 +8,7 @@ import { saveRpoFollowsSchedule } from "#app/(console)/_cluster-settings/index.t
 import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { takeSnapshot } from "#app/(console)/snapshots/index.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { retentionPreviewQuery, retentionsQuery } from "../queries.ts";
 import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";

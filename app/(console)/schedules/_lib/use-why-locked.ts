@@ -1,5 +1,5 @@
 import { useCan } from "#app/_client/use-viewer.ts";
-import type { Permission } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
 import { findEffectiveEntry, type ScheduleSettingsTarget } from "./settings-draft.ts";
 
 /** Why the user can't change a part of the settings: a missing role, or the settings file. null: they can. */

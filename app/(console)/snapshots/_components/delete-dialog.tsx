@@ -14,7 +14,7 @@ import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { formatAndList, pluralize } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
 import { sumSelectionBytes } from "../_lib/selection-words.ts";
 import { type SnapshotCopiesState, useSnapshotCopies } from "../_lib/use-copies.ts";
 import { useNeededSnapshots } from "../_lib/use-needs.ts";

@@ -3,7 +3,7 @@
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ErrorManualLink } from "#app/_ui/controls/manual-link.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { formatUtcTime } from "#core/kernel/time-words.ts";
+import { formatUtcTime } from "#core/kernel/text/time-text.ts";
 import classes from "./take/take.module.css";
 
 /** The unchanged request and response, for copying into a ticket. */

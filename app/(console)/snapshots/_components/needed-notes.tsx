@@ -1,5 +1,5 @@
 import { Note } from "#app/_ui/status/note.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { NeededSnapshotsState } from "../_lib/use-needs.ts";
 
 type Props = { needs: NeededSnapshotsState; formatSnapshotName: (snapshotId: string) => string };

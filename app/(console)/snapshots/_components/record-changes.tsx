@@ -1,6 +1,6 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { formatChangeCounts } from "#core/kernel/change-words.ts";
+import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
 
 /** `+12 ~40 −31`: changed records of all types since the previous snapshot. Empty without one. */
 export function RecordChangeCounts({ changes }: { changes: SnapshotRow["recordChanges"] }) {

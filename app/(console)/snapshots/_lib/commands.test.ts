@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import { buildConsulSaveCommand, buildCurlSaveCommand } from "./commands.ts";
 
 const plain = { address: "10.0.3.11:8500", datacenter: "dc1", stale: false, ownCa: false };

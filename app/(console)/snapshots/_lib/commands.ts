@@ -1,4 +1,4 @@
-import { quoteForShell } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 
 export type TakeCommandInput = {
   /** A value for CONSUL_HTTP_ADDR: host:port, http://, https:// or unix:///path. */

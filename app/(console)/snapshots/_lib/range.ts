@@ -1,5 +1,5 @@
 import { parseUrlTimeRange, type TimeRange } from "#app/_ui/text/time-range.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 
 export const rangePresets = [
   { value: "1d", days: 1, label: "Last 24 h" },

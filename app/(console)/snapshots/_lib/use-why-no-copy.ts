@@ -3,7 +3,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { useScopePermissionCheck } from "#app/_client/viewer.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 
 /** Why the snapshot can't be copied into another datacenter; null if it can. */
 export function useCopyRestoreBlocker(row: SnapshotRow): string | null {

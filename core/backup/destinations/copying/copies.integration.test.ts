@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync
 import path from "node:path";
 import { Decrypter } from "age-encryption";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { refuseWrites } from "#testing/faults/refuse-writes.ts";
 import { prepareCopyFixtures } from "#testing/fixtures/copy-fixture.ts";
 

@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
-import { isRoleValidInScope } from "#core/kernel/permission.ts";
+import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { toWaitingCopyRow } from "./copy-row.ts";

@@ -3,8 +3,8 @@ import type { CopyCondition, DeletionService } from "#core/backup/deletion/index
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type StoredObject } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, formatFullMessage, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Drivers } from "../drivers.ts";

@@ -1,4 +1,4 @@
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { AssessedCoverage, CopyCoverage } from "../contract.ts";
 import type { Drivers } from "../drivers.ts";

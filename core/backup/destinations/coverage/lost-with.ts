@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import { resolveRealFolder } from "#core/engine/storage/index.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
-import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import type { SharedLoss } from "../names.ts";
 
 /** A folder on an unavailable file server never responds. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { noResponse } from "#testing/faults/folder-faults.ts";
 import {
   ago,

@@ -3,11 +3,11 @@ import { loadSharedHoldFinder, type SharedHoldDeps } from "#core/backup/retentio
 import { graceMs } from "#core/backup/retention/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import type { RetainedCopy } from "../queries/held-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";

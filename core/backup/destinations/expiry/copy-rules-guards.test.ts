@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { copyOf as goodCopy } from "#testing/data/held-copy.ts";
 import type { RetainedCopy } from "../queries/held-sql.ts";
 import {

@@ -7,7 +7,7 @@ import {
   withSnapshotClocks,
 } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import type { RetainedCopy } from "../queries/held-sql.ts";
 
 /** How long copies stay in a destination. `rules` null: as long as their snapshots, plus `outliveDays`. */

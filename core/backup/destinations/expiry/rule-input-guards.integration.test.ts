@@ -1,6 +1,6 @@
 // The rules have their own tables. These rows check the queries that tell the rules about copies and snapshots.
 import { describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   ago,
   type CopyChange,

@@ -8,7 +8,7 @@ import {
 } from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Driver } from "#core/engine/storage/index.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";

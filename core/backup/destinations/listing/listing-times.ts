@@ -1,5 +1,5 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { DestinationRecord } from "../store.ts";
 
 /** Listing a large bucket takes hundreds of requests. */

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type CopyFixture, prepareCopyFixtures } from "#testing/fixtures/copy-fixture.ts";
 import { copyTestDatabase } from "#testing/test-records.ts";
 import { markerName } from "../ownership/marker.ts";

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, utimesSync, wr
 import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";

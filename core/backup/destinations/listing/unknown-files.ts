@@ -2,7 +2,7 @@ import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import { detectFileKind, inspectArchive, startBytes } from "#core/engine/archive/index.ts";
 import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { missingArchiveCode } from "#core/backup/snapshots/names.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";

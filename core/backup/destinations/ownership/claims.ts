@@ -1,4 +1,4 @@
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type DestinationMarker, parseMarkerCounter } from "./marker.ts";
 
 /** Longer than the time between two reads of the marker, in which a running instance rejects a claim. */

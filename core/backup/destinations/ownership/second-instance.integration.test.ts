@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
   type CopyFixture,
   copyDataFolder,

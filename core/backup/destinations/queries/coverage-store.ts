@@ -1,5 +1,5 @@
 import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
-import { compareDatacenters } from "#core/kernel/compare-names.ts";
+import { compareDatacenters } from "#core/kernel/text/compare-names.ts";
 import { badCopyStates, type CopyState } from "../names.ts";
 
 type Destination = Scope & { id: string; since: Date; createdAt: Date };

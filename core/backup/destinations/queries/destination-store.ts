@@ -1,7 +1,7 @@
 import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { sortByName } from "#core/kernel/compare-names.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { sortByName } from "#core/kernel/text/compare-names.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
 import { type DestinationHoldState, toBackupSettingKey } from "../names.ts";

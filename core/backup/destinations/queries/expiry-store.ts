@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { withCopyClocks } from "../expiry/copy-rules.ts";
 import type { CopyState } from "../names.ts";
 import { copyBatchSize, badCopyStatesSql } from "./copy-sql.ts";

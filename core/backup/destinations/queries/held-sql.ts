@@ -1,6 +1,6 @@
 import { isUploadSql } from "#core/backup/snapshots/index.ts";
 import type { SqlDialect } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { CopyState } from "../names.ts";
 

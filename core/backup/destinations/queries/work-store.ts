@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { copyBatchSize, badCopyStatesSql, newestCopiesFirst } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
 

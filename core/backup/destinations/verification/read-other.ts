@@ -1,5 +1,5 @@
 import type { Driver } from "#core/engine/storage/index.ts";
-import { waitAtMost } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { destinationPatienceMs } from "../names.ts";
 import type { DestinationOwnership } from "../ownership/ownership.ts";

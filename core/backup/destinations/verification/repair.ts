@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { createCopyReader } from "../local-archives/from-copies.ts";
 

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { archivesLostKey } from "../names.ts";

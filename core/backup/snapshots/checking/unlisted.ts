@@ -1,5 +1,5 @@
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { SnapshotStore } from "../store.ts";
 
 const checkEveryMs = 600_000;

@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
-import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type {
   ChartsInput,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { askRecords, openTestDatabase } from "#testing/test-records.ts";
 import { snapshotSorts } from "../names.ts";

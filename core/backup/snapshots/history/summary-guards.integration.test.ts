@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import {
   daysAgo,

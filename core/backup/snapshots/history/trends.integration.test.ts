@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Database } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createProtectionStore } from "#core/monitoring/protection/store.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";

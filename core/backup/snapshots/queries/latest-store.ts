@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
 import { buildNotReplacedSql } from "./row-filters.ts";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { SqlDialect } from "#core/engine/db/index.ts";
-import { findDownloadName } from "#core/kernel/download-name.ts";
+import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { statesWithArchive, type snapshotListInput, type Measure, type SnapshotSort } from "../contract.ts";
 import { lossCheckLabel, lossCheckName } from "../names.ts";

@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { isUploadSql } from "../found-copy.ts";
 import type { SnapshotSource } from "../names.ts";
 import { isKeptSql } from "./page-sql.ts";

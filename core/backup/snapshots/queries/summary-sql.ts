@@ -1,5 +1,5 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { SnapshotSql } from "./page-sql.ts";
 
 /** Start and end of a period. The end isn't included. */

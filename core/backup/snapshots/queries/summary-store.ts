@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isPartlyInReach, type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { createLatestStore } from "./latest-store.ts";
 import { newestSnapshotsFirst } from "./row-filters.ts";

@@ -1,5 +1,5 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { Measure, SnapshotState } from "../names.ts";
 import { isKeptSql, joinSqlWithAnd, measureSql, type SnapshotSql, snapshotSql } from "./page-sql.ts";
 import { type HistorySpan, withDatacentersSql } from "./summary-sql.ts";

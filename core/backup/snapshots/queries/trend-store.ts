@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { Measure, Trend, TrendPoint } from "../contract.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import { type HistorySpan, splitSpanToJson } from "./summary-sql.ts";

@@ -1,7 +1,7 @@
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { formatByteSize } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { MountCheck } from "../checking/mount-check.ts";
 import type { SnapshotSummary } from "../contract.ts";
 

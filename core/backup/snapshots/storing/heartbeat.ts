@@ -1,4 +1,4 @@
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SnapshotStore } from "../store.ts";
 import type { TransferJob } from "./transfer-progress.ts";

@@ -3,7 +3,7 @@ import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
 import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore, ArchiveWriter, GrowingFile } from "#core/engine/storage/index.ts";
-import { freeBuffer } from "#core/kernel/free-buffer.ts";
+import { freeBuffer } from "#core/kernel/files/free-buffer.ts";
 import { deliverUnstored, isStoreFault } from "../downloading/deliver-unstored.ts";
 import type { Delivery } from "../downloading/delivery.ts";
 

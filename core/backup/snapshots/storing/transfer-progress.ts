@@ -1,4 +1,4 @@
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { RunningJob } from "#core/platform/jobs/index.ts";
 import type { TakePhase } from "../contract.ts";
 

@@ -1,5 +1,5 @@
 import type { VerifyReport } from "#core/engine/archive/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { parseRaftServerIds } from "../history/rows.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 

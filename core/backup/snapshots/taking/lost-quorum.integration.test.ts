@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/clock.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { inParallel } from "#testing/consul/consul-seed.ts";

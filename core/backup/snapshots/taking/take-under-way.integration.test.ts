@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Clock } from "#core/kernel/clock.ts";
-import { systemClock } from "#core/kernel/clock.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";

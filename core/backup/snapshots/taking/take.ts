@@ -2,7 +2,7 @@ import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd, Turn } from "#core/platform/jobs/index.ts";
 import type { TakeInput } from "../contract.ts";

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";

@@ -1,4 +1,4 @@
-import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
+import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SnapshotStore } from "../store.ts";
 
 /**

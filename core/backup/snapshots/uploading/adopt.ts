@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";

@@ -1,5 +1,5 @@
-import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatArchiveFolderRequestLine, isFoundCopy } from "../found-copy.ts";
 import { parseTimeFromRaftId, parseStoredSnapshotMeta } from "../history/rows.ts";
 import type { ClusterAssignment, SnapshotRecord, SnapshotStore } from "../store.ts";

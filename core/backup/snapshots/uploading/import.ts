@@ -5,7 +5,7 @@ import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveFinding } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { deriveSnapshotId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";

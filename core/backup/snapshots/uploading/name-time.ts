@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { oldestPlausibleMs } from "../storing/outcomes.ts";
 
 /** A Unix time in seconds, milliseconds, microseconds or nanoseconds, as backup programs use it in names. */

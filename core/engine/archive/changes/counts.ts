@@ -2,7 +2,7 @@ import { allKeys, type IndexKvReader, toPrefixRange } from "../contents-index/kv
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { LastingRecordCounts } from "./contract.ts";
-import { getIndexFacts } from "./kept-facts.ts";
+import { getIndexFacts } from "./index-facts.ts";
 import { isLastingToken, readIndexRecords } from "./records.ts";
 
 /** The name of a folder's key count in the result of `countRecords`. */

@@ -2,12 +2,12 @@ export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-k
 export * from "./contract.ts";
 export { countRecords, toFolderCountName } from "./counts.ts";
 export { compareHistories, type SnapshotHistory } from "./histories.ts";
-export { getIndexFacts, listAgentNodes } from "./kept-facts.ts";
+export { getIndexFacts, listAgentNodes } from "./index-facts.ts";
 export {
   type SnapshotBeforeRemoval,
   type MissingKeySearch,
   findLastSnapshotsWithKeys,
-} from "./last-holders.ts";
+} from "./last-snapshots-with-keys.ts";
 export {
   addKey,
   countKeyGrowth,

@@ -7,7 +7,7 @@ import { redactRecord } from "../redaction/redact-record.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import type { LastingRecordCounts } from "./contract.ts";
 import { countRecords, createLastingRecordCounter } from "./counts.ts";
-import { findAgentNodeName, getNonSecretText, isWithoutLock, listAgentNodes } from "./kept-facts.ts";
+import { findAgentNodeName, getNonSecretText, isWithoutLock, listAgentNodes } from "./index-facts.ts";
 
 type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 

@@ -1,6 +1,6 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { parseVaultStoragePath, vaultMarks } from "../vault-storage.ts";
-import { getIndexFacts } from "./kept-facts.ts";
+import { getIndexFacts } from "./index-facts.ts";
 
 /** The paths of the Vault storages in a snapshot, or only of those that have a mark below a prefix. */
 export async function findVaultPaths({ kv }: ContentsIndex, prefix = ""): Promise<Set<string>> {

@@ -12,7 +12,7 @@ import {
 } from "./keys-merge.ts";
 import { createRecordTables, type RecordsByKind } from "./record-table.ts";
 import { createServerVersions } from "./server-versions.ts";
-import { type ComparisonSink, readArchiveIntoSink, type ArchiveReading, type StartVerifier } from "./side.ts";
+import { type ComparisonSink, readArchiveIntoSink, type ArchiveReading, type StartVerifier } from "./archive-reading.ts";
 import { createDifferenceTally, kvTypeName, type DifferenceTally } from "./tally.ts";
 
 export type OnDifference = (difference: Difference) => void | Promise<void>;

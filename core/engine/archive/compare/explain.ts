@@ -1,10 +1,10 @@
-import { formatAndList } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { AutomaticChange, ArchiveFieldDifference } from "./contract.ts";
 import { type LoadedField, loadedFields, loadedRecords } from "./derived.ts";
 import { appliesToIdentity } from "./derived-fields.ts";
 import { diffRecordFields } from "./field-differences.ts";
-import { classifyNestedNames, type FieldNaming } from "./names.ts";
+import { classifyNestedNames, type FieldNaming } from "./field-naming.ts";
 
 /**
  * These records are Protocol Buffers, which leave out empty fields. A missing field therefore says nothing about the

@@ -6,7 +6,7 @@ import { isRedactedValue } from "../redaction/redacted-value.ts";
 import { type FieldPosition, isPairs, toCanonicalField } from "./canonical.ts";
 import type { ArchiveFieldDifference } from "./contract.ts";
 import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
-import { classifyNestedNames } from "./names.ts";
+import { classifyNestedNames } from "./field-naming.ts";
 
 /** Longer lists, and lists with more changed items, are reported as a whole. */
 const listItemsMax = 2_000;

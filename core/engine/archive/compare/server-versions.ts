@@ -1,4 +1,4 @@
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { SnapshotMeta } from "../contract.ts";
 import { getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord } from "../records/visitor.ts";

@@ -1,5 +1,5 @@
 import { createInflateRaw } from "node:zlib";
-import { freeBuffer } from "#core/kernel/free-buffer.ts";
+import { freeBuffer } from "#core/kernel/files/free-buffer.ts";
 
 /** Each run of zlib fills at most one buffer of this size. This also limits each piece of work on the main thread. */
 const outputChunkBytes = 1024 * 1024;

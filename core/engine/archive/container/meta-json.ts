@@ -1,4 +1,4 @@
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 import type { SnapshotMeta, SnapshotServer } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
 

@@ -1,5 +1,5 @@
 import { crc32, deflateRawSync, inflateRawSync } from "node:zlib";
-import { freeBuffer } from "#core/kernel/free-buffer.ts";
+import { freeBuffer } from "#core/kernel/files/free-buffer.ts";
 import type { ByteReader } from "./byte-reader.ts";
 import type { ByteWriter } from "./byte-writer.ts";
 import { ContentsIndexError, createDamagedIndexError } from "./errors.ts";

@@ -11,7 +11,7 @@ import {
 import type { VerifyReport } from "../contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import { createDifferenceLines, type DifferenceLine, readInThread } from "../thread/index.ts";
-import { createAutomaticChangeGroups } from "./by-consul.ts";
+import { createAutomaticChangeGroups } from "./automatic-changes.ts";
 import type { IdentityReport, KindIdentity } from "./contract.ts";
 import { toKindAndIdentityKey, toNodeIdentity } from "./restore-facts.ts";
 

@@ -1,5 +1,5 @@
 export { isIssuedToken } from "../records/owners.ts";
-export { describeExpectedLosses } from "./by-consul.ts";
+export { describeExpectedLosses } from "./automatic-changes.ts";
 export type * from "./contract.ts";
 export { compareIdentity } from "./identity.ts";
 export { readRestoreFacts } from "./read-facts.ts";

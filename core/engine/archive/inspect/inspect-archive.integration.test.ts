@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

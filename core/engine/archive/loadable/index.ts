@@ -11,4 +11,4 @@ export {
   oneAuthMethodText,
   firstVersionWithoutTokenRules,
 } from "./versions.ts";
-export { describeLoadFaults, describeOwnLoad } from "./words.ts";
+export { describeLoadFaults, describeOwnLoad } from "./load-fault-text.ts";

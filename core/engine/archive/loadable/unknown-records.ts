@@ -3,8 +3,8 @@ import {
   isEnterprise,
   isOlder,
   parseConsulVersion,
-} from "#core/kernel/consul-version.ts";
-import { formatCount } from "#core/kernel/words.ts";
+} from "#core/kernel/consul/consul-version.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import {
   canLoadConfigKind,
   canLoadRecordType,

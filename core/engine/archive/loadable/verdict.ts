@@ -1,4 +1,4 @@
-import { type ConsulVersion, isEnterprise, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { type ConsulVersion, isEnterprise, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import type { LoadFault } from "./contract.ts";
 import { type LoadRule, loadRules } from "./rules.ts";
 import { isVersionInSpans, type VersionSpan } from "./version-span.ts";

@@ -1,4 +1,4 @@
-import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
+import { type ConsulVersion, isOlder } from "#core/kernel/consul/consul-version.ts";
 
 /** The versions from `from` up to but without `before`. A missing end is open. */
 export type VersionSpan = { readonly from?: ConsulVersion; readonly before?: ConsulVersion };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type ConsulVersion, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { type ConsulVersion, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import {
   canLoadConfigKind,
   canLoadRecordType,

@@ -1,6 +1,6 @@
 // What each Consul version can load, as far as it matters for a restore. Taken from its restore code, version by
 // version, up to `readUntil`. Numbers are [major, minor, patch].
-import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 
 /** During an upgrade, the latest version may have written records that others can't read. */
 export function findNewestConsulVersion(versions: readonly string[]): string | null {

@@ -11,7 +11,7 @@ import {
   type WordRule,
   wordRules,
 } from "./credential-rules.ts";
-import { splitName } from "./words.ts";
+import { splitName } from "./split-name.ts";
 
 /**
  * Returns the pattern that redacts the value of a KV key by default, like `*_key` or `secrets/*`, or null if the name

@@ -2,7 +2,7 @@
 import { BoundedMemo } from "./bounded-memo.ts";
 import { findCredentialNameRule } from "./credential-rule.ts";
 import { harmlessEndings } from "./credential-rules.ts";
-import { splitName } from "./words.ts";
+import { splitName } from "./split-name.ts";
 
 /**
  * What a name says about its value. `group`: it is secret, and so are the values below it, as in `credentials:`.

@@ -1,5 +1,5 @@
 import { ArchiveFormatError } from "../format-error.ts";
-import { RecordBuffer } from "./kept-bytes.ts";
+import { RecordBuffer } from "./record-buffer.ts";
 import {
   countContainedValues,
   countPayloadBytes,

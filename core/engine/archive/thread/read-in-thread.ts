@@ -1,5 +1,5 @@
-import { borrowChunks } from "#core/kernel/free-buffer.ts";
-import { noteProgress } from "#core/kernel/round-state.ts";
+import { borrowChunks } from "#core/kernel/files/free-buffer.ts";
+import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import { openArchiveThread, type ThreadOptions } from "./host.ts";
 import type { ThreadJob, ThreadResults } from "./messages.ts";
 

@@ -1,4 +1,4 @@
-import { freeBuffer } from "#core/kernel/free-buffer.ts";
+import { freeBuffer } from "#core/kernel/files/free-buffer.ts";
 import { unreadBytesMax } from "../container/gzip-reader.ts";
 
 /**

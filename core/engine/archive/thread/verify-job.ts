@@ -1,5 +1,5 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { createIndexFactsCollector } from "../changes/kept-facts.ts";
+import { createIndexFactsCollector } from "../changes/index-facts.ts";
 import { createOutlinePass } from "../changes/outline-archive.ts";
 import { type ContentsFacts, createContentsIndexWriter } from "../contents-index/index.ts";
 import type { VerifyReport } from "../contract.ts";

@@ -1,4 +1,4 @@
-import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
+import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import {
   formatHostAndPort,
   isSocket,

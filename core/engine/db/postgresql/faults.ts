@@ -1,6 +1,6 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { describeNetworkFault, findInnermostFault } from "#core/kernel/network-faults.ts";
-import { diagnoseTlsFault } from "#core/kernel/tls-faults.ts";
+import { describeNetworkFault, findInnermostFault } from "#core/kernel/network/network-faults.ts";
+import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import { formatDatabaseAddress, parsePostgresqlUrl } from "./address.ts";
 
 /** Quoted for SQL. */

@@ -1,6 +1,6 @@
 import type { PrismaPg } from "@prisma/adapter-pg";
 import type { Lease } from "./lease-keeping.ts";
-import { sanitizeNullsInQueries } from "./without-null.ts";
+import { sanitizeNullsInQueries } from "./null-characters.ts";
 
 type Factory = InstanceType<typeof PrismaPg>;
 type Transaction = Awaited<ReturnType<Awaited<ReturnType<Factory["connect"]>>["startTransaction"]>>;

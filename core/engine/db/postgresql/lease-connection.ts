@@ -1,5 +1,5 @@
 import type { QueryResultRow } from "pg";
-import type { Timer } from "#core/kernel/timer.ts";
+import type { Timer } from "#core/kernel/time/timer.ts";
 import { createConnect, type PostgresqlSource } from "./connect.ts";
 import type { PostgresqlConnection } from "./connection.ts";
 

@@ -1,5 +1,5 @@
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Timer } from "#core/kernel/timer.ts";
+import type { Timer } from "#core/kernel/time/timer.ts";
 import {
   describeDatabaseFaultPublicly,
   getPostgresqlErrorCode,

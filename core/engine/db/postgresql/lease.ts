@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Logger } from "#core/kernel/logger.ts";
-import { systemTimer, type Timer } from "#core/kernel/timer.ts";
+import { systemTimer, type Timer } from "#core/kernel/time/timer.ts";
 import type { PostgresqlSource } from "./connect.ts";
 import {
   describeDatabaseFaultPublicly,

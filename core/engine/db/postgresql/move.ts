@@ -2,7 +2,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { formatDatabaseAddress } from "./address.ts";
 import { longStatementMs, type PostgresqlSource, withConnection } from "./connect.ts";
 import type { PostgresqlConnection } from "./connection.ts";
-import { copyRowsFromSqlite, hasSnapkeepData } from "./fill.ts";
+import { copyRowsFromSqlite, hasSnapkeepData } from "./copy-rows.ts";
 
 const movingKey = "records.moving";
 /** A server can be started on the copy of an interrupted move, and then adds data. Its lease leaves the row `beat`. */

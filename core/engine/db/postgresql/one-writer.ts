@@ -1,8 +1,8 @@
-import { noteProgress } from "#core/kernel/round-state.ts";
+import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import type { Prisma, PrismaClient } from "../generated/client.ts";
-import type { TransactionGate } from "../one-at-a-time.ts";
+import type { TransactionGate } from "../transaction-gate.ts";
 import { findWrittenTable } from "../written-table.ts";
-import { numberPlaceholders } from "./numbered.ts";
+import { numberPlaceholders } from "./number-placeholders.ts";
 
 type Work<T> = (tx: Prisma.TransactionClient) => Promise<T>;
 type TransactionOptions = Parameters<PrismaClient["$transaction"]>[1];

@@ -1,6 +1,6 @@
 import type { Database } from "../database.ts";
 import type { PrismaClient } from "../generated/client.ts";
-import { createTransactionGate } from "../one-at-a-time.ts";
+import { createTransactionGate } from "../transaction-gate.ts";
 import { createConnect, longStatementMs, type PostgresqlSource, withConnection } from "./connect.ts";
 import { postgresqlDialect } from "./dialect.ts";
 import { addWriterLock, type WriterLease } from "./fence.ts";

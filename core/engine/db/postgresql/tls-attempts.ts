@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
-import { readCaFile } from "#core/kernel/ca-file.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { findSystemCaFile } from "#core/kernel/host-cas.ts";
+import { findSystemCaFile } from "#core/kernel/network/host-cas.ts";
 import type { PostgresqlAddress } from "./address.ts";
 
 /** false: without TLS. */

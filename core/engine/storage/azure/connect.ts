@@ -4,9 +4,9 @@ import {
   newPipeline,
   StorageSharedKeyCredential,
 } from "@azure/storage-blob";
-import { readCaFile } from "#core/kernel/ca-file.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { createHttpAgent } from "../http-agent.ts";
 import type { AzureAccess } from "./access.ts";
 import { createHostIdentity } from "./identity.ts";

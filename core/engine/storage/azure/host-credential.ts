@@ -6,7 +6,7 @@ import {
   type TokenCredential,
   WorkloadIdentityCredential,
 } from "@azure/identity";
-import { loadSecureContext } from "#core/kernel/trust.ts";
+import { loadSecureContext } from "#core/kernel/network/trust.ts";
 
 /**
  * The library gives each request an agent for HTTPS_PROXY, and has no option against that. A proxy could read the

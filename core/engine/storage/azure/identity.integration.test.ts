@@ -6,7 +6,7 @@ import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import tls from "node:tls";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";

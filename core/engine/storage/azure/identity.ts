@@ -1,6 +1,6 @@
 import type { TokenCredential } from "@azure/identity";
 import { AppError } from "#core/kernel/errors.ts";
-import { createForeignError } from "#core/kernel/foreign-text.ts";
+import { createForeignError } from "#core/kernel/text/foreign-text.ts";
 
 const storageScope = "https://storage.azure.com/.default";
 const azureEndpoint =

@@ -2,12 +2,12 @@ import { PassThrough, type Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ContainerClient } from "@azure/storage-blob";
 import { AppError } from "#core/kernel/errors.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig, RemovableDriver } from "../contract.ts";
 import { azureSasPermissions } from "../names.ts";
 import { parseAzureAccess } from "./access.ts";
 import { createAzureContainerClient } from "./connect.ts";
-import { getAzureErrorCode, toAzureError } from "./explained.ts";
+import { getAzureErrorCode, toAzureError } from "./errors.ts";
 
 type Config = Extract<DriverConfig, { kind: "azure" }>;
 

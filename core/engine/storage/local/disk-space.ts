@@ -1,4 +1,4 @@
-import { readDiskSize } from "#core/kernel/disk-size.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /**

@@ -4,7 +4,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { afterEach, describe, expect, it } from "vitest";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { s3Refusal } from "#testing/data/bucket-rules.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { hasOwnS3, hasTemporaryKeys, startS3Server } from "#testing/s3-server.ts";

@@ -1,9 +1,9 @@
 import { homedir } from "node:os";
 import { S3Client } from "@aws-sdk/client-s3";
-import { readCaFile } from "#core/kernel/ca-file.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { noProxies } from "#core/kernel/proxies.ts";
-import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { noProxies } from "#core/kernel/network/proxies.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
 import { createHttpAgent } from "../http-agent.ts";
 import { resolveBucketAddress } from "./address.ts";

@@ -8,13 +8,13 @@ import {
   HeadObjectCommand,
   PutObjectRetentionCommand,
 } from "@aws-sdk/client-s3";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig, DriverLock, RemovableDriver } from "../contract.ts";
 import { createS3Client } from "./connect.ts";
 import { hasMd5 } from "./content-md5.ts";
-import { toS3Error } from "./explained.ts";
+import { toS3Error } from "./errors.ts";
 import { abortOldUploads, removeOldTestObjects } from "./leftovers.ts";
 import { listHiddenObjects } from "./list-hidden.ts";
 import { listObjects } from "./list-objects.ts";

@@ -1,10 +1,10 @@
 import { ListObjectsV2Command } from "@aws-sdk/client-s3";
 import { z } from "zod";
-import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
 import { toListablePrefix } from "./address.ts";
 import { createS3Client } from "./connect.ts";
-import { toS3Error } from "./explained.ts";
+import { toS3Error } from "./errors.ts";
 
 /** It becomes a part of the host name. */
 const region = z.string().regex(/^[\w-]{1,64}$/);

@@ -9,7 +9,7 @@ import {
   toPrefixRange,
 } from "#core/engine/archive/contents-index/index.ts";
 import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { FoundKey } from "../contract.ts";
 import {
   type GoodSnapshotRow,

@@ -7,7 +7,7 @@ import {
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { openStoredContentsIndex } from "#core/inspect/contents/archive-contents.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { ago, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { type FoundKeys, findKeysInput } from "../contract.ts";
 import { createStillMissingKeyFinder } from "../still-missing.ts";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import type { Clock } from "#core/kernel/clock.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
 import type { GoodSnapshotRow, IndexAccess } from "../earlier-snapshots.ts";

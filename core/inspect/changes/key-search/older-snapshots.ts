@@ -1,5 +1,5 @@
 import { type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { GoodSnapshotRow } from "../earlier-snapshots.ts";
 import { parsePathChanges } from "../rows.ts";
 import type { ChangeStore } from "../store.ts";

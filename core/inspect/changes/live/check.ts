@@ -1,8 +1,8 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";

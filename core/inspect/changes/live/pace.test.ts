@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { initialCheckPace, isDeletionCheckDue, updatePaceAfterCheck } from "./pace.ts";
 
 /** How many checks of this duration start within ten hours. */

@@ -1,4 +1,4 @@
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 
 /** When a datacenter is checked, in monotonic time. */
 export type DeletionCheckPace = {

@@ -1,9 +1,9 @@
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 import type { StoredDeletionCheck } from "../losses/store.ts";
 import {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Lesson, lessonParts, restoredMark } from "../rule/ages.ts";
 import { storedNameHashes } from "./missing.ts";

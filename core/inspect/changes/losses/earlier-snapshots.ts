@@ -1,7 +1,7 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { EarlierSnapshot } from "../contract.ts";
 import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "./inventory.ts";
 import type { StoredLoss } from "./loss.ts";

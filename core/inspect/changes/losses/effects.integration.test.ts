@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
   alerts,
   call,

@@ -13,7 +13,7 @@ import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents
 import { findRecordOwner, getListField, getTextField, isRecordFields } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { memoize } from "#core/kernel/once-per-key.ts";
+import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import type { LossKind } from "../names.ts";
 import { toCountName } from "./lost-counts.ts";
 import { countForeignRecords, isOwnedByPeerOrPrimary } from "./owners.ts";

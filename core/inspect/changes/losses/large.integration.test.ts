@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";

@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import {
   alerts,

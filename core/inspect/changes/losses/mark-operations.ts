@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { type OperationRunContext, defineOperation, type Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";

@@ -1,6 +1,6 @@
 import type { KeyPath, MissingKeyFinder, NameSet } from "#core/engine/archive/changes/index.ts";
 import { decodeKeyId, findSharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
 import { toTwoLevelFolder } from "../rule/amounts.ts";

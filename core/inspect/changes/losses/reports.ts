@@ -1,7 +1,7 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import type { TimeCursor } from "#core/kernel/time-pages.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { TimeCursor } from "#core/kernel/operations/time-pages.ts";
 import type { ClusterView, LargeLossFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { DeletionCheck, DatacenterLosses, Loss } from "../contract.ts";

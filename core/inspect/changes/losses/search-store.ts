@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, pickScope, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { deletionCheckSchema } from "../contract.ts";
 import { parseKindChanges, parsePathChanges } from "../rows.ts";

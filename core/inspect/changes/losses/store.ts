@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { missingPart } from "../contract.ts";
 import { storedCounts } from "../count-store.ts";

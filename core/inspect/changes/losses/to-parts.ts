@@ -5,7 +5,7 @@ import {
   isKeyInNameSet,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import {

@@ -1,9 +1,9 @@
 // Upgrades the losses of earlier versions. They are in JSON, which a migration in SQL can't take apart.
 
 import { z } from "zod";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

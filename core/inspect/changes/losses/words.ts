@@ -1,4 +1,4 @@
-import { formatAndList, formatCount } from "#core/kernel/words.ts";
+import { formatAndList, formatCount } from "#core/kernel/text/format-text.ts";
 import type { ChangeEffect } from "#core/platform/approvals/index.ts";
 import { formatLossCounts } from "../names.ts";
 import type { LostCount } from "../rule/counts.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 
 function summary(hoursAgo: number, text: string, count: number, change = "removed"): SummaryAmounts {

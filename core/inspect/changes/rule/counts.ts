@@ -1,5 +1,5 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 
 /** Missing records: the usual number, and how many are left. Both include the records `ofPeers`, like all counts. */
 export type LostCount = { name: string; usual: number; left: number; ofPeers?: number };

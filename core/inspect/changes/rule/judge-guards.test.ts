@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { CountFalls } from "../losses/lost-counts.ts";
 import { toNameSet } from "../losses/missing.ts";

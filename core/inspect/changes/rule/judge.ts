@@ -1,7 +1,7 @@
 // The rule for losses. It reads nothing itself, so tests and the bench run it on made-up facts.
 import { addKey, createNameSet, type KeyPath, type ListedKey } from "#core/engine/archive/changes/index.ts";
 import { decodeKeyId } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { PathChange } from "../contract.ts";
 import {
   type CountFalls,

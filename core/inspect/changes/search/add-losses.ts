@@ -1,4 +1,4 @@
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type TrackedLoss, isContinuedBy, createStoredLoss } from "../losses/loss.ts";
 import { type CountFalls, selectExplainedFalls } from "../losses/lost-counts.ts";
 import { mergeMissing } from "../losses/missing.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import {
   alerts,

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import {
   check,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
   alerts,
   call,

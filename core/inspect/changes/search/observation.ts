@@ -1,7 +1,7 @@
 import type { NameSet, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterInventory } from "../losses/inventory.ts";
 
 export type OpenSnapshot = { id: string; takenAt: Date; index: ContentsIndex };

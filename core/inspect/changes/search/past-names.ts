@@ -1,7 +1,7 @@
 // Looks up in earlier snapshots since when a name has existed.
 import { isKeyInNameSet, type KeyTest, readIndexKeyNames } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { memoize } from "#core/kernel/once-per-key.ts";
+import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import { wasLargeAtTime } from "../losses/loss.ts";
 import { type MissingRecord, toMissingRecordKey } from "../losses/missing.ts";

@@ -11,7 +11,7 @@ import {
   toRecordVersion,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { toNameSet } from "../losses/missing.ts";
 import { extractEntryItems, readNamedRecords, readRecordNameSet } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";

@@ -1,7 +1,7 @@
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type LiveNameLists, openIndexWithRetry } from "../losses/inventory.ts";
 import { isSecondLookDue } from "../losses/loss.ts";

@@ -1,6 +1,6 @@
 import type { SnapshotHistory } from "#core/engine/archive/changes/index.ts";
 import { type IndexDeps, openIndexWithRetry } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { OutageStore } from "./store.ts";
 
 /** What a datacenter had before the last fall of its raft index up to this snapshot. null: it never fell, or that is unreadable. */

@@ -6,7 +6,7 @@ import {
   type LossOutline,
   openIndexWithRetry,
 } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { pickNewerStaleSnapshot } from "./standing.ts";

@@ -5,8 +5,8 @@ import {
   parseRaftServerIds,
 } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { hasCommonServerId } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, pickScope } from "#core/kernel/scope.ts";
+import { hasCommonServerId } from "#core/kernel/consul/consul-servers.ts";
+import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import type { OutageSnapshots, RaftSnapshot } from "./standing.ts";
 
 export type OutageKey = Datacenter & { since: Date };

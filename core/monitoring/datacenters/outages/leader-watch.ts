@@ -1,4 +1,4 @@
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OfferDeps } from "./offers.ts";

@@ -1,7 +1,7 @@
 // The only server is lost again and again, and an empty one takes its address. Without ACLs, it gets a snapshot first.
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,12 +1,12 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { OutageAftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";

@@ -1,4 +1,4 @@
-import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { isOlder, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 
 /** A snapshot with its place in the raft log of the servers that gave it. */
 export type RaftSnapshot = {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { judgeOutageEnding } from "./ending.ts";

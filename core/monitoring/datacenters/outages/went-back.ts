@@ -1,5 +1,5 @@
 import { hasUsualCount } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { type AccidentDeps, findSnapshotIdBeforeAccident, hasOwnWrites } from "./accidents.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";

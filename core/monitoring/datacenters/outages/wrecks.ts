@@ -1,7 +1,7 @@
 // Here, a snapshot that has lost all keys also counts as depleted. Snapkeep takes one after each large loss.
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { isLargeFall } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OutageStore } from "./store.ts";

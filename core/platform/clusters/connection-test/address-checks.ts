@@ -4,10 +4,10 @@ import {
   mayDifferByAddress,
   readDatacenters,
 } from "#core/engine/consul/index.ts";
-import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
-import { waitAtMost } from "#core/kernel/ends-within.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
 import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";

@@ -1,5 +1,5 @@
 import { type ConsulClient, readAutopilot, readAgentClock, readLeader } from "#core/engine/consul/index.ts";
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toServersFromAutopilot } from "../servers/answering.ts";

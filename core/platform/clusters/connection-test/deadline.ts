@@ -1,4 +1,4 @@
-import { waitAtMost } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 
 /** Resolves with the result of some work or with its failure, at the latest when the test's time is up. */

@@ -8,9 +8,9 @@ import {
   tokenHelp,
 } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";

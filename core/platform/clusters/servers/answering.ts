@@ -5,7 +5,7 @@ import {
   readGossipMembers,
   statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
-import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 /** Without a token or an address, the client uses its own. */

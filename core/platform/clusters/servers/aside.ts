@@ -1,5 +1,5 @@
-import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
-import { tidyAddress } from "#core/kernel/typed-text.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { tidyAddress } from "#core/kernel/text/pasted-text.ts";
 
 /** `servers` is empty if the address is silent or has no leader. */
 type AddressAnswer = { address: string; servers: RaftServers };

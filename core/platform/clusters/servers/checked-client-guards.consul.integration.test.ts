@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { expect, it, onTestFinished } from "vitest";
 import { sendArchive } from "#core/engine/consul/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { connectTo, prepareConsul } from "#testing/fixtures/consul-fixture.ts";

@@ -7,9 +7,9 @@ import {
   haveSameServer,
   type RaftServers,
   toServerIds,
-} from "#core/kernel/consul-servers.ts";
+} from "#core/kernel/consul/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { otherServersText } from "../names.ts";
 import type { KnownServers } from "./known.ts";
 

@@ -1,5 +1,5 @@
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { KnownDatacenter } from "../known-datacenters.ts";
 import type { ClusterService } from "../service.ts";
 

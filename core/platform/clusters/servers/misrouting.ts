@@ -5,7 +5,7 @@ import {
   haveSameServer,
   type RaftServers,
   toServerIds,
-} from "#core/kernel/consul-servers.ts";
+} from "#core/kernel/consul/consul-servers.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { readAnsweringServers, readPeers } from "./answering.ts";
 

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";

@@ -1,7 +1,7 @@
 import type { ConsulClient } from "#core/engine/consul/index.ts";
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import type { Listings } from "../listings.ts";

@@ -1,4 +1,4 @@
-import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul-servers.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 
 /**

@@ -5,7 +5,7 @@ import {
   type RaftServers,
   raftServerList,
   toServerIds,
-} from "#core/kernel/consul-servers.ts";
+} from "#core/kernel/consul/consul-servers.ts";
 
 /** The history of a datacenter's servers, to notice a change to those of another datacenter. */
 export const serverTrail = z.object({

@@ -12,11 +12,11 @@ import {
   readAuthMethod,
   writeAuthMethod,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { parseConsulVersion } from "#core/kernel/consul-version.ts";
-import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
+import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import { createConflictError, toAppError } from "#core/kernel/errors.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { AuthMethodsCheck, SavedAuthMethods, WrittenAuthMethods } from "../contract.ts";

@@ -5,7 +5,7 @@ import {
   isLargeFall,
   withoutExplained,
 } from "#core/inspect/changes/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { findDepletedCounts, type DepletedCount } from "./lacks.ts";
 
 /** A snapshot with its counts. One that can't be restored still shows what the datacenter had. */

@@ -1,5 +1,5 @@
 import { type TimedCounts, lostRecordsMin, hasUsualCount, isLargeFall } from "#core/inspect/changes/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 
 /** A record type that is depleted in the latest snapshot. `forMs`: since the first depleted snapshot. */
 export type DepletedCount = { name: string; usual: number; left: number; forMs: number };

@@ -1,6 +1,6 @@
 import { buildNotReplacedSql, isFoundCopySql } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { type Datacenter, pickScope } from "#core/kernel/scope.ts";
+import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 
 export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 

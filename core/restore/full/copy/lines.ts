@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { PreflightCheckView } from "../contract.ts";

@@ -1,5 +1,5 @@
-import { haveSameServer, type RaftServers } from "#core/kernel/consul-servers.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { haveSameServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";

@@ -7,11 +7,11 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertArchiveUnchanged } from "#core/engine/consul/index.ts";
-import { waitForAll } from "#core/kernel/all-ended.ts";
-import type { RaftServers } from "#core/kernel/consul-servers.ts";
-import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
+import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
+import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import type { AppError } from "#core/kernel/errors.ts";
-import { formatCount } from "#core/kernel/words.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { RestoreImpact } from "../contract.ts";
 import { createDamagedArchiveBlocker, createUnreadableTargetCheck } from "./archive-lines.ts";

@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { ErrorReason } from "#core/kernel/errors.ts";
-import { formatCount, pluralize } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import type { RestoreImpact } from "../contract.ts";
 import {
   type PreflightCheckResult,

@@ -2,9 +2,9 @@ import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts";
-import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 

@@ -1,7 +1,7 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { isEmptyDatacenter } from "./empty-target.ts";
 import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";

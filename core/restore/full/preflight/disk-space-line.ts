@@ -1,4 +1,4 @@
-import { formatByteSize } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 
 export type DiskSpaceQuestion = {

@@ -2,7 +2,7 @@ import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { DecodedFieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
 import { isRecordFields } from "#core/engine/archive/index.ts";
-import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
+import { type ConsulVersion, isOlder } from "#core/kernel/consul/consul-version.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** How many records of a kind are searched. The rest is assumed to be similar. */

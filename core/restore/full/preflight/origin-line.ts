@@ -1,6 +1,6 @@
 import { readClusterId } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { createOriginWarning, type OriginContext } from "#core/restore/origin/index.ts";

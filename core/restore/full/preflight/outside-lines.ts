@@ -3,7 +3,7 @@
 
 import { type ArchiveOutline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 

@@ -1,5 +1,5 @@
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./line.ts";
 
 /**

@@ -1,6 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { extractServers, type RaftServers } from "#core/kernel/consul-servers.ts";
-import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areServersOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { withSourceServers } from "../copy/source-servers.ts";

@@ -7,7 +7,7 @@ import {
   zeroTime,
 } from "#core/engine/archive/contract.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 
 /** A token in a snapshot with full access to Consul. */
 export type AdministratorToken = {

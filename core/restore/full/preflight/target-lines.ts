@@ -5,8 +5,8 @@ import {
   readAclPermissions,
 } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import {

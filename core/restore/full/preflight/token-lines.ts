@@ -8,10 +8,10 @@ import {
   type ReportedPrimary,
   readAclPermissions,
 } from "#core/engine/consul/index.ts";
-import { shortenAccessorId } from "#core/kernel/consul-token.ts";
-import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { shortenAccessorId } from "#core/kernel/consul/consul-token.ts";
+import { isOlder, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import {
   aclsDisabledReason,
   type PreflightCheckResult,

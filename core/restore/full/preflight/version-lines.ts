@@ -12,8 +12,8 @@ import {
   isEnterprise,
   isOlder,
   parseConsulVersion,
-} from "#core/kernel/consul-version.ts";
-import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
+} from "#core/kernel/consul/consul-version.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
 import {
   type PreflightCheckResult,

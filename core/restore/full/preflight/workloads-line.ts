@@ -1,4 +1,4 @@
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { type PreflightCheckResult, createPreflightWarning } from "./line.ts";
 import type { WorkloadImpact } from "./workloads.ts";

@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "../store.ts";

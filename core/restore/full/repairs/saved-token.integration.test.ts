@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
-import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
+import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";

@@ -1,7 +1,7 @@
 import { createConflictError, nullIfExpected } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { createTurns } from "#core/kernel/turns.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import {
   areStillStranded,
   buildNodeRepairPlan,

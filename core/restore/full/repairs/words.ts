@@ -1,4 +1,4 @@
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { RepairedNodes } from "../contract.ts";
 
 export function describeRepairedNodes({ repaired, endedSessions }: RepairedNodes): string {

@@ -1,6 +1,6 @@
 import { type CheckCounts, readHealthCheckCounts, readChecksIndex } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 
 export type CheckCounter = (...args: Parameters<typeof readHealthCheckCounts>) => Promise<CheckCounts | null>;
 

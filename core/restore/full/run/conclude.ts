@@ -1,5 +1,5 @@
 import { type SendArchiveOutcome, readPrimary } from "#core/engine/consul/index.ts";
-import { waitForAll } from "#core/kernel/all-ended.ts";
+import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {

@@ -3,7 +3,7 @@ import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";

@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { findRestoredSnapshotAccessor } from "../repairs/previous-token.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import type { ComparedSnapshot } from "./sides.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   describeFailedComparison,

@@ -3,7 +3,7 @@ import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
-import { formatByteSize } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";

@@ -5,7 +5,7 @@ import {
   mayBeRemovedByConsul,
   toKindAndIdentityKey,
 } from "#core/engine/archive/identity/index.ts";
-import { extractServers } from "#core/kernel/consul-servers.ts";
+import { extractServers } from "#core/kernel/consul/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { RestoreComparisonSide } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";

@@ -1,5 +1,5 @@
 import { type ConsulClient, readTokenSelf } from "#core/engine/consul/index.ts";
-import { shortenAccessorId } from "#core/kernel/consul-token.ts";
+import { shortenAccessorId } from "#core/kernel/consul/consul-token.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { RestoreVerification, FailedRestoreComparison } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";

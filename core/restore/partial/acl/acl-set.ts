@@ -4,7 +4,7 @@ import {
   hasAclWriteRule,
   toRecordName,
 } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import { getPlainText, type PlainFields } from "../records/kind.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
-import { isAtLeast, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { isAtLeast, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { type AppToken, aclWords } from "#testing/consul/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";

@@ -1,5 +1,5 @@
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { valuesKeptDays } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";

@@ -1,5 +1,5 @@
-import { groupBy } from "#core/kernel/group-by.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import type { ComparedPlanRecord } from "../planning/plan-record.ts";
 import { getAclLinkIds, getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";

@@ -1,7 +1,7 @@
 import { findRecordOwner, toRecordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";

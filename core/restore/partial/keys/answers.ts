@@ -6,7 +6,7 @@ import {
   isRateLimited,
   stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { KeyChange } from "./key-changes.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";

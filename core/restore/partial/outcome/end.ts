@@ -1,4 +1,4 @@
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { keyNamesLead } from "#core/platform/audit/names.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";

@@ -2,8 +2,8 @@ import { constants, createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { syncFolder } from "#core/kernel/sync-folder.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { type PlanFileRange, parseStoredRecord, type StoredRecord } from "./plan-item.ts";
 
 export type PlanFileLine = { text: string; at: number; next: number };

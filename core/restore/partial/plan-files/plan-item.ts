@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { isRecord } from "#core/kernel/is-record.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { partialRestoreItem } from "../contract.ts";
 import type { PlainFields } from "../records/kind.ts";

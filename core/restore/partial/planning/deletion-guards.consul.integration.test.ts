@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from "vitest";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, callConsul } from "#testing/consul-http.ts";
 import { joinWan } from "#testing/consul-wan.ts";

@@ -1,6 +1,6 @@
 // A large Terraform state is a key that names its chunks, which are below that key. Without them, it is unreadable.
 import { isUtf8 } from "node:buffer";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
 import { ensureTrailingSlash } from "../keys/keys.ts";
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";

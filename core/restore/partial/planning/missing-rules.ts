@@ -1,6 +1,6 @@
 import { hasConsulErrorText, type AclPermission, readAclPermissions } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 
 function toRule({ Resource, Segment, Access }: AclPermission): string {

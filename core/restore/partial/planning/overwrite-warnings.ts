@@ -1,6 +1,6 @@
 // The warnings about what is lost when a plan overwrites an existing record, or adds one whose surroundings have changed.
-import { groupBy } from "#core/kernel/group-by.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
 import { findDeletedItemNames } from "../records/entry-items.ts";
 import { extractIntentions, isDeny } from "../records/wildcards.ts";

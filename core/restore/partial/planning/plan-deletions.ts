@@ -1,7 +1,7 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isPathKey, transactionValueBytesMax } from "../keys/keys.ts";
 import { isLock } from "../keys/locks.ts";

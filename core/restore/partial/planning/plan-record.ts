@@ -1,5 +1,5 @@
 import { isAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PlanFileAppender } from "../plan-files/files.ts";
 import type { NewPlanItem, StoredRecord } from "../plan-files/plan-item.ts";

@@ -6,8 +6,8 @@ import {
 } from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { findAclDependencies, findLostPolicies } from "../acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
 import { isAclKind } from "../contract.ts";

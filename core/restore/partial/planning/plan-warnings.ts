@@ -1,10 +1,10 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { formatAclTokenLabel, shortenTokenDescription } from "#core/engine/archive/names.ts";
 import { createUnknownAgentWarning, createVaultWarning, isVaultActive } from "#core/engine/consul/index.ts";
-import { compareNames } from "#core/kernel/compare-names.ts";
-import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
+import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import {
   createArchivedFactsCollector,
   createDatacenterNameWarning,

@@ -1,7 +1,7 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { OriginContext } from "#core/restore/origin/index.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "../keys/keys.ts";

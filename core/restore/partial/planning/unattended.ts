@@ -1,8 +1,8 @@
 // Programs apply the selections of `GET /losses` without reading warnings. So their plan leaves out an intention or service
 // whose surroundings have changed, instead of warning about it.
 import { listEntryItemNames } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { formatAndList } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { filterEntryItemsByName } from "../records/entry-items.ts";
 import { type ComparedPlanRecord, toLeftOutRecord } from "./plan-record.ts";
 import type { SurroundingsChange } from "./surroundings.ts";

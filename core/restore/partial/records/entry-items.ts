@@ -1,6 +1,6 @@
 // Takes config entries apart by their items: the sources of intentions, and the services of gateways and exports.
 import { listEntryItemNames, toEntryItemName } from "#core/engine/archive/index.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { findDifferingFields } from "./differences.ts";
 import { getPlainList, type PlainFields, pickSetFields } from "./kind.ts";
 

@@ -5,7 +5,7 @@ import {
   parseUnknownFields,
   stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import {
   type ConsulResponse,

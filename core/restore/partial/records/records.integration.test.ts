@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import {
   openPartialRestoreFixture,
   type PartialRestoreFixture,

@@ -1,5 +1,5 @@
-import { cleanText } from "#core/kernel/clean-text.ts";
-import { formatShortList } from "#core/kernel/words.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { PlannedSelection } from "../contract.ts";
 
 /** What was selected, for the audit log and reports. */

@@ -12,7 +12,7 @@ import {
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type Disclosure, toFieldDifference, toKeyValue } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {

@@ -1,5 +1,5 @@
 import type { ConsulClient } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import {
   areOtherThanChecked,
   type ClusterService,

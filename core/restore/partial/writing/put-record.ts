@@ -1,5 +1,5 @@
 import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";

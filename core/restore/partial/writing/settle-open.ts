@@ -1,5 +1,5 @@
 import { describeWriteNotArrived } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/clean-text.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import {
   type KeyChange,

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";

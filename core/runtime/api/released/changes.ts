@@ -8,7 +8,7 @@ import {
   parseKindChanges,
   parseSince,
 } from "#core/inspect/changes/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { releasedRemoval, toRemoval } from "./removal.ts";
 import { replaceOperationOutput } from "./with-answer.ts";
 

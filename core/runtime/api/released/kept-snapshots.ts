@@ -3,7 +3,7 @@ import { destinationRef } from "#core/backup/destinations/contract.ts";
 import { oldDatabaseView } from "#core/backup/retention/contract.ts";
 import type { createOutlookOperations } from "#core/backup/retention/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Services } from "../../services.ts";
 import { replaceOperationOutput } from "./with-answer.ts";
 

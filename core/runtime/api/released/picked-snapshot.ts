@@ -2,8 +2,8 @@ import { z } from "zod";
 import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
 import { isBuiltInRecord } from "#core/engine/archive/names.ts";
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
 import {
   type createDatacenterOperations,

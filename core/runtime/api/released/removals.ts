@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { lossesInput, markIntendedInput } from "#core/inspect/changes/contract.ts";
 import { buildMarkIntendedOperation } from "#core/inspect/changes/index.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { Services } from "../../services.ts";
 import { releasedRemoval, toRemoval } from "./removal.ts";

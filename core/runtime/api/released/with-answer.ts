@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
-import type { Operation } from "#core/kernel/operation.ts";
+import type { Operation } from "#core/kernel/operations/operation.ts";
 
 type Unnamed<Input extends z.ZodType, Output extends z.ZodType> = Omit<
   Operation<Input, Output, OperationRunContext>,

@@ -2,7 +2,7 @@
 
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { countSelectedDifferences, countVisibleSelectedDifferences } from "../../_lib/difference-choice.ts";
 import { countFolderRows } from "../../_lib/entries.ts";
 import { churnText, describeRewrittenKeys } from "../../_lib/kinds.ts";

@@ -9,7 +9,7 @@ import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { changeTitles } from "../../_lib/difference-words.ts";
 import { sumDifferences } from "../../_lib/kinds.ts";
 import {

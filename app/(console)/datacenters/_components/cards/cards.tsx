@@ -9,7 +9,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { cardsQuery } from "../../queries.ts";
 import { ApprovalsWaitingForUser } from "../approvals.tsx";

@@ -1,5 +1,5 @@
 import type { DayOutcome } from "#app/_ui/status/outcome-strip.tsx";
-import { formatCount } from "#core/kernel/words.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { WeekBlock } from "#core/monitoring/datacenters/contract.ts";
 import { type WeekTrouble, weekTroubles } from "#core/monitoring/datacenters/names.ts";
 

@@ -8,7 +8,7 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { AlertActionButton, SilenceButton } from "#app/(console)/alerts/index.ts";
-import { buildManualTopicHref } from "#core/kernel/manual.ts";
+import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";

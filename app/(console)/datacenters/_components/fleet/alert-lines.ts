@@ -1,5 +1,5 @@
-import { groupBy } from "#core/kernel/group-by.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow, DatacenterStatusKind } from "#core/monitoring/datacenters/contract.ts";
 

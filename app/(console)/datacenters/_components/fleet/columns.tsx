@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { Ago, useTicking } from "#app/_ui/text/time.tsx";
-import { formatElapsedTime } from "#core/kernel/time-words.ts";
+import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { statusTones } from "#core/monitoring/datacenters/names.ts";
 import { type SafeguardName, safeguardLabels, safeguardNames } from "#core/monitoring/protection/names.ts";

@@ -1,7 +1,7 @@
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 
 /** Leads to the alerts that the overview leaves out. */
 export function SilencedLink({ count }: { count: number }) {

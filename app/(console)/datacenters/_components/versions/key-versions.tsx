@@ -10,7 +10,7 @@ import panes from "#app/_ui/layout/two-panes.module.css";
 import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtc } from "#app/_ui/text/server-times.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { LiveKeyComparison, KeyVersionList as Versions } from "#core/monitoring/datacenters/contract.ts";
 import { liveKeyQuery } from "../../queries.ts";
 import { VersionList } from "./version-list.tsx";

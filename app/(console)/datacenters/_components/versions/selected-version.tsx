@@ -13,7 +13,7 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtc } from "#app/_ui/text/server-times.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
 import { usePlanPartialRestore } from "../../_lib/use-plan.ts";
 import type { VersionRow } from "./version-rows.ts";

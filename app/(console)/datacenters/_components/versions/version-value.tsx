@@ -7,7 +7,7 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { isSameValue } from "#app/_ui/values/value-pair.ts";
 import { keyValueQuery, StoredValue } from "#app/(console)/_contents/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { KeyVersion } from "#core/monitoring/datacenters/contract.ts";
 import css from "./versions.module.css";
 

@@ -7,7 +7,7 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { saveSettings } from "../../_lib/save-settings.ts";
 import { fetchSavedLists, type SavedLists } from "../../_lib/saved-lists.ts";
 import {

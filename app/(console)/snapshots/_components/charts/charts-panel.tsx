@@ -7,7 +7,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotTrends } from "#core/backup/snapshots/contract.ts";
 import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { SnapshotTrendChart } from "./chart.tsx";
 import classes from "./charts.module.css";
 import { measures, toLane } from "./lanes.ts";

@@ -3,7 +3,7 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { Trend, TrendPoint } from "#core/backup/snapshots/contract.ts";
 import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 
 export const measures: Record<Measure, { title: string; format: (value: number | null) => string }> = {
   size: { title: "Archive size", format: formatBytes },

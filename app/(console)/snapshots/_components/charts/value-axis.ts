@@ -8,7 +8,7 @@ import {
 } from "#app/_ui/text/chart-math.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 
 export type Tick = { value: number; label: string };
 

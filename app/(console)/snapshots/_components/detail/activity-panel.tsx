@@ -11,7 +11,7 @@ import { ErrorNote, getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
-import { everywhere } from "#core/kernel/scope.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { activityQuery } from "../../queries.ts";
 import classes from "./activity.module.css";

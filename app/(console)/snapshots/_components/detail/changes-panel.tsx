@@ -17,7 +17,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { formatChangeCounts } from "#core/kernel/change-words.ts";
+import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
 import classes from "./detail.module.css";
 
 /**

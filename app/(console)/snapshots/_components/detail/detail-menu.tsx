@@ -18,7 +18,7 @@ import {
 import { useAccessDecider } from "#app/_client/viewer.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Permission } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
 import { buildNewCopyHref } from "#core/restore/full/names.ts";
 import { usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { useCopyRestoreBlocker } from "../../_lib/use-why-no-copy.ts";

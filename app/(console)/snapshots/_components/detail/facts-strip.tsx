@@ -20,7 +20,7 @@ import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { formatStalenessBadge } from "../../_lib/contact-words.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import { getOriginalFileName } from "../../_lib/original-file-name.ts";

@@ -8,7 +8,7 @@ import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { reopenTakeDialog, showTakeProgress } from "../../_lib/take-store.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import classes from "./detail.module.css";

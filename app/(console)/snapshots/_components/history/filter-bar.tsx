@@ -11,7 +11,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { snapshotSourceLabels } from "#app/_ui/text/snapshot-name.ts";
 import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
-import { toScopeKey } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type HistoryFilters, hasHistoryFilter, emptyHistoryFilters } from "../../_lib/filters.ts";
 import { parseHistoryTimeRange, rangePresets } from "../../_lib/range.ts";
 import { filterStates } from "../../_lib/vocabulary.ts";

@@ -18,7 +18,7 @@ import { LocalTimes, WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { defaultSort } from "#core/backup/snapshots/names.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import {
   historyFilterParams,

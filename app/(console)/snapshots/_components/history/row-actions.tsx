@@ -18,8 +18,8 @@ import {
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { Permission } from "#core/kernel/permission.ts";
-import type { Scope } from "#core/kernel/scope.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 
 /**
  * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.

@@ -18,7 +18,7 @@ import { formatAge, formatBytes, formatNumber, unknownText } from "#app/_ui/text
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTicking } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatConsulHeader } from "../../_lib/headers.ts";
 import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
 import { listSnapshotPhases } from "../../_lib/take-phases.tsx";

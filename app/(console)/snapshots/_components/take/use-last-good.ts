@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 
 /** The latest good snapshot of a datacenter. null: it has none. undefined: that is unknown. */
 export function useLastGood(dc: Datacenter | null): SnapshotDetail | null | undefined {

@@ -10,8 +10,8 @@ import { OptionalMark } from "#app/_ui/controls/optional.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
-import { everywhere } from "#core/kernel/scope.ts";
-import { pluralize } from "#core/kernel/words.ts";
+import { everywhere } from "#core/kernel/operations/scope.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import {
   addFiles,

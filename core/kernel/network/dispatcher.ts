@@ -1,0 +1,56 @@
+import { Agent, buildConnector, EnvHttpProxyAgent, setGlobalDispatcher } from "undici";
+import type { Env } from "../env.ts";
+import { readNonConsulProxies } from "./proxies.ts";
+import { openTunnel, type TunnelRoute } from "./proxy-tunnel.ts";
+import { loadSecureContext } from "./trust.ts";
+
+/** The connections of undici and `fetch`, through a proxy where one applies. */
+export function createDispatcher(
+  route: TunnelRoute,
+  { ca, ...limits }: { timeout?: number; ca?: string | undefined } = {},
+): Agent {
+  const options = { ...limits, ...(route.lookup && { lookup: route.lookup }) };
+  return new Agent({
+    connect(to, done) {
+      const isTls = to.protocol === "https:";
+      const connect = buildConnector({
+        ...options,
+        ...(isTls && { secureContext: loadSecureContext({ ca }) }),
+      });
+      const tunnel = openTunnel(new URL(`${to.protocol}//${to.host}`), route);
+      if (tunnel === null) return connect(to, done);
+      tunnel
+        .then((httpSocket) => (isTls ? connect({ ...to, httpSocket }, done) : done(null, httpSocket)))
+        .catch((error: Error) => done(error, null));
+    },
+  });
+}
+
+/**
+ * Gives `fetch` the proxies and the host's CAs, if requests to this URL need them. It applies to the whole process,
+ * because the sign-in library calls the global `fetch` and takes no dispatcher.
+ */
+export function prepareFetch(env: Env, url: string | undefined): void {
+  if (!env.SNAPKEEP_USE_PROXY && !/^https:/i.test(url ?? "")) return;
+  const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && isNodeProxyEnabled();
+  setGlobalDispatcher(
+    keepsProxyOfNode ? createProxyOfNode() : createDispatcher({ proxies: readNonConsulProxies(env) }),
+  );
+}
+
+/** Node's own proxy setting may be the only way out of the network. Older versions of Node ignore it. */
+function isNodeProxyEnabled(): boolean {
+  const flag = "--use-env-proxy";
+  const isSupported = process.allowedNodeEnvironmentFlags.has(flag) || process.version.startsWith("v24.");
+  return (
+    isSupported &&
+    (process.env.NODE_USE_ENV_PROXY === "1" ||
+      [process.env.NODE_OPTIONS, ...process.execArgv].join().includes(flag))
+  );
+}
+
+/** The same dispatcher as Node's, but with the host's CAs. */
+function createProxyOfNode(): EnvHttpProxyAgent {
+  const tls = { secureContext: loadSecureContext() };
+  return new EnvHttpProxyAgent({ connect: tls, requestTls: tls, proxyTls: tls });
+}
