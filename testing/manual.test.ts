@@ -7,7 +7,7 @@ import { commandTable } from "#core/cli/commands/index.ts";
 import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
 import { listUnknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
-import { alertConditions } from "#core/monitoring/alerts/conditions.ts";
+import { alertConditions } from "#core/monitoring/alerts/conditions/conditions.ts";
 import { renderMetrics } from "#core/monitoring/metrics/index.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";

@@ -12,11 +12,11 @@ import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/stor
 import { storedFormerLossReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { parseKindChanges, parsePathChanges } from "#core/inspect/changes/rows.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
-import { parseStoredMessage } from "#core/monitoring/alerts/ended.ts";
-import { parseChosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
-import { parseLatestMessages } from "#core/monitoring/alerts/receipts.ts";
-import { storedSilences } from "#core/monitoring/alerts/silence.ts";
-import { storedAlertAction } from "#core/monitoring/alerts/to-message.ts";
+import { parseStoredMessage } from "#core/monitoring/alerts/notifications/resolved-messages.ts";
+import { parseChosenAlerts } from "#core/monitoring/alerts/notifications/pending-messages.ts";
+import { parseLatestMessages } from "#core/monitoring/alerts/notifications/receipts.ts";
+import { storedSilences } from "#core/monitoring/alerts/silences/silence.ts";
+import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-message.ts";
 import { wentBackProof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseClusterTextList } from "#core/platform/clusters/view.ts";

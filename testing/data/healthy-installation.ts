@@ -1,6 +1,6 @@
 // The data that alert conditions get from a healthy installation, for tests that change one thing.
 import { hourMs } from "#core/kernel/time/durations.ts";
-import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
+import type { ConditionContext } from "#core/monitoring/alerts/conditions/condition.ts";
 import { nobodyAsked } from "./known-conditions.ts";
 
 export const nowMs = Date.parse("2027-03-01T12:00:00Z");

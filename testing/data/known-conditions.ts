@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
+import type { ConditionContext } from "#core/monitoring/alerts/conditions/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: ConditionContext["ask"] = {

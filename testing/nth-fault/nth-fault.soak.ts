@@ -11,7 +11,7 @@ vi.mock(import("#core/kernel/rounds.ts"), async (load) => {
   return { ...real, createRounds: withoutTimers(real.createRounds) };
 });
 // Alerts have a second timer, which would add their statements to the points of the current actor.
-vi.mock(import("#core/monitoring/alerts/watch.ts"), async (load) => {
+vi.mock(import("#core/monitoring/alerts/alert-checker.ts"), async (load) => {
   const real = await load();
   const createWatch: typeof real.createAlertChecker = (deps) => ({
     ...real.createAlertChecker(deps),

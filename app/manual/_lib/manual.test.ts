@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { errorTable } from "#core/kernel/errors.ts";
 import { buildManualTopicHref, buildManualCheckHref, isErrorExplainedInManual } from "#core/kernel/text/manual-links.ts";
-import { alertConditions } from "#core/monitoring/alerts/conditions.ts";
+import { alertConditions } from "#core/monitoring/alerts/conditions/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
 import { readPage } from "#testing/manual.ts";

@@ -8,7 +8,7 @@ import type { DestinationKind } from "#core/engine/storage/names.ts";
 import type { lossLevels } from "#core/inspect/changes/names.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
-import type { ConditionName } from "#core/monitoring/alerts/find-conditions.ts";
+import type { ConditionName } from "#core/monitoring/alerts/conditions/find-conditions.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";

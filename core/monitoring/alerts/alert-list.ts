@@ -9,13 +9,13 @@ import { evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import type { AlertList, AlertView } from "./contract.ts";
 import { toCauseKey } from "./names.ts";
-import { parseLatestMessages } from "./receipts.ts";
-import { getViewerReach, createAlertVisibilityFilter } from "./seen-by.ts";
-import { createSilenceFinder } from "./silence.ts";
-import { findStalledAlertCheck } from "./stalled-work.ts";
+import { parseLatestMessages } from "./notifications/receipts.ts";
+import { getViewerReach, createAlertVisibilityFilter } from "./visibility.ts";
+import { createSilenceFinder } from "./silences/silence.ts";
+import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
-import type { MonitoredDatacenter, SystemStatus } from "./system-status.ts";
-import { toAlertView } from "./view.ts";
+import type { MonitoredDatacenter, SystemStatus } from "./conditions/system-status.ts";
+import { toAlertView } from "./views.ts";
 
 const statusWaitMs = 2_000;
 

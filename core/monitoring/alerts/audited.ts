@@ -1,6 +1,6 @@
 import { type ChannelConfig, channelSecretFields } from "#core/monitoring/channels/contract.ts";
 import type { ChannelRecord } from "./store.ts";
-import { formatChannelTarget } from "./view.ts";
+import { formatChannelTarget } from "./views.ts";
 
 /** The fields of a channel that the audit log shows. */
 export const channelAuditFields = [

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { channelConfig, channelKinds } from "#core/monitoring/channels/contract.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
-import { conditionNames } from "./find-conditions.ts";
-import { silenceOfAlert } from "./silence-contract.ts";
+import { conditionNames } from "./conditions/find-conditions.ts";
+import { silenceOfAlert } from "./silences/silence-contract.ts";
 
-export type { ConditionName } from "./find-conditions.ts";
+export type { ConditionName } from "./conditions/find-conditions.ts";
 export * from "./names.ts";
-export type { SilenceList, SilenceView } from "./silence-contract.ts";
+export type { SilenceList, SilenceView } from "./silences/silence-contract.ts";
 
 const deliveryStates = ["waiting", "sent", "failed"] as const;
 

@@ -10,8 +10,8 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createAlertStore } from "./store.ts";
-import type { MonitoredDatacenter, SnapkeepStatus } from "./system-status.ts";
-import { createAlertChecker } from "./watch.ts";
+import type { MonitoredDatacenter, SnapkeepStatus } from "./conditions/system-status.ts";
+import { createAlertChecker } from "./alert-checker.ts";
 
 const stepMs = 6 * hourMs;
 const begin = Date.parse("2027-01-01T00:00:00Z");

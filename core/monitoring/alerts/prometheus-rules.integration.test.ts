@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { pathOfProgram } from "#testing/programs/find-program.mjs";
-import { conditionNames } from "./find-conditions.ts";
+import { conditionNames } from "./conditions/find-conditions.ts";
 
 const running = { 'up{job="snapkeep"}': 1, snapkeep_build_info: 1 };
 const releasedRules: Record<string, string> = {

@@ -24,11 +24,11 @@ import type {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import { getChannelConfigContext, type DeliveryQueue, tryDecryptChannelConfig } from "./deliveries.ts";
-import { conditionNames, getConditionKind } from "./find-conditions.ts";
-import { type Heartbeats, isHeartbeatKind } from "./heartbeats.ts";
+import { getChannelConfigContext, type DeliveryQueue, tryDecryptChannelConfig } from "./notifications/deliveries.ts";
+import { conditionNames, getConditionKind } from "./conditions/find-conditions.ts";
+import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
 import type { ChannelRecord } from "./store.ts";
-import { toChannelView, toDeliveryView, toLastDeliveryView, toLatestAlertView } from "./view.ts";
+import { toChannelView, toDeliveryView, toLastDeliveryView, toLatestAlertView } from "./views.ts";
 
 /** Short, because the user waits for the result. */
 const trialMs = 30_000;

@@ -2,7 +2,7 @@ import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
-import { type Silence, type SilenceScope, storedSilences } from "./silence.ts";
+import { type Silence, type SilenceScope, storedSilences } from "./silences/silence.ts";
 
 export type AlertRecord = Alarm;
 export type ChannelRecord = Channel;

@@ -4,8 +4,8 @@ import { dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createAlertService } from "./service.ts";
-import { createSilenceInput } from "./silence-contract.ts";
-import { createSilenceService } from "./silences.ts";
+import { createSilenceInput } from "./silences/silence-contract.ts";
+import { createSilenceService } from "./silences/silence-service.ts";
 import { createAlertStore } from "./store.ts";
 
 const newFixture = prepareHistoryFixtures();

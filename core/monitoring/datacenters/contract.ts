@@ -4,14 +4,14 @@ import { safeguard } from "#core/monitoring/protection/contract.ts";
 import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
 import { snapshotChoice } from "#core/restore/full/contract.ts";
 import { offerKinds, statusTones } from "./names.ts";
-import { datacenterAction, datacenterStatusView } from "./verdict-contract.ts";
+import { datacenterAction, datacenterStatusView } from "./status-contract.ts";
 import { week } from "./week-contract.ts";
 
 export type { Safeguard } from "#core/monitoring/protection/contract.ts";
 export * from "./fleet-contract.ts";
 export * from "./names.ts";
 export * from "./timeline-contract.ts";
-export * from "./verdict-contract.ts";
+export * from "./status-contract.ts";
 export * from "./week-contract.ts";
 
 export const datacenterStatusRow = z.object({

@@ -3,7 +3,7 @@ import { alertList } from "#core/monitoring/alerts/contract.ts";
 import { safeguard } from "#core/monitoring/protection/contract.ts";
 import { unreachedCluster } from "#core/platform/clusters/contract.ts";
 import { statusTones } from "./names.ts";
-import { datacenterStatusView } from "./verdict-contract.ts";
+import { datacenterStatusView } from "./status-contract.ts";
 
 const datacenterRef = z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string() });
 const alert = alertList.shape.alarms.element;

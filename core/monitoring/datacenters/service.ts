@@ -12,23 +12,23 @@ import type {
   timelineInput,
   DatacenterStatusKind,
 } from "./contract.ts";
-import { buildFleetOverview } from "./fleet.ts";
-import { createKeyTimelineReader } from "./key-timeline.ts";
-import { createLiveKeyComparer } from "./live-key.ts";
-import { pickOfferedSnapshot } from "./loss-words.ts";
+import { buildFleetOverview } from "./overview/fleet.ts";
+import { createKeyTimelineReader } from "./key-history/key-timeline.ts";
+import { createLiveKeyComparer } from "./key-history/live-key.ts";
+import { pickOfferedSnapshot } from "./status/loss-text.ts";
 import { cardsMax } from "./names.ts";
 import { createNeededSnapshotLister } from "./needed-snapshots.ts";
-import { buildLiveState } from "./now.ts";
-import { createPickedSnapshotReader } from "./pick.ts";
-import { buildRestoreOntoNewServersAction, findRebuildPreferringStale } from "./rebuilt.ts";
-import { createServerBuildCache } from "./server-builds.ts";
-import { findLeadingLoss } from "./situation.ts";
-import { createSituationReader, type FullSituation, type SituationDeps } from "./situations.ts";
-import { buildOutageSteps } from "./steps.ts";
-import { createTimelineReader } from "./timeline.ts";
-import { judgeDatacenterStatus } from "./verdict.ts";
-import { readWeek } from "./week.ts";
-import type { WeekStore } from "./week-store.ts";
+import { buildLiveState } from "./timeline/live-state.ts";
+import { createPickedSnapshotReader } from "./picked-snapshot/picked-snapshot.ts";
+import { buildRestoreOntoNewServersAction, findRebuildPreferringStale } from "./status/rebuilt.ts";
+import { createServerBuildCache } from "./timeline/server-builds.ts";
+import { findLeadingLoss } from "./status/situation.ts";
+import { createSituationReader, type FullSituation, type SituationDeps } from "./status/situation-reader.ts";
+import { buildOutageSteps } from "./quorum/outage-steps.ts";
+import { createTimelineReader } from "./timeline/timeline.ts";
+import { judgeDatacenterStatus } from "./status/datacenter-status.ts";
+import { readWeek } from "./overview/week.ts";
+import type { WeekStore } from "./overview/week-store.ts";
 
 export type DatacenterService = ReturnType<typeof createDatacenterService>;
 type Deps = SituationDeps &

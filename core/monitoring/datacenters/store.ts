@@ -3,7 +3,7 @@ import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import { createApprovalReader } from "#core/platform/audit/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { listUndos } from "#core/restore/partial/index.ts";
-import { createWeekStore } from "./week-store.ts";
+import { createWeekStore } from "./overview/week-store.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
 /** A period. Its end isn't included, and null means that it has none. */

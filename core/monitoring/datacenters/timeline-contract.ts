@@ -6,7 +6,7 @@ import { datacenterRef } from "#core/platform/clusters/contract.ts";
 import { differenceFocus } from "#core/restore/differences/contract.ts";
 import { selection } from "#core/restore/partial/contract.ts";
 import { timelineRowsMax, statusTones } from "./names.ts";
-import { datacenterAction, phrase } from "./verdict-contract.ts";
+import { datacenterAction, phrase } from "./status-contract.ts";
 
 export const timelineInput = datacenterRef.extend({
   since: changesInput.shape.since,

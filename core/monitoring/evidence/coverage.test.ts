@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { computeCoverage } from "./coverage.ts";
-import { addGoodTime, createEmptyGoodTimes } from "./good-times.ts";
+import { addGoodTime, createEmptyGoodTimes } from "./good-snapshot-times.ts";
 
 const march = (day: number, hour = 0): Date => new Date(Date.UTC(2026, 2, day, hour));
 const daily = (first: number, last: number): Date[] =>

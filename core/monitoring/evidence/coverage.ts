@@ -1,5 +1,5 @@
 import type { EvidenceReport } from "./contract.ts";
-import { findLongestGapsMinutes, type GoodTimes, listDaysWithoutSnapshot } from "./good-times.ts";
+import { findLongestGapsMinutes, type GoodTimes, listDaysWithoutSnapshot } from "./good-snapshot-times.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
 

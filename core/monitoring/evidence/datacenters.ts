@@ -7,7 +7,7 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { countPeriod, readLastGoodTimes } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
-import { judgeRpoPeriods } from "./objectives.ts";
+import { judgeRpoPeriods } from "./rpo-periods.ts";
 import { allTime, type ScopeFilter, type ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import { summarizeRuns, type DatacenterTally } from "./tallies.ts";

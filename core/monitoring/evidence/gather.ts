@@ -14,13 +14,13 @@ import { gatherAlerts } from "./alerts.ts";
 import type { EvidenceReport, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
 import { gatherDisclosures } from "./disclosures.ts";
-import { listReportLimitations } from "./gaps.ts";
+import { listReportLimitations } from "./limitations.ts";
 import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
 import { type HolderSources, listPermissionHolders } from "./holders.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { allTime, type ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { judgeReportPeriod } from "./verdict.ts";
+import { judgeReportPeriod } from "./exceptions.ts";
 
 export type EvidenceSources = HolderSources & {
   store: EvidenceStore;

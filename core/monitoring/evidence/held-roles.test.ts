@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { addGoodTime, createEmptyGoodTimes, listDaysWithoutSnapshot } from "./good-times.ts";
+import { addGoodTime, createEmptyGoodTimes, listDaysWithoutSnapshot } from "./good-snapshot-times.ts";
 import {
   type RoleHistory,
   listHeldRoles,

@@ -1,5 +1,5 @@
 import type { EvidenceReport } from "./contract.ts";
-import { formatExceptionScope } from "./verdict.ts";
+import { formatExceptionScope } from "./exceptions.ts";
 
 /** A report always names the cluster, because it is read without the console, and maybe years later. */
 export const formatEvidenceLabel = (scope: { clusterName: string; datacenter: string | null }): string =>

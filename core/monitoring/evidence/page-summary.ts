@@ -9,8 +9,8 @@ import {
   formatReportTime,
   renderHtmlTable,
 } from "./page-parts.ts";
-import { renderStandardsSection } from "./page-standards.ts";
-import { hasMissedRpo, hasProvenRestore } from "./verdict.ts";
+import { renderStandardsSection } from "./page-rpo-notes.ts";
+import { hasMissedRpo, hasProvenRestore } from "./exceptions.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
 

@@ -13,7 +13,7 @@ import {
   formatReportTime,
   renderHtmlTable,
 } from "./page-parts.ts";
-import { renderNotNeededSection } from "./page-standards.ts";
+import { renderNotNeededSection } from "./page-rpo-notes.ts";
 import { renderSummarySection } from "./page-summary.ts";
 
 /** The rules that the report supports. Only an auditor can decide about compliance. */

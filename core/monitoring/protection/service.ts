@@ -8,7 +8,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Safeguard, NotNeededMark } from "./contract.ts";
-import { judgeSafeguards, type SafeguardActivity } from "./facts.ts";
+import { judgeSafeguards, type SafeguardActivity } from "./safeguards.ts";
 import type { SafeguardName } from "./names.ts";
 import { type Protection, resolveProtection, type ProtectionSettings } from "./protection.ts";
 import type { ProtectionStore } from "./store.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { judgeOutageEnding } from "./ending.ts";
-import { mergeWithEarlierSighting } from "./standing.ts";
+import { mergeWithEarlierSighting } from "./survivors.ts";
 
 const snapshot = (id: string, raftIndex: number) => ({
   id,

@@ -8,7 +8,7 @@ import {
   pickNewerStaleSnapshot,
   type Survivor,
   mergeWithEarlierSighting,
-} from "./standing.ts";
+} from "./survivors.ts";
 
 export type OutageFacts = {
   /** The servers before the outage. Empty if the token can't read them. */

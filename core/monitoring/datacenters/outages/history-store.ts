@@ -7,7 +7,7 @@ import {
 import type { Database } from "#core/engine/db/index.ts";
 import { hasCommonServerId } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
-import type { OutageSnapshots, RaftSnapshot } from "./standing.ts";
+import type { OutageSnapshots, RaftSnapshot } from "./survivors.ts";
 
 export type OutageKey = Datacenter & { since: Date };
 /** A verified snapshot that Snapkeep took. `seenMs` is its start by a clock that nobody can set. */

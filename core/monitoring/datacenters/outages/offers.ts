@@ -4,7 +4,7 @@ import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { OutageOffer, WentBackProof } from "../contract.ts";
-import { pickNewerStaleSnapshot } from "./standing.ts";
+import { pickNewerStaleSnapshot } from "./survivors.ts";
 import { isOutageOpen, type Outage, type OutageStore } from "./store.ts";
 
 export type OfferDeps = { store: OutageStore; clock: SeenClock };

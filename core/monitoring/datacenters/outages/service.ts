@@ -11,10 +11,10 @@ import type { OutageAftermath, AlertOffer } from "#core/monitoring/alerts/index.
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import { listSurvivors, type Quorum } from "../quorum.ts";
-import { readQuorum } from "../read-quorum.ts";
-import type { DatacenterSituation } from "../situation.ts";
-import { findEarlierHistory } from "./abandoned.ts";
+import { listSurvivors, type Quorum } from "../quorum/quorum.ts";
+import { readQuorum } from "../quorum/read-quorum.ts";
+import type { DatacenterSituation } from "../status/situation.ts";
+import { findEarlierHistory } from "./earlier-history.ts";
 import { type AccidentDeps, isAccidentVisibleLive } from "./accidents.ts";
 import { listOpenOffers, listOutageSnapshotIds, listRestoresFromOffers } from "./offers.ts";
 import { describeWentBackProof, wentBackCausesText } from "./proofs.ts";

@@ -14,7 +14,7 @@ import {
   type RaftSnapshot,
   type Survivor,
   mergeWithEarlierSighting,
-} from "./standing.ts";
+} from "./survivors.ts";
 import { isOutageOpen, type Outage } from "./store.ts";
 
 export type OutageHealthReading = Pick<

@@ -4,7 +4,7 @@ import { type AccidentDeps, findSnapshotIdBeforeAccident, hasOwnWrites } from ".
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { WentBackSighting } from "./proofs.ts";
-import { findLastCompleteSnapshotId, isRefilled } from "./wrecks.ts";
+import { findLastCompleteSnapshotId, isRefilled } from "./depleted-snapshots.ts";
 
 type RecordProof = (dc: Datacenter, snapshot: TakenSnapshot, later: WentBackSighting) => Promise<void>;
 

@@ -1,0 +1,72 @@
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
+import {
+  formatUtcTimestamp,
+  judgeEachDatacenter,
+  destinationsLinkAction,
+  releaseLinkAction,
+} from "./condition-text.ts";
+
+const createWarning = (key: string, words: { title: string; detail: string }): AlertFinding => ({
+  key,
+  content: { severity: "warning", ...words, action: destinationsLinkAction },
+});
+
+const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
+  judgeEachDatacenter(({ copies: { bad, text }, awaitedDestinations }, name) => {
+    if (bad === 0) return null;
+    // The alert of a destination that works again stays open until its copies have caught up.
+    if (awaitedDestinations?.every((id) => openKeys.has(`destination/${id}`))) return "as before";
+    const what = bad === 1 ? `A copy of ${name}` : `${bad} copies of ${name}`;
+    const title = `${what} can't be used.`;
+    return {
+      severity: "warning",
+      title,
+      detail: text ?? "Copying has taken more than a day.",
+      action: destinationsLinkAction,
+    };
+  });
+
+/** The problems of copies, by datacenter, and those of whole destinations. */
+export async function findCopyProblems(context: ConditionContext): Promise<AlertFinding[]> {
+  const openKeys = new Set((await context.ask.alertStore.listOpenAlerts()).map(({ key }) => key));
+  const findings = [...createBadCopiesFinder(openKeys)(context)];
+  for (const { id, name, held, failingSince, text } of context.own.destinations) {
+    const words =
+      held === null
+        ? {
+            title: `Copies to ${name} have failed since ${formatUtcTimestamp(failingSince ?? "")}.`,
+            detail: text ?? "",
+          }
+        : {
+            title: `Copies to ${name} have stopped: it may be the wrong location.`,
+            detail: `${held} Restore the location, or confirm it on the Destinations page.`,
+          };
+    findings.push(createWarning(`destination/${id}`, words));
+  }
+  for (const { id, name, unaccepted, fault, unchecked } of context.own.listings) {
+    if (fault !== null) {
+      const detail = `${fault} Copying continues, but Snapkeep deletes nothing there until it can list the files.`;
+      findings.push(
+        createWarning(`listing/${id}`, { title: `The files in ${name} can't be listed.`, detail }),
+      );
+    }
+    if (unchecked > 0) {
+      const title = `${pluralize(unchecked, "archive is", "archives are")} stored only in ${name}, which is disabled.`;
+      const detail =
+        "Snapkeep doesn't check whether they still exist. Enable the destination, or delete those snapshots.";
+      findings.push(createWarning(`disabled/${id}`, { title, detail }));
+    }
+    if (unaccepted === 0) continue;
+    const words = {
+      title: `${pluralize(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
+      detail:
+        "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but retention ignores them until you release them.",
+    };
+    findings.push({
+      key: `unaccepted/${id}`,
+      content: { severity: "warning", ...words, action: releaseLinkAction, canWait: true },
+    });
+  }
+  return findings;
+}

@@ -1,0 +1,29 @@
+import { dayMs } from "#core/kernel/time/durations.ts";
+import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
+import { restoreProofDaysMax } from "../names.ts";
+
+/** Finds drill schedules that prove nothing. Without a schedule, an old proof is only a gap of the datacenter. */
+export async function findOverdueDrills({
+  datacenters,
+  nowMs,
+  ask,
+}: ConditionContext): Promise<AlertFinding[]> {
+  const findings: AlertFinding[] = [];
+  for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
+    if (lastProven === null || nowMs - Date.parse(lastProven.at) <= restoreProofDaysMax * dayMs) continue;
+    const dc = { clusterId, clusterName, datacenter };
+    if (!(await ask.drillStore.isScheduled(dc))) continue;
+    // The refused drill has its own warning, and another drill would be refused, too.
+    if (isMemoryRefusal((await ask.drillStore.findLatestFinished(dc))?.outcomeText ?? null)) continue;
+    const content = {
+      severity: "warning",
+      title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,
+      detail: `Run a drill of the latest snapshot at least every ${restoreProofDaysMax} days.`,
+      action: createLinkAction("Restore drills", "/drills"),
+    } as const;
+    findings.push({ ...dc, content });
+  }
+  return findings;
+}

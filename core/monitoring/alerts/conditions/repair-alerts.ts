@@ -1,0 +1,41 @@
+import { parseOpenRepairs, type RestoreRecord } from "#core/restore/full/index.ts";
+import { uncheckedRepairsText } from "#core/restore/full/names.ts";
+import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
+import type { AlertFinding, ConditionContext, AlertContent } from "./condition.ts";
+import { createLinkAction, formatDatacenterInCluster } from "./condition-text.ts";
+
+function describeRepairAlert(row: RestoreRecord): AlertContent {
+  const open = parseOpenRepairs(row);
+  const name = formatDatacenterInCluster(row);
+  const href = `/restores/${row.id}`;
+  if (open?.hasOtherServers)
+    return {
+      severity: "notice",
+      title: `Snapkeep can't check the repairs after the restore of ${name}.`,
+      detail: uncheckedRepairsText,
+      action: createLinkAction("View", href),
+    };
+  const nodes = open && findLeadingNodeProblem(open);
+  const words =
+    nodes !== null
+      ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }
+      : {
+          title: `Snapshots of ${name} have been failing since its restore.`,
+          detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
+        };
+  const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
+  // The token comes first, because the repair of nodes needs one.
+  const repair = open?.staleNodes ? "Repair nodes…" : "View";
+  return {
+    severity,
+    ...words,
+    action: createLinkAction(open?.isTokenRejected ? "Replace token…" : repair, href),
+  };
+}
+
+export async function findRepairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
+  return (await ask.restoreStore.listWithOpenRepairs()).map((row) => {
+    const { id, clusterId, clusterName, datacenter } = row;
+    return { id, clusterId, clusterName, datacenter, content: describeRepairAlert(row) };
+  });
+}

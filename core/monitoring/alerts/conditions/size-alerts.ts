@@ -1,0 +1,50 @@
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
+import { detectSizeJump, type SizeChange } from "#core/inspect/changes/index.ts";
+import { formatByteSize, formatCount } from "#core/kernel/text/format-text.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
+
+/** Finds archives that jumped in size or grow steadily. `removal` covers those that shrink. */
+export async function findSizeProblems({
+  datacenters,
+  ask: { growth },
+}: ConditionContext): Promise<AlertFinding[]> {
+  const findings: AlertFinding[] = [];
+  for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
+    if (lastGood === null) continue;
+    const latest = { clusterId, datacenter, ...lastGood };
+    const change = (await growth.findSteadyGrowth(latest)) ?? detectSizeJump(sizes);
+    if (change === null) continue;
+    const largest = await growth.findLargestRecordType(latest);
+    const cause =
+      largest === null
+        ? ""
+        : `${getRecordKindLabels(largest.kind, "Other records").title} take up ${largest.percent}% of the snapshot (${formatCount(largest.count)} records). `;
+    const folder = largest?.folder ?? null;
+    const content = {
+      severity: "warning",
+      title: describeSizeChange(change, formatDatacenterInCluster({ clusterName, datacenter })),
+      detail: `${cause}Check whether an application is writing too much.`,
+      // Only pages show the action, so only it can name a folder.
+      action:
+        folder === null
+          ? createLinkAction("Open", `/snapshots/${latest.id}`)
+          : createLinkAction(
+              `Open ${truncate(folder.text)}`,
+              `/snapshots/${latest.id}?prefix=${folder.keyId}`,
+            ),
+    } as const;
+    findings.push({ clusterId, clusterName, datacenter, content });
+  }
+  return findings;
+}
+
+function describeSizeChange({ bytes, earlierBytes, sinceMs }: SizeChange, name: string): string {
+  const now = formatByteSize(bytes);
+  const earlier = formatByteSize(earlierBytes);
+  return sinceMs === null
+    ? `The latest snapshot of ${name} is ${now} instead of the usual ${earlier}.`
+    : `The snapshots of ${name} have grown from ${earlier} to ${now} since ${formatUtcTimestamp(new Date(sinceMs).toISOString())}.`;
+}
+
+const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text);

@@ -1,0 +1,116 @@
+import { stalledAfterMinutes, type WorkerState } from "#core/kernel/workers/supervisor.ts";
+import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
+import type { AlertWording, AlertOutcomeRule, AlertContent } from "./condition.ts";
+import { createLinkAction } from "./condition-text.ts";
+
+/** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
+const taskTexts: Record<WorkerName, string> = {
+  schedules: "take scheduled snapshots",
+  alerts: "keep its alerts up to date",
+  health: "check the health of datacenters",
+  "live checks": "check datacenters for missing records",
+  summaries: "search new snapshots for losses",
+  outages: "find the writes that an outage has lost",
+  "second looks": "confirm losses with a second snapshot",
+  copies: "copy snapshots to destinations",
+  "database backups": "back up its own database",
+  retention: "apply retention rules",
+  "archive checks": "check stored archives for damage",
+  drills: "start scheduled restore drills",
+  "open repairs": "check whether restores still need a repair",
+  "restore requests": "close expired requests for a restore",
+  "audit feed": "send audit entries to your SIEM",
+  "audit chain": "verify and archive the audit log",
+  "audit anchors": "anchor the audit log",
+  "refusal summaries": "write repeated denials to the audit log",
+  "unused links": "write unused links to the audit log",
+  "disk reserve": "reserve disk space for its database",
+  "running time": "save the time by which snapshots age",
+  "snapshot cleanup": "finish interrupted snapshots and deletions",
+  "plan cleanup": "delete the saved values of old partial restores",
+  "comparison cleanup": "delete the files of old comparisons",
+  watchdog: "notify you if its alerts stop",
+};
+const orListFormat = new Intl.ListFormat("en-GB", { type: "disjunction" });
+
+const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
+
+function extractWorkerNames({ reasons, title, detail }: AlertWording): string[] {
+  if (reasons) return reasons.split(",");
+  return Object.entries(releasedTaskTexts)
+    .filter(([, task]) => `${title} ${detail}`.includes(task))
+    .map(([name]) => name);
+}
+
+/** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
+export const hasMoreStalledTasks = (now: AlertWording, sent: AlertWording): boolean =>
+  extractWorkerNames(now).some((name) => !extractWorkerNames(sent).includes(name));
+
+function describeStalledWorkers(workers: readonly WorkerState[], ending: string): AlertWording {
+  const stalledTasks = new Set(workers.map(({ name }) => taskTexts[name]));
+  const [first, ...others] = Object.values(taskTexts).filter((task) => stalledTasks.has(task));
+  const detail = others.length === 0 ? ending : `It also can't ${orListFormat.format(others)}. ${ending}`;
+  return { title: `Snapkeep can't ${first}.`, detail, reasons: workers.map(({ name }) => name).join(",") };
+}
+
+/** One alert for all workers that hang or keep failing, because one fault often stops many. */
+export function findStalledWork(workers: readonly WorkerState[]): { content: AlertContent }[] {
+  const stalled = workers.filter(isStalled);
+  if (stalled.length === 0) return [];
+  const ending = stalled.some(({ state }) => state === "hangs")
+    ? `This work has made no progress for at least ${stalledAfterMinutes} minutes. Restart Snapkeep.`
+    : `This work has failed for at least ${stalledAfterMinutes} minutes. Snapkeep keeps trying, and its log has the cause.`;
+  const action = createLinkAction("What to do", "/manual/troubleshooting#background-work");
+  return [{ content: { severity: "warning", ...describeStalledWorkers(stalled, ending), action } }];
+}
+
+/** The same alert as the check of alerts would find, if that check is among what has stopped. */
+export function findStalledAlertCheck(workers: readonly WorkerState[]) {
+  const [finding] = workers.some((worker) => worker.name === "alerts" && isStalled(worker))
+    ? findStalledWork(workers)
+    : [];
+  const scope = { clusterId: null, clusterName: "", datacenter: null };
+  return finding === undefined
+    ? null
+    : ({ key: "workers", condition: "workers", ...scope, ...finding.content } as const);
+}
+
+/** A restart forgets which workers had stopped, but the alert still names their tasks. */
+export const judgeStallOutcome: AlertOutcomeRule = (alert, { ask }) => {
+  const unproven = ask.supervisor
+    .listWorkerStates()
+    .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
+  if (unproven.length === 0) return "works";
+  return {
+    stays: describeStalledWorkers(unproven, "The alert ends when Snapkeep has seen this work succeed again."),
+  };
+};
+
+/** Up to 1.4, stored alerts and messages named their workers only by these words. Never change them. */
+const releasedTaskTexts: Partial<Record<WorkerName, string>> = {
+  schedules: "take scheduled snapshots",
+  alerts: "keep its alerts up to date",
+  health: "check the health of datacenters",
+  "live checks": "check datacenters for missing records",
+  summaries: "search new snapshots for losses",
+  outages: "find the writes that an outage has lost",
+  "second looks": "confirm losses with a second snapshot",
+  copies: "copy snapshots to destinations",
+  "database backups": "back up its own database",
+  retention: "apply retention rules",
+  "archive checks": "check stored archives for damage",
+  drills: "start scheduled restore drills",
+  "open repairs": "check whether restores still need a repair",
+  "restore requests": "close expired requests for a restore",
+  "audit feed": "send audit entries to your SIEM",
+  "audit chain": "verify and archive the audit log",
+  "audit anchors": "anchor the audit log",
+  "refusal summaries": "write repeated denials to the audit log",
+  "unused links": "write unused links to the audit log",
+  "disk reserve": "reserve disk space for its database",
+  "running time": "save the time by which snapshots age",
+  "snapshot cleanup": "finish interrupted snapshots and deletions",
+  "plan cleanup": "delete the saved values of old partial restores",
+  "comparison cleanup": "delete the files of old comparisons",
+  watchdog: "notify you if its alerts stop",
+};

@@ -1,0 +1,205 @@
+import { setTimeout as after } from "node:timers/promises";
+import type { Tx } from "#core/engine/db/index.ts";
+import { type Clock, isPlannedTimeDue } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
+import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
+import { tryDecryptSecret, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
+import { type AlertText, type ChannelMessage, sendToChannel } from "#core/monitoring/channels/index.ts";
+import { parseStoredMessage, type StoredMessage, reconcileResolvedMessages } from "./resolved-messages.ts";
+import { dropReplacedAlerts } from "./replaced-messages.ts";
+import type { AlertStore, ChannelRecord, DeliveryRecord } from "../store.ts";
+
+const storedConfig = defineStoredJson("the settings of a notification channel", channelConfig);
+
+/** One day in total. After that, an open alert waits until the channel is saved or works again. */
+const retryDelaysMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
+/** Proxies in front of Snapkeep time out after a minute, but a mail server can need ten. */
+const testWaitMs = 30_000;
+
+export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
+
+export const getChannelConfigContext = encryptedColumns.Channel.sealedConfig;
+
+/** null: the settings are damaged, or were encrypted with a lost key. */
+export function tryDecryptChannelConfig(
+  box: SecretBox,
+  { id, sealedConfig }: ChannelRecord,
+): ChannelConfig | null {
+  const text = tryDecryptSecret(box, sealedConfig, getChannelConfigContext(id));
+  return storedConfig.readOr(text, null);
+}
+
+/** Sends saved messages, and retries for one day. */
+export function createDeliveryQueue(deps: {
+  store: AlertStore;
+  box: SecretBox;
+  managed: Pick<ManagedSettings, "applyRenewedCredentials">;
+  targets: TargetPolicy;
+  isRehearsal: boolean;
+  clock: Clock;
+  log: Logger;
+}) {
+  const { store, box, targets, clock, log } = deps;
+  const lanes = createOneJobPerKey();
+  const stopping = new AbortController();
+  const getNow = () => new Date(clock.nowMs());
+
+  const readChannelConfig = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
+    deps.managed.applyRenewedCredentials(
+      id,
+      storedConfig.read(box.decrypt(sealedConfig, getChannelConfigContext(id))),
+    );
+
+  async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
+    if (deps.isRehearsal)
+      return finish(delivery, "failed", { text: createRehearsalError("messages").userMessage });
+    const channel = await store.findChannel(delivery.channelId);
+    if (channel === null || (!channel.enabled && delivery.kind !== "test")) {
+      const text = channel === null ? "The channel was removed." : "The channel was disabled.";
+      return finish(delivery, "failed", { text });
+    }
+    const message = parseStoredMessage(delivery);
+    if (message === null)
+      return finish(delivery, "failed", { text: "Snapkeep can't read the stored message." });
+    const arrived: AlertText[] = [];
+    // Saved before the attempt, because after a crash the outcome would be unknown.
+    await store.updateDelivery(delivery.id, {
+      messageJson: JSON.stringify({ ...message, mayHaveArrived: true }),
+    });
+    try {
+      const text = await sendToChannel(readChannelConfig(channel), message, targets, {
+        arrived: (alert) => arrived.push(alert),
+        signal: stopping.signal,
+      });
+      await finish(delivery, "sent", { text, attempts: delivery.attempts + 1 });
+    } catch (error) {
+      // An attempt that ends with the process is repeated by the next one.
+      if (!stopping.signal.aborted) await saveFailedAttempt(delivery, { channel, message, arrived, error });
+    }
+  }
+
+  async function saveFailedAttempt(
+    delivery: DeliveryRecord,
+    tried: { channel: ChannelRecord; message: StoredMessage; arrived: AlertText[]; error: unknown },
+  ): Promise<void> {
+    const { channel, message, arrived } = tried;
+    const fault = toAppError(tried.error);
+    // Only administrators read deliveries.
+    const text = formatFullMessage(fault);
+    log.warn({ channel: channel.name, reason: text }, "notification could not be delivered");
+    const left: StoredMessage = {
+      ...message,
+      alarms: message.alarms.filter((alert) => !arrived.includes(alert)),
+      arrived: [...(message.arrived ?? []), ...arrived],
+      mayHaveArrived: message.mayHaveArrived === true || fault.code === "outcome_unknown",
+    };
+    const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
+    // A test isn't retried, because the user is waiting for its result.
+    const waitMs = delivery.kind === "test" ? undefined : retryDelaysMs[delivery.attempts];
+    if (waitMs === undefined) await finish(delivery, "failed", outcome);
+    else await store.updateDelivery(delivery.id, { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) });
+  }
+
+  const finish = async (
+    { id }: Pick<DeliveryRecord, "id">,
+    state: "sent" | "failed",
+    outcome: { text: string | null; attempts?: number; messageJson?: string },
+    tx?: Tx,
+  ): Promise<void> =>
+    void (await store.updateDelivery(id, { ...outcome, state, finishedAt: getNow(), nextTryAt: null }, tx));
+
+  /** Withdraws messages that are no longer needed. */
+  const withdrawObsoleteMessages = (channelId: string): Promise<void> =>
+    store.transaction(async (tx) => {
+      const waiting = await store.listWaitingDeliveries(channelId, tx);
+      const shortenDelivery = async (
+        { id, message }: { id: string; message: StoredMessage },
+        why: string,
+      ) => {
+        if (message.alarms.length > 0)
+          return store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
+        if (message.kind === "resolved") return store.removeDelivery(id, tx);
+        if ((message.arrived ?? []).length > 0) return finish({ id }, "sent", { text: null }, tx);
+        const fault = waiting.find((row) => row.id === id)?.text ?? "";
+        return finish({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
+      };
+      for (const delivery of dropReplacedAlerts(waiting))
+        await shortenDelivery(delivery, "Replaced by a later notification.");
+      const ended = waiting
+        .filter(({ kind }) => kind === "resolved")
+        .flatMap((row) => parseStoredMessage(row)?.alarms ?? []);
+      if (ended.length === 0) return;
+      const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
+      for (const delivery of reconcileResolvedMessages(await store.listDeliveriesSince(channelId, since, tx)))
+        await shortenDelivery(delivery, "The alert was resolved before it could be sent.");
+    });
+
+  /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
+  async function sendAll(channelId: string): Promise<void> {
+    while (!stopping.signal.aborted) {
+      await withdrawObsoleteMessages(channelId);
+      const next = (await store.listWaitingDeliveries(channelId)).find(
+        ({ id, nextTryAt }) =>
+          !lanes.isBusy(id) && isPlannedTimeDue(nextTryAt, getNow(), Math.max(...retryDelaysMs)),
+      );
+      if (next === undefined) return;
+      await sendDelivery(next);
+    }
+  }
+
+  const startInLane = (key: string, work: () => Promise<void>): Promise<void> =>
+    lanes.startUnlessBusy(key, () =>
+      work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
+    );
+
+  const write = ({ id, name }: ChannelRecord, message: ChannelMessage, at: Date, tx?: Tx) =>
+    store.createDelivery(
+      {
+        id: message.id,
+        channelId: id,
+        channelName: name,
+        kind: message.kind,
+        messageJson: JSON.stringify(message),
+        state: "waiting",
+        at,
+      },
+      tx,
+    );
+
+  return {
+    readChannelConfig,
+    write,
+
+    /** Starts sending all messages that are due, independently for each channel. */
+    async send(): Promise<void> {
+      const channels = new Set((await store.listWaitingDeliveries()).map(({ channelId }) => channelId));
+      for (const id of channels) void startInLane(id, () => sendAll(id));
+    },
+
+    /**
+     * Sends a message immediately, whatever else is waiting for the channel.
+     * @returns the result. If there is no response yet, sending continues.
+     */
+    async sendNow(channel: ChannelRecord, message: ChannelMessage): Promise<DeliveryRecord | null> {
+      const sending = startInLane(message.id, async () =>
+        sendDelivery(await write(channel, message, getNow())),
+      );
+      await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
+      return store.findDelivery(message.id);
+    },
+
+    idle: lanes.idle,
+    async stop(): Promise<void> {
+      stopping.abort();
+      await lanes.idle();
+    },
+  };
+}

@@ -1,0 +1,110 @@
+import { expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
+import { type AlertFixture, createAlertFixture } from "#testing/fixtures/alert-fixture.ts";
+import { inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import type { SaveChannelInput } from "../contract.ts";
+import { parseLatestMessages } from "./receipts.ts";
+
+type Event = Step<AlertFixture>;
+const newFixture = prepareDeletionFixtures();
+
+const wait =
+  (ms: number): Event =>
+  ({ check }) =>
+    check(ms);
+const checked = (event: Event): Event => inTurn(event, wait(1_000));
+const disk = (state: "ok" | "low" | "full") => checked(({ own }) => Object.assign(own.store, { state }));
+const [ok, low, full] = [disk("ok"), disk("low"), disk("full")];
+const saveWith = (change: Partial<SaveChannelInput>) => checked(({ channel }) => channel.save(change));
+const [save, daily] = [saveWith({}), saveWith({ repeatHours: 24 })];
+const refuses: Event = ({ channel }) => channel.set("refuses");
+const drops: Event = ({ channel }) => channel.set("drops");
+const works: Event = ({ channel }) => channel.set("works");
+const test = checked(({ alerts, channel }) => alerts.testChannel(channel.id, "ada"));
+const otherAlert = checked(({ own }) => Object.assign(own, { unlisted: 1 }));
+const allAttempts = inTurn(...Array.from({ length: 7 }, () => wait(12 * hourMs)));
+/** The channel misses every attempt to send that the disk is full, and would work again afterwards. */
+const missed = inTurn(refuses, full, allAttempts, works);
+const clockBack: Event = ({ setClock }) => setClock(-30 * dayMs);
+
+const silence: Event = ({ store, db, clock }) => {
+  const scopes = [{ clusterId: null, clusterName: "", datacenter: null }];
+  const times = { startsMs: 0, endsMs: clock.nowMs() + hourMs, clockOffsetMs: 0 };
+  return store.putSilences([{ id: "q-1", scopes, ...times, reason: "", byName: "ada" }], db.prisma);
+};
+/** Leaves what 1.1.0 stored. */
+const upgrade = checked(async ({ store, db, channel: { id } }) => {
+  for (const alert of await store.listOpenAlerts()) {
+    const toldJson = JSON.stringify({ [id]: parseLatestMessages(alert)[id]?.at });
+    await store.updateAlert(alert.id, { toldJson }, db.prisma);
+  }
+});
+
+const [warning, critical] = ["raised warning", "raised critical"];
+
+it.each<[string, Event[], string[]]>([
+  ["gets worse", [low, full], [warning, critical]],
+  ["gets better", [full, low], [critical]],
+  ["goes up and down", [low, full, low, full], [warning, critical]],
+  ["is as bad as before its reminder", [daily, full, low, wait(dayMs), full], [critical, "repeated warning"]],
+  ["gets worse during a silence", [low, silence, full], [warning]],
+  ["is still worse after a silence", [low, silence, full, wait(hourMs)], [warning, critical]],
+  ["gets worse while its warning waits", [refuses, low, works, full, allAttempts], [critical]],
+  ["gets better while it waits", [refuses, full, works, low, allAttempts], [critical]],
+  ["gets worse after the history was deleted", [low, wait(500 * dayMs), low, full], [warning, critical]],
+  ["has arrived, when the channel is saved", [full, save, test], [critical]],
+  ["waits for its next attempt", [refuses, full, works, full], []],
+  ["waits, when the channel is saved", [refuses, full, works, save], [critical]],
+  ["waits, when a test arrives", [refuses, full, works, test], [critical]],
+  ["waits beyond its reminder", [daily, refuses, full, works, wait(dayMs)], [critical]],
+  [
+    "waited when the channel was disabled",
+    [refuses, full, saveWith({ enabled: false }), works, save],
+    [critical],
+  ],
+  ["was missed", [missed, wait(dayMs)], []],
+  ["was missed, when the channel is saved twice", [missed, save, save], [critical]],
+  ["was missed, when a test arrives", [missed, test], [critical]],
+  ["was missed, when another alert arrives", [missed, otherAlert, full], [critical]],
+  ["was missed before the clock was set back", [missed, clockBack, save], [critical]],
+  ["was missed, and is silenced", [missed, silence, save], []],
+  ["was missed, and its silence has ended", [missed, silence, save, wait(hourMs)], [critical]],
+  ["was missed, and has ended", [missed, ok, save], []],
+  ["was missed at its worst, and is better", [low, missed, low, save], [warning]],
+  ["was missed at its worst, and returns to it", [low, missed, low, save, full], [warning, critical]],
+  ["was missed at its worst, and has ended", [low, missed, ok], [warning, "resolved critical"]],
+  ["may have arrived, and has ended", [drops, low, missed, ok], [warning, "resolved critical"]],
+  ["arrived before the upgrade", [full, upgrade, save], [critical]],
+  [
+    "missed a reminder before the upgrade",
+    [daily, full, missed, refuses, save, allAttempts, works, upgrade, save],
+    [critical],
+  ],
+  ["gets worse after the upgrade", [low, upgrade, full], [warning, critical]],
+  ["was missed before the upgrade", [missed, upgrade, save], [critical]],
+])("a channel gets the right messages for an alert that %s", async (_, events, expected) => {
+  const fixture = await createAlertFixture(await newFixture());
+  await inTurn(...events)(fixture);
+  const got = fixture.channel.received.filter(({ condition }) => condition === "store");
+  expect(got.map(({ kind, severity }) => `${kind} ${severity}`)).toEqual(expected);
+});
+
+it("resolves an alert that may have arrived in a message which still waits with another one", async () => {
+  const fixture = await createAlertFixture(await newFixture());
+  fixture.own.unlisted = 1;
+  await inTurn(drops, low, refuses, full, works, ok)(fixture);
+  expect(fixture.channel.received.at(-1)).toMatchObject({ kind: "resolved", condition: "store" });
+});
+
+it("sends to one channel while twenty others don't respond", async () => {
+  const { addChannel, channel, own, store, watch } = await createAlertFixture(await newFixture());
+  for (let count = 0; count < 20; count++) (await addChannel(`a silent one ${count}`)).set("is silent");
+  for (const state of ["low", "full"] as const) {
+    own.store.state = state;
+    await watch.runRound();
+    await expect.poll(() => store.listWaitingDeliveries(channel.id)).toEqual([]);
+  }
+  expect(channel.received.map(({ severity }) => severity)).toEqual(["warning", "critical"]);
+  // No attempt of the others had to end for that.
+  expect((await store.listWaitingDeliveries()).map(({ attempts }) => attempts)).toEqual(Array(40).fill(0));
+});

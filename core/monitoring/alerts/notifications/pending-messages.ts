@@ -1,0 +1,98 @@
+import { z } from "zod";
+import { hourMs } from "#core/kernel/time/durations.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
+import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";
+import { conditionNames, getConditionKind } from "../conditions/find-conditions.ts";
+import { isHeartbeatKind } from "../heartbeats/heartbeats.ts";
+import { mergeAlertTexts, isConditionChosen, toCauseKey } from "../names.ts";
+import { parseLatestMessages, type AlertReceipt } from "./receipts.ts";
+import type { AlertRecord, ChannelRecord } from "../store.ts";
+
+/** An open alert. Unless `sends` says otherwise, channels get it and its reminders. */
+export type SendableAlert = AlertRecord & { sends?: "once" | "nothing" };
+export type CheckedAlerts = { open: readonly SendableAlert[]; ended: readonly AlertRecord[] };
+type Kind = Exclude<ChannelMessage["kind"], "test">;
+
+const storedChoice = defineStoredJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
+
+/** A channel whose choice can't be read gets all alerts. */
+export const parseChosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);
+
+/** Whether a channel's settings include an alert. */
+export function isSubscribedTo(
+  { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
+  alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
+): boolean {
+  const only = parseChosenAlerts(onlyJson);
+  // The notices of losses used to be warnings, and a channel that names losses has asked for them.
+  const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
+  if (!isNamedLoss && isMoreSevere(leastSeverity, alert.severity)) return false;
+  if (!isConditionChosen(only, alert.condition)) return false;
+  if (clusterId === null) return true;
+  return alert.clusterId === clusterId && (datacenter === null || alert.datacenter === datacenter);
+}
+
+/** Every condition that a channel gets within its scope, with each of its severities: `overdue critical`. */
+export function listSubscribedAlerts(channel: ChannelRecord): ReadonlySet<string> {
+  if (isHeartbeatKind(channel.kind)) return new Set();
+  const possible = conditionNames.flatMap((condition) =>
+    severities
+      .slice(0, severities.indexOf(getConditionKind(condition).worst ?? "warning") + 1)
+      .map((severity) => ({ ...channel, condition, severity })),
+  );
+  const wanted = possible.filter((alert) => isSubscribedTo(channel, alert));
+  return new Set(wanted.map(({ condition, severity }) => `${condition} ${severity}`));
+}
+
+/**
+ * Selects the messages for a channel, in groups: alerts that are worse than what it has received or is waiting for,
+ * alerts that are due for a reminder, and the end of alerts that it may have received. The alerts of one cause are sent
+ * as one, under the key that the channel got first.
+ */
+export function selectPendingMessages(
+  channel: ChannelRecord,
+  { open, ended }: CheckedAlerts,
+  getReceipt: (alert: AlertRecord) => AlertReceipt,
+  now: Date,
+): { kind: Kind; alarms: AlertRecord[] }[] {
+  const getLastSentTime = (alert: AlertRecord): string | undefined =>
+    parseLatestMessages(alert)[channel.id]?.at;
+  const isDue = (at: string | undefined): boolean =>
+    at !== undefined &&
+    channel.repeatHours > 0 &&
+    // If the clock was set back, the last time is in the future.
+    Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
+  const isUrgent = ({ condition, since, sends, severity }: SendableAlert): boolean => {
+    if (sends === "once") return false;
+    if (severity === "critical") return true;
+    const { remindsForMs } = getConditionKind(condition);
+    return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
+  };
+  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()].flatMap(
+    (group): SendableAlert[] => {
+      const current = group.filter(({ sends }) => sends !== "nothing");
+      const subscribed = current.find((alert) => isSubscribedTo(channel, alert));
+      const words = mergeAlertTexts(current);
+      if (subscribed === undefined || words === undefined) return [];
+      const { id, key, condition, since, toldJson } =
+        group.find((alert) => getLastSentTime(alert) !== undefined) ?? subscribed;
+      return [{ ...words, id, key, condition, since, toldJson }];
+    },
+  );
+  const byKind = groupBy(wanted, (alert) => {
+    const { received, awaited } = getReceipt(alert);
+    const needsReminder = isDue(getLastSentTime(alert)) && isUrgent(alert);
+    if (!isMoreSevere(alert.severity, received)) return needsReminder ? "repeated" : "none";
+    // What never arrived is tried again even if it needs no reminders.
+    const needsRetry = isDue(getLastSentTime(alert)) && alert.sends !== "once";
+    return needsRetry || isMoreSevere(alert.severity, awaited) ? "raised" : "none";
+  });
+  const groups = [
+    { kind: "raised" as const, alarms: byKind.get("raised") ?? [] },
+    { kind: "repeated" as const, alarms: byKind.get("repeated") ?? [] },
+    { kind: "resolved" as const, alarms: ended.filter((alert) => getLastSentTime(alert) !== undefined) },
+  ];
+  return groups.filter(({ alarms: alerts }) => alerts.length > 0);
+}

@@ -1,0 +1,70 @@
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { newDeliveryId } from "#core/kernel/ids.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { RestoreAnnouncement } from "#core/restore/full/index.ts";
+import { removedUnknownText } from "#core/restore/full/names.ts";
+import type { DeliveryQueue } from "./deliveries.ts";
+import { parseChosenAlerts } from "./pending-messages.ts";
+import type { AlertStore, ChannelRecord } from "../store.ts";
+
+/** The others open an incident that nothing would close, or are read by programs that only know alerts. */
+const chatAndMail: readonly ChannelKind[] = ["email", "slack", "teams", "ntfy"];
+
+/** A channel for critical or chosen alerts only can be a pager. */
+const isRestoreRecipient = (
+  { clusterId, datacenter }: RestoreAnnouncement,
+  channel: ChannelRecord,
+): boolean =>
+  channel.enabled &&
+  chatAndMail.includes(channel.kind) &&
+  channel.leastSeverity !== "critical" &&
+  parseChosenAlerts(channel.onlyJson).length === 0 &&
+  (channel.clusterId ?? clusterId) === clusterId &&
+  (channel.datacenter ?? datacenter) === datacenter;
+
+/** Tells chat and mail channels about a full restore, because it also removes what other teams have written. */
+export function createRestoreNotifier(deps: {
+  store: Pick<AlertStore, "listChannels">;
+  deliveries: Pick<DeliveryQueue, "send" | "write">;
+  clusters: Pick<ClusterService, "list">;
+  /** The URL of the console. */
+  link: string;
+  clock: Clock;
+}) {
+  const { store, deliveries, clock } = deps;
+  return async (restore: RestoreAnnouncement): Promise<void> => {
+    const now = new Date(clock.nowMs());
+    const formatLabel = createDatacenterLabeler(
+      (await deps.clusters.list()).map(({ id }) => ({ clusterId: id })),
+    );
+    const text = {
+      key: restore.id,
+      severity: "notice",
+      since: now.toISOString(),
+      ...describeRestore(restore, formatLabel(restore), now),
+    } as const;
+    const link = `${deps.link}/restores/${restore.id}`;
+    const channels = (await store.listChannels()).filter((channel) => isRestoreRecipient(restore, channel));
+    for (const channel of channels)
+      await deliveries.write(channel, { id: newDeliveryId(), kind: "restore", alarms: [text], link }, now);
+    if (channels.length > 0) await deliveries.send();
+  };
+}
+
+function describeRestore(
+  restore: RestoreAnnouncement,
+  label: string,
+  now: Date,
+): { title: string; detail: string } {
+  const { byName, approvedByName, snapshotTakenAt, returnOf, removed, reason } = restore;
+  const to =
+    snapshotTakenAt === null ? "" : ` to the ${formatUtcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;
+  return {
+    title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${label}${to}.`,
+    detail: `${removed?.text ?? removedUnknownText} Reason: ${ensureFullStop(reason)}${approvedByName ? ` Approved by ${approvedByName}.` : ""}`,
+  };
+}

@@ -1,0 +1,157 @@
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
+import type {
+  OutageAftermath,
+  ConditionContext,
+  OpenAlert,
+  AlertOutcome,
+  AlertOutcomeRule,
+} from "../conditions/condition.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "../conditions/condition-text.ts";
+import { restoreProofDaysMax } from "../names.ts";
+import { droppedConfigEntriesAdvice, findOfferAlertKey } from "../conditions/outage-alerts.ts";
+import type { MonitoredDatacenter } from "../conditions/system-status.ts";
+
+/** A deletion check that fails for another reason must not keep an outage open for ever. */
+const deletionCheckWaitMs = 30 * minuteMs;
+const closedOfferText =
+  "The offer of its snapshot was dismissed or has expired. Writes may still be missing.";
+
+export const findAlertDatacenter = (
+  { clusterId, datacenter }: OpenAlert,
+  { datacenters }: ConditionContext,
+) =>
+  datacenters.find((candidate) => candidate.clusterId === clusterId && candidate.datacenter === datacenter);
+
+/** The alerts of a whole cluster need no further proof. */
+const createDatacenterRule =
+  (
+    rule: (
+      dc: MonitoredDatacenter,
+      alert: OpenAlert,
+      context: ConditionContext,
+    ) => AlertOutcome | Promise<AlertOutcome>,
+  ): AlertOutcomeRule =>
+  (alert, context) => {
+    const dc = findAlertDatacenter(alert, context);
+    return dc === undefined ? "works" : rule(dc, alert, context);
+  };
+
+/** Resolves an alert once this is seen. @param detail what the alert says until then. */
+export const resolveOnceSeen = (
+  isSeen: (dc: MonitoredDatacenter) => boolean,
+  detail: string,
+): AlertOutcomeRule => createDatacenterRule((dc) => (isSeen(dc) ? "works" : { stays: { detail } }));
+
+/** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
+export const createOutageRule = (past: string): AlertOutcomeRule =>
+  createDatacenterRule(async (dc, { key, severity, since }, { ask, nowMs }) => {
+    const { health, removal } = dc;
+    // The remedy for the outage, such as a stale snapshot, no longer fits.
+    const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(dc)));
+    const keepOpen = (detail: string) => ({
+      stays: { title: `${formatDatacenterInCluster(dc)} ${past}.`, detail, actionJson },
+    });
+    // Otherwise, a flapping network could leave one open notice after the other.
+    if (findRestoreObstacle(health) !== null && severity === "notice")
+      return { why: "Another outage has begun, which has its own alert." };
+    if (health.state === "unreachable") return keepOpen("None of its servers is responding now.");
+    if (health.state === "no_leader")
+      return keepOpen("Its servers are responding again, but have no leader.");
+    if (health.tokenProblem !== undefined)
+      return keepOpen("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
+    const backMs = Date.parse(health.since ?? "");
+    const { check, losses, large, isRead, hasSnapshot } = await readLossesSince(dc, backMs, ask);
+    const lossTimes = [
+      removal?.before,
+      ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
+    ];
+    const isLargeLossNew = large !== null && large.id !== removal?.id;
+    if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
+      return keepOpen("It has a leader again, but records are missing.");
+    const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(dc, since);
+    const open = await ask.alertStore.listOpenAlerts();
+    const offer = offers.find((candidate) => (findOfferAlertKey(candidate, open) ?? key) === key);
+    if (offer !== undefined) {
+      const detail = `It has a leader again, but may be missing writes that the snapshot from ${formatUtcTimestamp(offer.takenAt)} has.`;
+      const outcome = keepOpen(`${detail} ${offer.proofText ?? ""}`.trim());
+      // Nobody was told about an outage of less than a minute, and only a proof has an alert of its own.
+      const isNews = offer.isCertain && offer.proofText === null && severity !== "critical";
+      return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
+    }
+    if (isInDoubt) return keepOpen("It has a leader again. Snapkeep is checking its raft index.");
+    const over = describeOutageEnd(left);
+    // A deletion check only reads names, and new servers may have got theirs from an older file.
+    if (hasNewServers(health, since) ? hasSnapshot : isRead) return over;
+    const doubt = describeDoubtAfterOutage(health, since);
+    if (doubt !== null) return keepOpen(doubt);
+    const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < deletionCheckWaitMs;
+    return severity !== "notice" && isCheckDue
+      ? keepOpen("It has a leader again. Snapkeep hasn't checked its records yet.")
+      : over;
+  });
+
+function describeOutageEnd({
+  hasClosedOffer,
+  mayHaveDropped,
+}: Omit<OutageAftermath, "offers" | "isInDoubt">): AlertOutcome {
+  if (hasClosedOffer) return { why: `It has a leader again. ${closedOfferText}` };
+  if (!mayHaveDropped) return "works";
+  return {
+    why: `It has a leader again. ${droppedConfigEntriesAdvice.text}`,
+    actionJson: JSON.stringify(droppedConfigEntriesAdvice.action),
+  };
+}
+
+const hasNewServers = ({ newServersSince }: MonitoredDatacenter["health"], since: Date): boolean =>
+  newServersSince !== undefined && new Date(newServersSince) >= since;
+
+/** Why a leader doesn't show that the outage of this time is over, or null. */
+export function describeDoubtAfterOutage(health: MonitoredDatacenter["health"], since: Date): string | null {
+  const proof = "The next good snapshot will show whether its data is intact.";
+  if (health.unclearAnswer !== undefined)
+    return `It has a leader again, but a request failed: ${ensureFullStop(health.unclearAnswer)} ${proof}`;
+  return hasNewServers(health, since) ? `It has a leader again, but all its servers are new. ${proof}` : null;
+}
+
+/** What a datacenter lacks. `isRead`: a deletion check or a verified snapshot has shown that since the given time. */
+async function readLossesSince(
+  dc: MonitoredDatacenter,
+  sinceMs: number,
+  { losses }: ConditionContext["ask"],
+) {
+  const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
+  // In this order, so that the state has the losses of the snapshot.
+  const hasSnapshot = isLater(dc.lastGood?.takenAt) && (await losses.isSearched(dc));
+  const state = await losses.readState(dc);
+  return { ...state, hasSnapshot, isRead: hasSnapshot || isLater(state.check.checkedAt) };
+}
+
+/** A response that Snapkeep doesn't understand can be another way to reject the token. */
+export const judgeTokenOutcome = createDatacenterRule(async (dc, { since }, { ask }) => {
+  const { state, unclearAnswer } = dc.health;
+  const isAccepted =
+    state === "ok" &&
+    (unclearAnswer === undefined || (await readLossesSince(dc, since.getTime(), ask)).isRead);
+  return isAccepted ? "works" : { stays: { detail: "Snapkeep can't check the token now." } };
+});
+
+/** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
+export const judgeFailedSnapshotOutcome = createDatacenterRule(
+  ({ lastGood }, { since, actionJson }, { nowMs }) => {
+    const stays = { stays: { detail: "No snapshot has succeeded since then." } };
+    if (lastGood === null) return stays;
+    // The alert links to its snapshot.
+    const isRepaired = actionJson?.includes(lastGood.id);
+    const isClockSetBack = since.getTime() > nowMs;
+    const isLater = new Date(lastGood.verifiedAt ?? lastGood.takenAt) >= since;
+    return isLater || isRepaired || isClockSetBack ? "works" : stays;
+  },
+);
+
+export const judgeOverdueDrillOutcome = createDatacenterRule(({ lastProven }, _, { nowMs }) =>
+  lastProven !== null && nowMs - Date.parse(lastProven.at) <= restoreProofDaysMax * dayMs
+    ? "works"
+    : { stays: { severity: "notice" } },
+);

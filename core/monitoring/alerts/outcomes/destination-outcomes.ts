@@ -1,0 +1,95 @@
+import type { DestinationRecord } from "#core/backup/destinations/index.ts";
+import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
+import type { ConditionContext, OpenAlert, AlertOutcome, AlertOutcomeRule } from "../conditions/condition.ts";
+
+export const releaseActions = ["retention.release", "retention.release_kept"];
+const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];
+
+const resolveIf = (isSeen: boolean): AlertOutcome => (isSeen ? "works" : { stays: {} });
+
+/** The key of a destination's alert is a topic and the destination's ID. */
+async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionContext) {
+  const [topic, targetId = ""] = key.split("/");
+  return {
+    topic,
+    destination: (await ask.copyStore.listDestinations()).find(({ id }) => id === targetId),
+    async endByChange(change: string): Promise<AlertOutcome> {
+      const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
+      return { why: `${who ?? "A settings change"} ${change}.` };
+    },
+  };
+}
+
+export const judgeCopiesOutcome: AlertOutcomeRule = async (alert, context) => {
+  if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
+  const { alertStore, listingTimes } = context.ask;
+  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
+  if (destination === undefined) return endByChange("removed the destination");
+  if (topic === "unaccepted") {
+    const who = await alertStore.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
+    return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
+  }
+  if (topic === "disabled")
+    return destination.enabled
+      ? endByChange("enabled the destination")
+      : { why: "The destination no longer has the only copy of any archive." };
+  if (!destination.enabled) return endByChange("disabled the destination");
+  if (topic === "listing")
+    return resolveIf(isLocationAccepted(destination) && listingTimes.hasSucceeded(destination));
+  const isBehind = await alertStore.hasPendingCopies(
+    { destinationId: destination.id, copiedAt: null },
+    alert.since,
+  );
+  return resolveIf(isLocationAccepted(destination) && destination.failingSince === null && !isBehind);
+};
+
+const isLocationAccepted = ({ heldFor }: DestinationRecord): boolean => heldFor === null;
+
+/** A bad copy that is being written or read again isn't good yet. */
+async function hasPendingDatacenterCopies(
+  { clusterId, datacenter, since }: OpenAlert,
+  { ask }: ConditionContext,
+): Promise<boolean> {
+  for (const { id: destinationId, enabled } of await ask.copyStore.listDestinations())
+    if (enabled && (await ask.alertStore.hasPendingCopies({ destinationId, clusterId, datacenter }, since)))
+      return true;
+  return false;
+}
+
+async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome> {
+  if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
+  const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
+  const removal = who === null ? "" : ` ${who} removed a destination.`;
+  return { why: `Each of these copies is good again, or is no longer kept.${removal}` };
+}
+
+export const judgeLocksOutcome: AlertOutcomeRule = async (alert, context) => {
+  if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
+  const who = await context.ask.alertStore.findLastActor(changeActions, alert.since);
+  const change = who === null ? "" : ` ${who} changed or removed a destination.`;
+  return { why: `Each of these locks was extended, or is no longer needed.${change}` };
+};
+
+export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
+  const backups = await context.ask.backups();
+  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
+  if (topic !== "backup") {
+    if ((await context.ask.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
+    const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
+    return { why: `${who ?? "A settings change"} removed the last destination.` };
+  }
+  if (destination === undefined) return endByChange("removed the destination");
+  if (!destination.enabled || !isDatabaseRecipient(destination))
+    return endByChange("stopped the backups to the destination");
+  return resolveIf(
+    backups.some(({ id, lastAt, fault }) => id === destination.id && lastAt !== null && fault === null),
+  );
+};
+
+export const judgeExposureOutcome: AlertOutcomeRule = async (alert, context) => {
+  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
+  if (destination === undefined) return endByChange("removed the destination. Its files can still be read");
+  return topic === "database" && isDatabaseRecipient(destination)
+    ? endByChange("decided that it gets the database")
+    : "works";
+};

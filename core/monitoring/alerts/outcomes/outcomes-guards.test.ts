@@ -1,0 +1,459 @@
+import { Readable } from "node:stream";
+import { describe, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import {
+  aftermath,
+  ago,
+  asked,
+  type Change,
+  dc,
+  disk,
+  gives,
+  good,
+  knownWith,
+  nowMs,
+  offer,
+} from "#testing/data/healthy-installation.ts";
+import { type ConditionName, conditionNames, findConditions } from "../conditions/find-conditions.ts";
+import { judgeAlertOutcome } from "./outcomes.ts";
+import { buildAlertMessage } from "../notifications/alert-message.ts";
+
+const workers = (states: Record<string, string>) =>
+  asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
+const diskIs = (change: object): Change => ({
+  ask: { copyStore: { destinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
+});
+const noDisk = asked("copyStore", {});
+const pending = asked("alertStore", { hasPendingCopies: gives(true) });
+const down = { health: { state: "unreachable", serversHealthy: null } };
+const leaderless = { health: { state: "no_leader", serversHealthy: null } };
+const rejected = { health: { tokenProblem: "ACL not found", serversHealthy: null } };
+const noSnapshot = { facts: { lastGood: null } };
+const oldProof = { facts: { lastProven: { at: ago(900) } } };
+const noDrills = { ...oldProof, ...asked("drillStore", { isScheduled: gives(false) }) };
+const restore = [{ ...dc, id: "r-1", state: "unknown", returnOf: null, openRepairsJson: null }];
+const listed = (change: object) => ({
+  own: { listings: [{ ...disk, unaccepted: 0, fault: null, unchecked: 0, unencrypted: null, ...change }] },
+});
+const expiring = (hours: number, lifetimeMs: number) => [{ ...dc, validUntil: ago(-hours), lifetimeMs }];
+const live = (checkedAt: string, losses: object[] = [], large: object | null = null) => ({
+  facts: good(2),
+  ...asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
+});
+const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
+const outageIsOpen = asked("alertStore", {
+  listOpenAlerts: gives(
+    ["no-leader", "unreachable"].map((form) => ({ key: `c-1/dc1/${form}`, since: new Date(0) })),
+  ),
+});
+const wipe = [{ severity: "critical", firstSeenAt: ago(0) }];
+const unclearEnds: Row["ends"] = {
+  "an answer isn't understood": [{ ...unclear, facts: good(2) }, "stays"],
+  "an answer isn't understood, and the deletion check hasn't run since": [
+    { ...unclear, ...live(ago(2)) },
+    "stays",
+  ],
+  "an answer isn't understood, but the live check works": [{ ...unclear, ...live(ago(0)) }, "works"],
+  "an answer isn't understood, but a snapshot is verified": [unclear, "works"],
+  "an answer isn't understood, and that snapshot isn't searched yet": [
+    { ...unclear, ...asked("losses", { isSearched: gives(false) }) },
+    "stays",
+  ],
+};
+
+/** `ends`: a later situation, and `works`, `stays`, `no message` or a part of the reason that channels get. */
+type Row = { fault: Change; ends: Record<string, [Change, string]>; canWait?: true };
+const works: Row["ends"] = { "all is well": [{}, "works"] };
+const outageEnds: Row["ends"] = {
+  "the records are there": [live(ago(0)), "works"],
+  "an older loss is open": [live(ago(0), [{ severity: "critical", firstSeenAt: ago(9) }]), "works"],
+  "the deletion check hasn't run since": [{ ...live(ago(2)), health: { since: ago(0.6) } }, "works"],
+  "the records aren't checked yet": [live(ago(2)), "stays"],
+  ...unclearEnds,
+  "an answer isn't understood, and records are missing": [{ ...unclear, ...live(ago(0), wipe) }, "stays"],
+  "the live check is off": [{ facts: good(2) }, "works"],
+  "the live check is off, and all servers are new": [
+    { facts: good(2), health: { newServersSince: ago(0.1) } },
+    "stays",
+  ],
+  "the live check is off, and the servers were replaced long ago": [
+    { facts: good(2), health: { newServersSince: ago(9) } },
+    "works",
+  ],
+  "a snapshot has writes that may be missing": [aftermath({ offers: [offer] }), "stays"],
+  "all servers are new, and only their names were checked": [
+    { ...live(ago(0)), health: { newServersSince: ago(0.1) } },
+    "stays",
+  ],
+  "all servers are new, and a snapshot is verified": [{ health: { newServersSince: ago(0.1) } }, "works"],
+  "the leader's index looks too low": [aftermath({ isInDoubt: true }), "stays"],
+  "its offer was dismissed": [aftermath({ hasClosedOffer: true }), "Writes may still be missing"],
+  "peers.json may have been used": [
+    aftermath({ mayHaveDropped: true }),
+    "config entries may have been dropped",
+  ],
+  "new servers are empty": [live(ago(0), wipe), "stays"],
+  "counts have just shown that they are empty": [live(ago(0), [], { id: "l-1" }), "stays"],
+  "an older large loss is open": [
+    { ...live(ago(0), [], { id: "l-1" }), facts: { removal: { id: "l-1", before: ago(9) } } },
+    "works",
+  ],
+  "a snapshot of them is empty": [{ facts: { removal: { before: ago(0) } } }, "stays"],
+  "new servers reject the token": [rejected, "stays"],
+  "Snapkeep has just started": [{ health: { state: "unknown" }, ...outageIsOpen }, "stays"],
+  "the datacenter is removed": [{ datacenters: [] }, "ada removed the datacenter"],
+};
+const diskEnds: Row["ends"] = {
+  ...works,
+  "it is the wrong location": [diskIs({ heldFor: "missing" }), "stays"],
+  "it is disabled": [diskIs({ enabled: false }), "ada "],
+  "it is removed": [noDisk, "ada removed the destination"],
+};
+const key = (name: string) => ({ kind: "kv", id: Buffer.from(name).toString("base64url") });
+const allWritten = [key("shop/a"), key("shop/b"), { kind: "config-entry", id: "service-intentions/web" }];
+function endedLoss(written: object[], change: object = {}): Change {
+  const parts = [
+    { kind: "kv", place: { keyId: key("shop/").id, isFolder: true }, count: 2 },
+    { kind: "intention", place: null, count: 3 },
+  ];
+  const times = { endedAt: new Date(nowMs), snapshotAt: new Date(ago(5)) };
+  const loss = {
+    ...times,
+    parts,
+    originalParts: null,
+    markedBy: null,
+    restoredBy: null,
+    isRestorable: true,
+    ...change,
+  };
+  const ownWrites = { readRestoredItems: () => Readable.from(written) };
+  return { ask: { ...asked("losses", { ofAlert: gives(loss) }).ask, ownWrites } };
+}
+const settled = (change: object) => asked("restoreStore", { find: gives({ ...restore[0], ...change }) });
+const lossRow = (loss: object): Row => ({
+  fault: asked("losses", {
+    alerting: gives([
+      {
+        ...dc,
+        id: "l-1",
+        isSeenTwice: true,
+        level: "critical",
+        currentLevel: "critical",
+        largeUntil: null,
+        startedAt: new Date(nowMs),
+        snapshotAt: null,
+        ...loss,
+      },
+    ]),
+  }),
+  ends: {
+    "a full restore has ended it": [endedLoss([], { restoredBy: "r-1" }), "are back"],
+    "a partial restore has written all": [endedLoss(allWritten), "are back"],
+    "an application has written the names": [
+      endedLoss([]),
+      "compared. The 2027-03-01 07:00 UTC snapshot has",
+    ],
+    "an application has written one key": [endedLoss(allWritten.slice(1)), "names exist again"],
+    "one key was restored twice": [endedLoss([key("shop/b"), ...allWritten.slice(1)]), "names exist again"],
+    "another folder was restored": [endedLoss([key("shops/a"), ...allWritten.slice(1)]), "names exist again"],
+    "only the keys were restored": [endedLoss(allWritten.slice(0, -1)), "names exist again"],
+    "the old values are gone": [endedLoss([], { isRestorable: false }), "deleted or is damaged"],
+    "only the counts are back": [endedLoss([], { parts: [] }), "names and values weren't compared"],
+    "it is marked": [asked("losses", { ofAlert: gives({ markedBy: "ada" }) }), "ada marked"],
+    "it is forgotten": [{}, "no message"],
+  },
+});
+
+const table: Record<ConditionName, Row[]> = {
+  "no-snapshot": [{ fault: noSnapshot, ends: works }],
+  overdue: [
+    { fault: { facts: good(25.6) }, ends: { ...works, "no snapshot is left": [noSnapshot, "stays"] } },
+  ],
+  failing: [
+    {
+      fault: { facts: { lastAttempt: { id: "s-2", state: "failed" } } },
+      ends: { ...works, "the snapshot is deleted": [{ facts: good(5) }, "stays"] },
+    },
+    {
+      fault: { facts: { lastAttempt: { id: "s-1", state: "corrupt" } } },
+      ends: { "the archive is repaired": [{ facts: good(5) }, "works"] },
+    },
+  ],
+  "no-leader": [{ fault: leaderless, ends: { ...outageEnds, "the last server dies": [down, "stays"] } }],
+  unreachable: [{ fault: down, ends: { ...outageEnds, "one server returns": [leaderless, "stays"] } }],
+  "went-back": [
+    {
+      fault: asked("outages", { listOffers: gives([offer]) }),
+      ends: { "its offer has ended": [{}, "no longer offered"] },
+    },
+  ],
+  servers: [
+    {
+      fault: { health: { serversHealthy: 1 } },
+      ends: { ...works, "all die": [down, "stays"], "they can't be read": [rejected, "stays"] },
+    },
+  ],
+  removal: [lossRow({ parts: [], lostCounts: [{ name: "keys", usual: 60, left: 0 }] })],
+  loss: [lossRow({ parts: [{ kind: "acl-policy", count: 12, place: null }], lostCounts: [] })],
+  size: [
+    {
+      fault: { facts: { sizes: [2e10, 2e9, 2e9, 2e9, 2e9] } },
+      ends: {
+        "it is usual": [{}, "in line with recent snapshots"],
+        "no snapshot is left": [noSnapshot, "stays"],
+      },
+    },
+  ],
+  clock: [
+    {
+      fault: { facts: { ahead: { id: "s-2", takenAt: ago(-9) } } },
+      ends: { "its time has come": [{}, "any more"] },
+    },
+  ],
+  drill: [
+    { fault: asked("drillStore", { newestEnded: gives({ id: "d-1", state: "failed" }) }), ends: works },
+  ],
+  proof: [{ fault: oldProof, ends: { ...works, "the schedule is removed": [noDrills, "stays"] } }],
+  restore: [
+    {
+      fault: asked("restoreStore", { unsettled: gives(restore) }),
+      ends: {
+        "it has succeeded": [
+          settled({ state: "succeeded" }),
+          "succeeded: the datacenter has the restored data",
+        ],
+        "it has replaced nothing": [settled({ state: "failed" }), "failed, and didn't replace"],
+        "the data was the same": [settled({ verdict: "both" }), "makes no difference"],
+        "a later restore has run": [settled({}), "still unknown, but a later restore"],
+        "a week passes": [
+          asked("restoreStore", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
+          "no message",
+        ],
+      },
+    },
+  ],
+  repairs: [
+    {
+      fault: asked("restoreStore", { withOpenRepairs: gives(restore) }),
+      ends: {
+        "they are done": [asked("alertStore", {}), "works"],
+        "a user dismisses them": [{}, "ada dismissed"],
+      },
+    },
+  ],
+  address: [
+    {
+      fault: asked("clusters", { list: gives([{ id: "c-1", name: "prod", asideAddresses: ["b:8500"] }]) }),
+      ends: {
+        "the addresses agree": [{}, "no longer sets"],
+        "they are saved, and not compared yet": [asked("health", { hasCompared: () => false }), "stays"],
+      },
+    },
+    {
+      fault: { health: { movedAddress: "a:8500" } },
+      ends: {
+        "a user dismisses it": [{}, "ada dismissed"],
+        "its servers are back": [asked("alertStore", {}), "no longer finds"],
+      },
+    },
+    {
+      fault: { health: { state: "unreachable", misroutedAddress: "a:8500" } },
+      ends: { "the proxy is down": [{ ...down, ...asked("alertStore", {}) }, "stays"] },
+    },
+  ],
+  approval: [
+    {
+      fault: asked("restoreStore", { waiting: gives(restore) }),
+      ends: {
+        "it is approved": [{}, "ada approved"],
+        "it expires": [asked("alertStore", {}), "no longer pending"],
+      },
+    },
+  ],
+  copies: [
+    {
+      fault: { facts: { copies: { bad: 1 } } },
+      ends: { "it is replaced": [{}, "good again"], "it is tried again": [pending, "stays"] },
+    },
+    {
+      fault: { own: { destinations: [{ ...disk, held: "It is empty." }] } },
+      ends: {
+        ...diskEnds,
+        "it fails in another way": [diskIs({ failingSince: new Date(nowMs) }), "stays"],
+        "copies still wait": [pending, "stays"],
+      },
+    },
+    {
+      fault: listed({ fault: "Access denied." }),
+      ends: {
+        ...diskEnds,
+        "Snapkeep has just started": [asked("listingTimes", { hasSucceeded: () => false }), "stays"],
+      },
+    },
+    { fault: listed({ unchecked: 1 }), ends: { "it is enabled": [{}, "ada enabled"] } },
+    { fault: listed({ unaccepted: 1 }), canWait: true, ends: { "they are released": [{}, "ada released"] } },
+  ],
+  locks: [
+    {
+      fault: { facts: { unlocked: { count: 1 } } },
+      ends: { "it is extended": [{}, "was extended"], "the copy is in doubt": [pending, "stays"] },
+    },
+  ],
+  store: [
+    {
+      fault: { own: { store: { state: "full", freeBytes: 0 } } },
+      ends: {
+        ...works,
+        "the disk is gone": [{ own: { store: { state: "missing", freeBytes: null } } }, "stays"],
+      },
+    },
+  ],
+  records: [
+    {
+      fault: { own: { recordsFault: "It is malformed." } },
+      ends: { ...works, "it isn't checked yet": [{ ask: { isChecked: () => false } }, "stays"] },
+    },
+    {
+      fault: { ask: { unreadableValues: () => ["the silences"] } },
+      ends: { "no value is unreadable any more": [{}, "no unreadable value"] },
+    },
+    { fault: { own: { unlisted: 1 } }, canWait: true, ends: works },
+    {
+      fault: asked("oldDatabase", { view: gives({ snapshots: 1, since: ago(1) }) }),
+      canWait: true,
+      ends: { "they are released": [{}, "ada released"] },
+    },
+  ],
+  backup: [
+    {
+      fault: { ask: { backups: gives([{ ...disk, lastAt: ago(2), fault: "Access denied." }]) } },
+      ends: diskEnds,
+    },
+  ],
+  "audit-feed": [
+    {
+      fault: asked("audit", { feeds: { failing: () => [{ name: "siem", fault: { since: ago(1) } }] } }),
+      ends: {
+        ...works,
+        "the receiver is removed": [
+          asked("audit", { feeds: { failing: () => [], has: () => false } }),
+          "was removed",
+        ],
+      },
+    },
+  ],
+  exposure: [
+    {
+      fault: { ask: { databaseUses: gives([{ ...disk, use: "inherited" }]) } },
+      canWait: true,
+      ends: { "it is decided": [{}, "ada decided"], "it is removed": [noDisk, "can still be read"] },
+    },
+  ],
+  certificate: [{ fault: { own: { certificates: expiring(600, 365 * dayMs) } }, ends: works }],
+  token: [
+    { fault: { own: { tokens: expiring(1, dayMs) } }, ends: works },
+    { fault: rejected, ends: { ...works, ...unclearEnds, "the servers die": [down, "stays"] } },
+  ],
+  settings: [{ fault: asked("managed", { doubt: () => "A field is unknown." }), canWait: true, ends: works }],
+  workers: [
+    {
+      fault: workers({ copies: "hangs", retention: "fails" }),
+      ends: {
+        "both work again": [workers({ copies: "works", retention: "works", drills: "unproven" }), "works"],
+        "the first hasn't run since a restart": [
+          workers({ copies: "unproven", retention: "works" }),
+          "stays",
+        ],
+        "the second hasn't run since a restart": [
+          workers({ copies: "works", retention: "unproven" }),
+          "stays",
+        ],
+      },
+    },
+  ],
+  proxy: [
+    { fault: { ask: { proxyFault: gives("Set it.") } }, ends: { "it is trusted": [{}, "is trusted now"] } },
+  ],
+};
+
+const find = (change: Change) =>
+  findConditions(knownWith(change), (_, error) => {
+    throw error;
+  });
+
+async function raise(name: ConditionName, fault: Change) {
+  const found = (await find(fault)).conditions.find(({ condition }) => condition === name);
+  if (found === undefined) throw new Error(`The fault doesn't raise ${name}.`);
+  return {
+    reasons: null,
+    ...found,
+    id: "a-1",
+    actionJson: JSON.stringify(found.action),
+    since: new Date(ago(1)),
+    endedAt: null,
+    toldJson: "{}",
+  };
+}
+
+async function endOf(alert: Awaited<ReturnType<typeof raise>>, later: Change): Promise<string> {
+  const { conditions, isAsBefore } = await find(later);
+  if (isAsBefore(alert) || conditions.some(({ key }) => key === alert.key)) return "stays";
+  const outcome = await judgeAlertOutcome(alert, knownWith(later));
+  if (outcome === "works") return outcome;
+  return "stays" in outcome ? "stays" : (outcome.why ?? "no message");
+}
+
+describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name, ...row }))))(
+  "$name",
+  ({ name, fault, ends, canWait }) => {
+    it.each(Object.entries(ends))("reports the right outcome if %s", async (_, [later, outcome]) => {
+      expect(await endOf(await raise(name, fault), later)).toContain(outcome);
+    });
+
+    it("links to its fix, has reminders if it is urgent, and names who removed its cluster", async () => {
+      const alert = await raise(name, fault);
+      const { link, alarms } = buildAlertMessage(
+        "raised",
+        [alert],
+        "https://snapkeep.test/alerts",
+        () => "prod/dc1",
+      );
+      expect(link).not.toMatch(alert.datacenter === null ? /\/alerts$/ : /\/(alerts|clusters)$/);
+      expect(alarms[0]?.title).not.toContain("dc1 in prod");
+      expect(alert.canWait).toBe(canWait);
+      const end = await endOf(alert, { datacenters: [], ...asked("clusters", {}) });
+      expect(end.startsWith("ada removed the cluster")).toBe(alert.clusterId !== null);
+    });
+  },
+);
+
+it("an outage that stays open after the leader is back no longer suggests a stale snapshot", async () => {
+  const outcome = await judgeAlertOutcome(await raise("no-leader", leaderless), knownWith(rejected));
+  expect(outcome).toMatchObject({ stays: { actionJson: expect.stringContaining('"label":"Open"') } });
+});
+
+it.each<[string, Change]>([
+  ["a daily snapshot that takes ten minutes when the clocks change", { facts: good(25.17) }],
+  ["an hourly snapshot with an RPO of an hour", { facts: { ...good(1.05), objectiveMinutes: 60 } }],
+  ["one manual drill long ago", noDrills],
+  ["a token for a day with four hours left", { own: { tokens: expiring(4, dayMs) } }],
+  ["a certificate for a month with five days left", { own: { certificates: expiring(120, 30 * dayMs) } }],
+])("normal operation raises no alert: %s", async (_, change) => {
+  expect((await find(change)).conditions).toEqual([]);
+});
+
+it.each([
+  [15, "notice"],
+  [30, "warning"],
+  [-3_600, "warning"],
+])(
+  "a rejected token starts as a notice, and after %i seconds its severity is %s",
+  async (seconds, severity) => {
+    const first = await raise("token", rejected);
+    expect(first.severity).toBe("notice");
+    const listOpenAlerts = gives([{ ...first, since: new Date(nowMs - seconds * 1_000) }]);
+    expect(await raise("token", { ...rejected, ...asked("alertStore", { listOpenAlerts }) })).toMatchObject({
+      severity,
+    });
+  },
+);

@@ -1,0 +1,137 @@
+import type { RestoreRecord } from "#core/restore/full/index.ts";
+import { judgeAddressOutcome } from "../conditions/address-alerts.ts";
+import type { ConditionContext, OpenAlert, AlertOutcome, AlertOutcomeRule } from "../conditions/condition.ts";
+import {
+  judgeOverdueDrillOutcome,
+  judgeFailedSnapshotOutcome,
+  judgeTokenOutcome,
+  createOutageRule,
+  findAlertDatacenter,
+  resolveOnceSeen,
+} from "./datacenter-outcomes.ts";
+import {
+  judgeBackupsOutcome,
+  judgeCopiesOutcome,
+  judgeExposureOutcome,
+  judgeLocksOutcome,
+  releaseActions,
+} from "./destination-outcomes.ts";
+import type { ConditionName } from "../conditions/find-conditions.ts";
+import { judgeLossOutcome } from "../conditions/loss-alerts.ts";
+import { judgeWentBackOutcome } from "../conditions/outage-alerts.ts";
+import { judgeStallOutcome } from "../conditions/stalled-work.ts";
+
+const getLastKeySegment = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
+/** For conditions whose every check sees the subject itself, or keeps the alert as before. */
+const resolveAlways: AlertOutcomeRule = () => "works";
+const resolveWithGoodSnapshot = resolveOnceSeen(
+  ({ lastGood }) => lastGood !== null,
+  "No good snapshot is left.",
+);
+
+const rules: Record<ConditionName, AlertOutcomeRule> = {
+  "no-snapshot": resolveAlways,
+  overdue: resolveWithGoodSnapshot,
+  failing: judgeFailedSnapshotOutcome,
+  "no-leader": createOutageRule("had no leader"),
+  unreachable: createOutageRule("was unreachable"),
+  "went-back": judgeWentBackOutcome,
+  address: judgeAddressOutcome,
+  servers: resolveOnceSeen(
+    ({ health }) => health.serversHealthy !== null && health.state === "ok",
+    "Snapkeep can't check the servers now.",
+  ),
+  removal: judgeLossOutcome,
+  loss: judgeLossOutcome,
+  async size(alert, context) {
+    const outcome = await resolveWithGoodSnapshot(alert, context);
+    return outcome === "works" ? { why: "The size is in line with recent snapshots now." } : outcome;
+  },
+  clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
+  drill: resolveAlways,
+  proof: judgeOverdueDrillOutcome,
+  async restore(alert, { ask }) {
+    const id = getLastKeySegment(alert);
+    if ((await ask.restoreStore.listUnsettled(new Date(0))).some((restore) => restore.id === id))
+      return { why: null };
+    const restore = await ask.restoreStore.find(id);
+    return { why: restore && describeSettledRestore(restore) };
+  },
+  async repairs(alert, { ask }) {
+    const who = await ask.alertStore.findLastActor(["restore.dismiss_repairs"], alert.since, {
+      targetId: getLastKeySegment(alert),
+    });
+    return who === null ? "works" : { why: `${who} dismissed the repairs.` };
+  },
+  async approval(alert, { ask }) {
+    const decisions = {
+      approved: ["approval.agree", "restore.approve"],
+      declined: ["approval.decline", "restore.decline"],
+      cancelled: ["restore.cancel"],
+    };
+    for (const [verb, actions] of Object.entries(decisions)) {
+      const who = await ask.alertStore.findLastActor(actions, alert.since, {
+        targetId: getLastKeySegment(alert),
+      });
+      if (who !== null) return { why: `${who} ${verb} the request.` };
+    }
+    return { why: "The request is no longer pending. The audit log has its outcome." };
+  },
+  copies: judgeCopiesOutcome,
+  locks: judgeLocksOutcome,
+  store: resolveAlways,
+  async records({ key, since }, { ask }) {
+    if (key === "unreadable")
+      return { why: "Snapkeep has found no unreadable value in the last day, or since it started." };
+    if (key !== "old") return "works";
+    const who = await ask.alertStore.findLastActor(releaseActions, since);
+    return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
+  },
+  backup: judgeBackupsOutcome,
+  "audit-feed": ({ key }, { ask }) =>
+    ask.audit.feeds.has(key.slice("audit-feed/".length))
+      ? "works"
+      : { why: "The receiver was removed from Snapkeep's settings." },
+  exposure: judgeExposureOutcome,
+  certificate: resolveAlways,
+  token: judgeTokenOutcome,
+  settings: resolveAlways,
+  workers: judgeStallOutcome,
+  proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
+};
+
+function describeSettledRestore({ state, verdict, returnOf }: RestoreRecord): string {
+  const what = returnOf === null ? "restore" : "rollback";
+  if (state === "succeeded") return `The ${what} succeeded: the datacenter has the restored data.`;
+  if (state !== "unknown" && state !== "interrupted")
+    return `The ${what} failed, and didn't replace the datacenter's data.`;
+  if (verdict === "both")
+    return `The datacenter matches the snapshot, as it did before. It makes no difference whether the ${what} was applied.`;
+  return "The outcome is still unknown, but a later restore was sent to the datacenter. See the result of that restore.";
+}
+
+/** Decides what becomes of an open alert whose problem is no longer found. */
+export async function judgeAlertOutcome(
+  alert: OpenAlert & { condition: ConditionName },
+  context: ConditionContext,
+): Promise<AlertOutcome> {
+  return (await judgeRemovedScope(alert, context)) ?? rules[alert.condition](alert, context);
+}
+
+/** null: Snapkeep still monitors the alert's cluster and datacenter. */
+async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome | null> {
+  const { clusterId, datacenter, since } = alert;
+  if (clusterId === null || findAlertDatacenter(alert, context) !== undefined) return null;
+  const { alertStore, clusters } = context.ask;
+  const rest = "from Snapkeep. The problem may still exist.";
+  if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
+    const who = await alertStore.findLastActor(["cluster.remove"], since, { targetId: clusterId });
+    return { why: `${who ?? "A settings change"} removed the cluster ${rest}` };
+  }
+  if (datacenter === null) return null;
+  const who = await alertStore.findLastActor(["cluster.remove_datacenter"], since, { clusterId, datacenter });
+  if (who !== null) return { why: `${who} removed the datacenter ${rest}` };
+  // After a start, the list of datacenters can be late.
+  if (!context.datacenters.some((status) => status.clusterId === clusterId)) return { stays: {} };
+  return { why: "Consul no longer lists the datacenter." };
+}

@@ -1,0 +1,88 @@
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
+import type { LargeLoss } from "#core/inspect/changes/index.ts";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
+import { plannedKeysMax } from "#core/restore/partial/names.ts";
+import type { DatacenterAction, Phrase } from "../contract.ts";
+import { buildPhrase, toNamePhrase } from "../phrase.ts";
+
+/**
+ * `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. Only keys without a
+ * common folder are `mostly in` one.
+ */
+export function buildLossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Phrase {
+  const keys = parts.filter(({ kind }) => kind === "kv");
+  const others = parts.filter(({ kind }) => kind !== "kv").map((part) => formatLossCounts([part]));
+  const [largest] = keys;
+  if (largest === undefined) return buildPhrase(formatLossCounts(parts));
+  const name = largest.place?.text ?? "";
+  const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
+  if (name === "" || otherKeys >= largest.count || (folder && otherKeys > 0))
+    return buildPhrase(
+      formatLossCounts(keys),
+      folder ? buildPhrase(" in ", toNamePhrase(folder)) : "",
+      formatListTail(others),
+    );
+  if (otherKeys > 0) return buildPhrase(`${formatLossCounts(parts)} (mostly in `, toNamePhrase(name), ")");
+  return buildPhrase(
+    largest.count === largest.of ? "" : `${formatLossCounts([largest])} in `,
+    toNamePhrase(name),
+    formatListTail(others),
+  );
+}
+
+const formatListTail = (rest: readonly string[]): string =>
+  rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${formatAndList(rest)}`;
+
+/** The records were deleted before Snapkeep noticed it, and before the first snapshot without them. */
+export const getLatestDeletionMs = ({ firstSeenAt, missingIn }: Loss): number =>
+  Math.min(Date.parse(firstSeenAt), Date.parse(missingIn?.takenAt ?? firstSeenAt));
+
+export const createRestoreAllAction = (snapshotId: string): DatacenterAction => ({
+  kind: "restoreAll",
+  label: "Restore everything…",
+  snapshotId,
+});
+
+/** An agent removes what a restore writes for its node, so only its own registration helps. */
+export function formatAgentAdvice({ parts }: Loss): string {
+  const agentParts = parts.filter(({ isOfAgents }) => isOfAgents);
+  if (agentParts.length === 0) return "";
+  return `Register the ${formatLossCounts(agentParts)} again through their agents, because a restore won't help.`;
+}
+
+/** The snapshot that users get for a loss: its own, or else an earlier one. */
+export const pickOfferedSnapshot = (loss: Loss): Loss["snapshot"] | undefined =>
+  loss.isRestorable ? loss.snapshot : loss.earlierSnapshot;
+
+/** The smallest restore that helps comes first. Only a full one writes the nodes and services that have no agent. */
+export function listRestoreActions(loss: Loss): DatacenterAction[] {
+  const snapshotId = pickOfferedSnapshot(loss)?.snapshotId;
+  if (snapshotId === undefined) return [];
+  const { count, earlierSnapshot } = loss;
+  const parts = loss.parts.filter(
+    (part) => earlierSnapshot?.parts.some(({ kind }) => kind === part.kind) ?? true,
+  );
+  const selections = parts.flatMap((part) => part.selections);
+  const selected = parts.filter((part) => part.selections.length > 0);
+  const planned =
+    earlierSnapshot?.parts.filter((part) => selected.some(({ kind }) => kind === part.kind)) ?? selected;
+  const needsFull = parts.some((part) => part.selections.length === 0 && !part.isOfAgents);
+  const full = needsFull ? [createRestoreAllAction(snapshotId)] : [];
+  if (selections.length === 0) return full;
+  if (count > plannedKeysMax) return [createRestoreAllAction(snapshotId)];
+  const part = {
+    kind: "restorePart",
+    label: `Restore ${formatLossCounts(planned)}…`,
+    snapshotId,
+    selections,
+  } as const;
+  return [part, ...full];
+}
+
+export function createMarkIntendedAction(loss: Loss | LargeLoss): DatacenterAction {
+  const facts =
+    "parts" in loss
+      ? { count: loss.count, what: formatLossCounts(loss.parts), isRemoval: loss.removalId !== null }
+      : { count: null, what: loss.words, isRemoval: true };
+  return { kind: "intended", label: "Mark as intended…", id: loss.id, ...facts };
+}

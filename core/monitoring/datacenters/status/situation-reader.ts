@@ -1,0 +1,220 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { LossService } from "#core/inspect/changes/index.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import type { CallerRoles } from "#core/kernel/operations/operation.ts";
+import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { AlertService } from "#core/monitoring/alerts/index.ts";
+import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
+import type { Safeguard } from "#core/monitoring/protection/contract.ts";
+import type { ProtectionService } from "#core/monitoring/protection/index.ts";
+import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
+import type { HealthMonitor } from "#core/platform/clusters/index.ts";
+import { createLatestOnlyChoice, getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
+import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
+import type { DatacenterStatusRow } from "../contract.ts";
+import { findLastGoodSnapshot, type LastGoodDeps } from "./last-good.ts";
+import type { OutageService } from "../outages/service.ts";
+import { findStaleCandidate } from "./rebuilt.ts";
+import type { DatacenterSituation } from "./situation.ts";
+
+export type FullSituation = Omit<DatacenterSituation, "facts"> & {
+  facts: Safeguard[];
+  lastVerifiedAt: string | null;
+  /** `lastGood` hasn't been searched for losses yet, so `live` doesn't know what it lacks. */
+  awaitsSearch: boolean;
+  /** The `lastGood` of the API, which can be earlier than the one that the status is based on. */
+  lastGoodForPrograms: DatacenterStatusRow["lastGood"];
+};
+
+export type SituationDeps = LastGoodDeps & {
+  snapshots: Pick<
+    SnapshotService,
+    | "get"
+    | "findLatestAttempts"
+    | "findLatestGood"
+    | "findLatestProofs"
+    | "findLatestSuggested"
+    | "findLatestVerified"
+  >;
+  outages: Pick<OutageService, "check" | "loadOutageStates">;
+  health: Pick<HealthMonitor, "listDatacenters">;
+  losses: Pick<LossService, "listStates" | "readState" | "readSearchedUntil">;
+  alerts: Pick<AlertService, "listOpen">;
+  protection: Pick<ProtectionService, "readSafeguards">;
+  findToRestore: FindSnapshotToRestore;
+  clock: Clock;
+};
+
+const notChecked: DatacenterSituation["live"] = {
+  check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
+  losses: [],
+  large: null,
+};
+
+/** A list can't read the history of hundreds of datacenters, and the search for losses has seen the rest. */
+const mayLackRecords = ({ live, laterCopy, awaitsSearch, outage, offer }: FullSituation): boolean =>
+  live.losses.length > 0 ||
+  live.large !== null ||
+  laterCopy !== undefined ||
+  awaitsSearch ||
+  (outage ?? offer) !== undefined;
+
+const toDatacenter = ({ health: { clusterId, datacenter } }: FullSituation): Datacenter => ({
+  clusterId,
+  datacenter,
+});
+
+/** Collects what is stored about datacenters. In a list, only those that may lack records add queries. */
+export function createSituationReader(deps: SituationDeps) {
+  const { losses, clock } = deps;
+
+  /** @param viewer null: Snapkeep itself, which can see everything */
+  async function listVisibleHealth(viewer: CallerRoles | null) {
+    const reach = viewer === null ? null : computeReach(viewer, "snapshot.read");
+    const list = await deps.health.listDatacenters();
+    const seen = list.datacenters.filter((datacenterHealth) => isPartlyInReach(reach, datacenterHealth));
+    const unreached = list.unreached.filter((cluster) =>
+      isPartlyInReach(reach, { ...cluster, datacenter: null }),
+    );
+    return {
+      list,
+      seen,
+      unreached,
+      formatLabel: createDatacenterLabeler([...list.datacenters, ...list.unreached]),
+    };
+  }
+
+  async function readSituations(viewer: CallerRoles | null, only?: Datacenter) {
+    const { list, seen, unreached, formatLabel } = await listVisibleHealth(viewer);
+    const wanted =
+      only === undefined
+        ? seen
+        : seen.filter((datacenterHealth) => toScopeKey(datacenterHealth) === toScopeKey(only));
+    if (only !== undefined && wanted.length === 0) throw createNotFoundError("datacenter");
+    const nowMs = clock.nowMs();
+    // This comes first, so that the losses include all that a finished search has found.
+    const searchedUntil = await losses.readSearchedUntil();
+    const [good, suggested, verified, attempts, proven, lossReports, alerts] = await Promise.all([
+      deps.snapshots.findLatestGood(wanted),
+      deps.snapshots.findLatestSuggested(wanted),
+      deps.snapshots.findLatestVerified(wanted),
+      deps.snapshots.findLatestAttempts(wanted),
+      deps.snapshots.findLatestProofs(),
+      only === undefined ? losses.listStates("notice") : losses.readState(only).then((report) => [report]),
+      deps.alerts.listOpen(viewer).then(mergeAlertsByCause),
+    ]);
+    const statuses = wanted.map(({ clusterId, datacenter, objectiveMinutes }) => {
+      const key = toScopeKey({ clusterId, datacenter });
+      return {
+        clusterId,
+        datacenter,
+        objectiveMinutes,
+        lastGood: good.get(key) ?? null,
+        lastProven: proven.get(key) ?? null,
+      };
+    });
+    const facts = await deps.protection.readSafeguards(statuses);
+    const lossReportsByKey = new Map(lossReports.map((report) => [toScopeKey(report), report]));
+    const alertsByScope = groupBy(alerts, (alert) => toScopeKey(alert));
+    const situations = wanted.map((health, at): FullSituation => {
+      const lastGood = good.get(toScopeKey(health)) ?? null;
+      const latest = suggested.get(toScopeKey(health));
+      const attempt = attempts.get(toScopeKey(health));
+      const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
+      const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
+      return {
+        name: formatLabel(health),
+        health,
+        nowMs,
+        lastGood,
+        lastGoodForPrograms: null,
+        laterCopy: latest?.id === lastGood?.id ? undefined : latest,
+        toRestore: latest === undefined ? null : createLatestOnlyChoice(latest),
+        awaitsSearch: (lastGood?.seenAt ?? "") > (searchedUntil.get(toScopeKey(health)) ?? ""),
+        lastVerifiedAt: verified.get(toScopeKey(health))?.takenAt ?? null,
+        denial: denial ?? health.tokenProblem ?? null,
+        live: lossReportsByKey.get(toScopeKey(health)) ?? notChecked,
+        alerts: scopes.flatMap((scope) => alertsByScope.get(toScopeKey(scope)) ?? []),
+        facts: facts[at] ?? [],
+        quorum: null,
+      };
+    });
+    const readOutageState = await deps.outages.loadOutageStates(only);
+    for (const situation of situations) {
+      Object.assign(situation, await readOutageState(situation.health));
+      const dc = toDatacenter(situation);
+      const latest = good.get(toScopeKey(dc));
+      if (latest === undefined) continue;
+      const { id, takenAt, archiveBytes } = await findLastGoodSnapshot(deps, dc, latest);
+      situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
+    }
+    const sizes = new Map(
+      [...groupBy(list.datacenters, (datacenterHealth) => datacenterHealth.clusterId)].map(
+        ([id, clusterDatacenters]) => [id, clusterDatacenters.length],
+      ),
+    );
+    return { situations, unreached, alerts, sizes };
+  }
+
+  /** Checks whether an earlier snapshot is more complete than the latest. This can wait for an index. */
+  async function chooseToRestore(situation: FullSituation): Promise<void> {
+    const { live, awaitsSearch } = situation;
+    const toRestore = await deps.findToRestore(toDatacenter(situation));
+    situation.toRestore = toRestore;
+    const stale = findStaleCandidate(situation);
+    if (stale !== null) {
+      const choice = await deps.findToRestore(toDatacenter(situation), stale);
+      situation.newerStale = { id: stale.id, takenAt: stale.takenAt, isComplete: choice?.pick === "latest" };
+    }
+    // The counts of a new snapshot can show a wipe before the search does. The status must not be green meanwhile.
+    if (awaitsSearch && toRestore?.complete && live.check.problem === null)
+      situation.live = { ...live, check: { ...live.check, state: "waiting" } };
+    else if (
+      toRestore?.pick === "complete" &&
+      (await isUnsearched(getSuggestedSnapshot(toRestore).id, live))
+    ) {
+      const problem = `${toRestore.reason} An archive that was found or imported has more, so compare it with the datacenter.`;
+      situation.live = { ...live, check: { ...live.check, state: "partial", problem } };
+    }
+  }
+
+  /** The search for losses leaves out found copies, so its all-clear says nothing about their records. */
+  async function isUnsearched(id: string, { check, losses }: DatacenterSituation["live"]): Promise<boolean> {
+    if (check.state !== "checked" || losses.length > 0) return false;
+    return (await deps.snapshots.get(id).catch(nullIfExpected))?.isFoundCopy === true;
+  }
+
+  return {
+    async readFleet(viewer: CallerRoles | null) {
+      const fleet = await readSituations(viewer);
+      for (const situation of fleet.situations.filter(mayLackRecords)) await chooseToRestore(situation);
+      return fleet;
+    },
+    /** For a caller that suggests no snapshot. Its `toRestore` is always the latest, so it waits for no index. */
+    listWithoutSnapshotChoice: async (viewer: CallerRoles | null) =>
+      (await readSituations(viewer)).situations,
+    /** @throws AppError `not_found` */
+    async readDatacenter(viewer: CallerRoles | null, dc: Datacenter): Promise<FullSituation> {
+      const situation = (await readSituations(viewer, dc)).situations[0] as FullSituation;
+      await chooseToRestore(situation);
+      return situation;
+    },
+    listVisibleDatacenters: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).seen,
+    loadLabeler: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).formatLabel,
+    findLatestGoodSnapshot: async (dc: Datacenter) =>
+      (await deps.snapshots.findLatestGood([dc])).get(toScopeKey(dc)) ?? null,
+    findSuggestedSnapshot: async (dc: Datacenter) =>
+      (await deps.snapshots.findLatestSuggested([dc])).get(toScopeKey(dc)) ?? null,
+    /** Asks the servers if the datacenter has no leader. */
+    async askServers(dc: Datacenter): Promise<void> {
+      const key = toScopeKey(dc);
+      const health = (await deps.health.listDatacenters()).datacenters.find(
+        (candidate) => toScopeKey(candidate) === key,
+      );
+      if (health !== undefined) await deps.outages.check(health);
+    },
+  };
+}

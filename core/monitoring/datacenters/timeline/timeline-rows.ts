@@ -1,0 +1,277 @@
+import { isFoundCopy } from "#core/backup/snapshots/index.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
+import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatSelectionNames, parseStoredPlanFacts, parseSelections } from "#core/restore/partial/index.ts";
+import type { TimelineRow } from "../contract.ts";
+import {
+  buildLossPhrase,
+  createMarkIntendedAction,
+  formatAgentAdvice,
+  getLatestDeletionMs,
+  pickOfferedSnapshot,
+} from "../status/loss-text.ts";
+import { joinSentences, buildPhrase, toNamePhrase, stripFullStop } from "../phrase.ts";
+import type {
+  AlertEntry,
+  DrillEntry,
+  PartialRestoreEntry,
+  RestoreEntry,
+  SnapshotEntry,
+  UndoEntry,
+} from "../store.ts";
+
+type TimelineRowFields = Pick<TimelineRow, "id" | "kind" | "title"> &
+  Partial<Omit<TimelineRow, "at">> & { at: Date | string };
+
+export const createTimelineRow = (fields: TimelineRowFields): TimelineRow => ({
+  hasTime: true,
+  tone: "neutral",
+  detail: "",
+  href: null,
+  snapshotId: null,
+  snapshot: null,
+  cursor: null,
+  action: null,
+  ...fields,
+  at: new Date(fields.at).toISOString(),
+});
+
+const namedMax = 2;
+
+const joinWithCommas = (...parts: readonly (string | false)[]): string =>
+  parts.filter((part) => part !== false && part !== "").join(", ");
+
+function formatSnapshotTitle(snapshot: SnapshotEntry): string {
+  if (snapshot.source === "safety") return "Safety snapshot";
+  if (isFoundCopy(snapshot)) return "Snapshot from a copy";
+  return snapshot.mode === "file" ? "Uploaded snapshot" : "Snapshot";
+}
+
+/** A restore has a row of its own, with its time and link. */
+function formatNote(note: string): string {
+  const restore = parseRestoreNote(note);
+  return restore === null ? `“${note}”` : `${restore.when} the restore`;
+}
+
+/** The snapshot that the status is based on. `hasNewer`: a stale or uploaded snapshot is newer. */
+export type LatestGoodMarker = { id: string; hasNewer: boolean };
+
+export function buildSnapshotRow(
+  snapshot: SnapshotEntry,
+  keys: number | null,
+  latest: LatestGoodMarker | null,
+): TimelineRow {
+  const isLatest = snapshot.id === latest?.id;
+  const { id, state, mode, leader, knownLeader, maxStaleMs, source } = snapshot;
+  const common = { id, at: snapshot.takenAt, href: `/snapshots/${id}` };
+  if (state === "failed" || state === "corrupt") {
+    const title = buildPhrase(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
+    return createTimelineRow({ ...common, kind: "failed", title, detail: snapshot.failureText ?? "" });
+  }
+  const good = latest?.hasNewer && !isFoundCopy(snapshot) ? "good " : "";
+  const by = source === "manual" && `taken by ${snapshot.byName}`;
+  const lastContactMs = snapshot.lastContactMs === null ? null : Number(snapshot.lastContactMs);
+  const behindIndex = snapshot.behindIndex === null ? null : Number(snapshot.behindIndex);
+  return createTimelineRow({
+    ...common,
+    kind: "snapshot",
+    snapshotId: state === "taking" ? null : id,
+    title: buildPhrase(
+      isLatest
+        ? `Latest ${good}${formatSnapshotTitle(snapshot).toLowerCase()}`
+        : formatSnapshotTitle(snapshot),
+    ),
+    detail: joinWithCommas(
+      state === "taking" && "in progress",
+      isFoundCopy(snapshot) && "may be stale",
+      by,
+      snapshot.note !== "" && formatNote(snapshot.note),
+      snapshot.pinned && "pinned",
+    ),
+    snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, behindIndex, keys, isLatest },
+  });
+}
+
+/** How many records a loss has removed, if its title only has a name. */
+function describeLossSize(loss: Loss): string {
+  const removed = loss.original ?? loss;
+  return removed.count > 1 && buildLossPhrase(removed)[0]?.isName ? formatLossCounts(removed.parts) : "";
+}
+
+/** A whole folder is singular, too: `payments/routes/ was deleted`. */
+function isSingular(loss: Loss): boolean {
+  const removed = loss.original ?? loss;
+  return removed.count === 1 || buildLossPhrase(removed).every(({ isName }) => isName);
+}
+
+export function buildLossRow(loss: Loss): TimelineRow {
+  const size = joinWithCommas(
+    describeLossSize(loss),
+    loss.original !== undefined && `${formatLossCounts(loss.parts)} still missing`,
+  );
+  const advice = formatAgentAdvice(loss);
+  return createTimelineRow({
+    id: loss.id,
+    kind: "loss",
+    title: buildPhrase(
+      buildLossPhrase(loss.original ?? loss),
+      isSingular(loss) ? " was deleted" : " were deleted",
+    ),
+    snapshotId: pickOfferedSnapshot(loss)?.snapshotId ?? null,
+    action: createMarkIntendedAction(loss),
+    at: new Date(getLatestDeletionMs(loss)),
+    tone:
+      loss.severity === "critical"
+        ? "bad"
+        : loss.leads && loss.severity === "warning"
+          ? "warning"
+          : "neutral",
+    detail:
+      advice === "" ? size : joinSentences(ensureFullStop(size), advice, "Consul would remove them again."),
+  });
+}
+
+/** A loss whose records are back needs no action, but stays a part of the history. */
+export function buildEndedLossRow(loss: Loss): TimelineRow {
+  const open = buildLossRow(loss);
+  return {
+    ...open,
+    kind: "removed",
+    tone: "neutral",
+    action: null,
+    title: buildPhrase(open.title, isSingular(loss) ? ", and exists again" : ", and exist again"),
+    detail: describeLossSize(loss),
+  };
+}
+
+/** The period before a snapshot that couldn't be compared with the previous one. */
+export const buildUncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): TimelineRow =>
+  createTimelineRow({
+    id: `unchecked:${id}`,
+    kind: "unchecked",
+    at: takenAt,
+    hasTime: false,
+    tone: "warning",
+    title: buildPhrase("This period wasn't checked for deletions"),
+    detail: "The earlier snapshot wasn't available. To see what is missing, compare it with now.",
+  });
+
+export function buildAlertRow(alert: AlertEntry, label: string, nowMs: number): TimelineRow {
+  const open = { notice: "neutral", warning: "warning", critical: "bad" } as const;
+  return createTimelineRow({
+    id: alert.id,
+    kind: "alert",
+    at: alert.since,
+    href: "/alerts",
+    title: buildPhrase(insertDatacenterLabel(stripFullStop(alert.title), alert, label)),
+    tone: alert.endedAt === null ? open[alert.severity] : "neutral",
+    detail:
+      alert.endedAt === null ? "" : `Alert resolved at ${formatUtcShort(alert.endedAt.getTime(), nowMs)}`,
+  });
+}
+
+export function buildDrillRow({ id, state, startedAt, byName, trigger }: DrillEntry): TimelineRow {
+  const words = {
+    running: "in progress",
+    passed: "passed",
+    differs: "found differences",
+    failed: "failed",
+    cancelled: "cancelled",
+  };
+  const detail = trigger === "manual" ? `Started by ${byName}` : "";
+  return createTimelineRow({
+    id,
+    kind: "drill",
+    at: startedAt,
+    title: buildPhrase(`Restore drill ${words[state]}`),
+    detail,
+    href: `/drills/${id}`,
+  });
+}
+
+const restoreStateTexts: Record<RestoreEntry["state"], string> = {
+  waiting: "is waiting for approval",
+  running: "is in progress",
+  interrupted: "was interrupted",
+  succeeded: "succeeded",
+  refused: "was rejected",
+  failed: "failed",
+  unknown: "has an unknown outcome",
+  cancelled: "was cancelled",
+  declined: "was declined",
+  expired: "wasn't approved in time",
+};
+
+export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineRow {
+  const to =
+    restore.snapshotTakenAt === null ? "" : ` to ${formatUtcShort(restore.snapshotTakenAt.getTime(), nowMs)}`;
+  return createTimelineRow({
+    id: restore.id,
+    kind: "restore",
+    at: restore.firstByteSentAt ?? restore.startedAt,
+    href: `/restores/${restore.id}`,
+    title: buildPhrase(
+      `${restore.returnOf === null ? "Restore" : "Rollback"}${to} ${restore.isRolledBack ? "was rolled back" : restoreStateTexts[restore.state]}`,
+    ),
+    detail: `Requested by ${restore.byName}${restore.approvedByName === null ? "" : `, approved by ${restore.approvedByName}`}${restore.reason === "" ? "" : `: ${restore.reason}`}`,
+  });
+}
+
+const partialRestoreStateTexts: Partial<Record<PartialRestoreEntry["state"], string>> = {
+  applying: "in progress",
+  partial: "some records were skipped",
+  failed: "failed",
+  interrupted: "interrupted",
+};
+/** These are part of the title. Beside the restore's reason, that would read as the reason for the undo. */
+const undoStateTexts: Partial<Record<PartialRestoreEntry["state"], string>> = {
+  undoing: " (being undone)",
+  undone: " (undone later)",
+  "undone-partial": " (partly undone later)",
+};
+
+export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
+  const selections = parseSelections(partialRestore);
+  const selected = formatSelectionNames(selections);
+  const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
+  const { applied, delete: deleted } = parseStoredPlanFacts(partialRestore).counts;
+  const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
+  // A plan skips what already matches, and the counts don't say which selection that was.
+  const what = buildPhrase(
+    selected.length > 1 ? " from " : ": ",
+    toNamePhrase(formatShortList(selected, namedMax)),
+  );
+  return createTimelineRow({
+    id: partialRestore.id,
+    kind: "partialRestore",
+    at: partialRestore.appliedAt ?? new Date(0),
+    href: `/recoveries/${partialRestore.id}`,
+    title:
+      partialRestore.state === "applied" && deleted === 0
+        ? buildPhrase(`${byName} restored ${pluralize(applied, noun)}`, what)
+        : buildPhrase(`Partial restore by ${byName}${undoStateTexts[partialRestore.state] ?? ""}`, what),
+    detail: joinWithCommas(
+      partialRestoreStateTexts[partialRestore.state] ?? "",
+      partialRestore.approval !== null && `approved by ${partialRestore.approval.approvedBy}`,
+      partialRestore.reason,
+    ),
+  });
+}
+
+export function buildUndoRow(undo: UndoEntry): TimelineRow {
+  const what = toNamePhrase(formatShortList(formatSelectionNames(parseSelections(undo)), namedMax));
+  const isComplete = undo.isLast && undo.state === "undone";
+  const byName = undo.byName ?? "Someone";
+  return createTimelineRow({
+    id: `${undo.id}-undo-${undo.position}`,
+    kind: "partialRestore",
+    at: undo.at,
+    href: `/recoveries/${undo.id}`,
+    title: buildPhrase(`${byName} ${isComplete ? "undid" : "started to undo"} the restore of `, what),
+    detail: undo.reason ?? "",
+  });
+}

@@ -1,0 +1,268 @@
+import type { z } from "zod";
+import type { Loss, SnapshotChange } from "#core/inspect/changes/contract.ts";
+import {
+  createRecurringChangeFilter,
+  type LossService,
+  parseSince,
+  recurringWindowMs,
+  toSnapshotChange,
+  type UnusualChanges,
+} from "#core/inspect/changes/index.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { createTimeZoneConverter, normalizeTimeZone, type TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
+import { buildChangeRow } from "./change-row.ts";
+import type { TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
+import {
+  foldRoutineRows,
+  type TimelinePosition,
+  parseTimelineCursor,
+  takeFirstRows,
+  encodeTimelineCursor,
+} from "./folding.ts";
+import type { OutageService } from "../outages/service.ts";
+import { buildLostWritesRow } from "../outages/timeline-row.ts";
+import type { DatacenterStore, TimelinePeriod, SnapshotEntry } from "../store.ts";
+import {
+  buildAlertRow,
+  buildDrillRow,
+  buildEndedLossRow,
+  buildLossRow,
+  buildPartialRestoreRow,
+  buildRestoreRow,
+  buildSnapshotRow,
+  buildUncheckedRow,
+  type LatestGoodMarker,
+  buildUndoRow,
+} from "./timeline-rows.ts";
+
+/** How many snapshots one request reads: six weeks of hourly ones. */
+const scannedMax = 1_000;
+const noSnapshots: ReadonlySet<string> = new Set();
+
+type Deps = {
+  store: DatacenterStore;
+  losses: Pick<LossService, "listEndedBeforeSnapshot" | "listSummaries" | "readState">;
+  outages: Pick<OutageService, "listWithPossibleDataLoss">;
+  goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
+  clock: Clock;
+};
+type Routine = ReturnType<typeof createRecurringChangeFilter>;
+/** Between rows with the same time, a snapshot comes before the changes that it shows. */
+const compareNewestFirst = (a: TimelineRow, b: TimelineRow): number =>
+  b.at.localeCompare(a.at) || Number(b.kind === "snapshot") - Number(a.kind === "snapshot");
+
+/** Snapshots that no user took, named or pinned, and that aren't stale. */
+const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
+  state === "failed" ||
+  (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
+
+function classifyWrites({ keyPaths, kinds }: UnusualChanges, change: SnapshotChange) {
+  const counts = [
+    ...keyPaths,
+    ...change.kinds.filter(
+      ({ kind }) => kind !== "kv" && kinds.some((unusualKind) => unusualKind.kind === kind),
+    ),
+  ];
+  const isAdded = counts.some(({ added }) => added > 0);
+  const isChanged = counts.some(({ changed }) => changed > 0);
+  return {
+    kind: isChanged ? "changed" : "added",
+    verb: isAdded && isChanged ? "added or changed" : undefined,
+  } as const;
+}
+
+/** A removal that is still missing has the row of its loss instead, so that one event has one count. */
+function buildChangeRows(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
+  const { snapshotId: id, takenAt, before, isComparable } = change;
+  if (before === null) return [];
+  const href = isComparable ? `/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}` : null;
+  const between = { id, takenAt, href, beforeId: isComparable ? before.snapshotId : null };
+  const lost = routine.findUnusualRemovals(change);
+  const written = routine.findUnusualWrites(change);
+  const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
+  const { kind, verb } = classifyWrites(written, change);
+  return [
+    ...(lost.count > 0 && !isOpen ? [buildChangeRow("removed", lost, between)] : []),
+    ...(written.leads ? [buildChangeRow(kind, written, between, verb)] : []),
+  ];
+}
+
+/** The history of a datacenter, newest first. A request reads a bounded part of it. */
+export function createTimelineReader({ store, losses, outages, goodAmong, clock }: Deps) {
+  /** The snapshots and summaries of a period, which is shortened if it has too many. */
+  async function scanPeriod(dc: Datacenter, wanted: TimelinePeriod) {
+    const snapshots = await store.listSnapshots(dc, wanted, scannedMax);
+    const records = await store.listChangeSummaries(dc, wanted, scannedMax);
+    const ends = [snapshots, records].map(
+      (scannedRows) => scannedRows[scannedMax - 1]?.takenAt.getTime() ?? 0,
+    );
+    const from = new Date(Math.max(wanted.from.getTime(), ...ends));
+    // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
+    const next = wanted.until === null ? null : await store.findNextChangeSummary(dc, wanted.until);
+    const earlier = records
+      .filter(({ beforeAt }) => beforeAt !== null && beforeAt < from)
+      .map(({ beforeId }) => beforeId)
+      .filter((id) => id !== null);
+    const good = snapshots.filter(({ state }) => state === "verified" || state === "stale");
+    const keptIds = new Set([...good.map(({ id }) => id), ...(await goodAmong(earlier))]);
+    return {
+      period: { from, until: wanted.until },
+      snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
+      changes: records
+        .filter(({ takenAt }) => takenAt >= from)
+        .map((record) => toSnapshotChange(record, keptIds)),
+      uncompared: [...(next === null ? [] : [next]), ...records].filter(
+        ({ beforeId, beforeAt }) => beforeId !== null && beforeAt === null,
+      ),
+      next: next === null ? [] : [toSnapshotChange(next, noSnapshots)],
+    };
+  }
+
+  async function loadEventRows(
+    dc: Datacenter,
+    label: string,
+    period: TimelinePeriod,
+    take: number,
+  ): Promise<TimelineRow[]> {
+    const nowMs = clock.nowMs();
+    return [
+      ...(await store.listAlerts(dc, period, take)).map((alert) => buildAlertRow(alert, label, nowMs)),
+      ...(await losses.listEndedBeforeSnapshot(dc, period, take)).map(buildEndedLossRow),
+      ...(await store.listDrills(dc, period, take)).map(buildDrillRow),
+      ...(await store.listRestores(dc, period, take)).map((restore) => buildRestoreRow(restore, nowMs)),
+      ...(await store.listPartialRestores(dc, period, take)).map(buildPartialRestoreRow),
+      ...(await store.listUndos(dc, period, take)).map(buildUndoRow),
+    ];
+  }
+
+  async function loadLostWritesRows(dc: Datacenter): Promise<TimelineRow[]> {
+    const lossOutages = await outages.listWithPossibleDataLoss(dc);
+    if (lossOutages.length === 0) return [];
+    const keptIds = await goodAmong(
+      lossOutages.map(({ snapshotId }) => snapshotId).filter((id) => id !== null),
+    );
+    return lossOutages.map((outage) => buildLostWritesRow(outage, keptIds));
+  }
+
+  const hasNewerSnapshot = async (dc: Datacenter, takenAt: string): Promise<boolean> =>
+    (await store.countSnapshots(dc, { from: new Date(Date.parse(takenAt) + 1), until: null })) > 0;
+
+  async function loadTimelineRows(
+    dc: Datacenter,
+    at: TimelinePosition,
+    limit: number,
+    now: { latest: LatestGoodMarker | null; losses: Loss[]; zone: TimeZoneConverter; label: string },
+  ) {
+    const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
+    const { period, snapshots, changes, next, uncompared } = await scanPeriod(dc, wanted);
+    const keys = new Map(
+      changes.map((change) => [
+        change.snapshotId,
+        change.kinds.find(({ kind }) => kind === "kv")?.after ?? 0,
+      ]),
+    );
+    const snapshotRows = snapshots.map((snapshot) =>
+      buildSnapshotRow(snapshot, keys.get(snapshot.id) ?? null, now.latest),
+    );
+    if (at.isUnfolded)
+      return { period, foldedRows: foldRoutineRows(snapshotRows, () => false, clock.nowMs(), now.zone) };
+
+    const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
+    const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
+    const routine = createRecurringChangeFilter(
+      Number.isNaN(oldestMs)
+        ? []
+        : await losses.listSummaries(dc, new Date(oldestMs - recurringWindowMs), newest),
+    );
+    const lostWrites = await loadLostWritesRows(dc);
+    const unfoldedIds = new Set([
+      ...lostWrites.map(({ snapshotId }) => snapshotId),
+      now.latest?.id,
+      ...now.losses.flatMap((loss) => [
+        loss.snapshot.snapshotId,
+        loss.earlierSnapshot?.snapshotId,
+        loss.missingIn?.snapshotId,
+      ]),
+      ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
+    ]);
+    const unusual = [...next, ...changes].flatMap((change) => {
+      const rows = buildChangeRows(change, routine, now.losses);
+      if (rows.length > 0) unfoldedIds.add(change.snapshotId).add(change.before?.snapshotId);
+      return rows;
+    });
+    const isInPeriod = ({ at: time }: TimelineRow) =>
+      Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
+    const others = [
+      ...now.losses.map(buildLossRow),
+      ...unusual,
+      ...lostWrites,
+      ...uncompared.map(buildUncheckedRow),
+    ].filter(isInPeriod);
+    const rows = [
+      ...snapshotRows,
+      ...others,
+      ...(await loadEventRows(dc, now.label, period, limit + 1)),
+    ].sort(compareNewestFirst);
+    // Changes that weren't compared yet can't be called routine.
+    const isCompared = (snapshot: SnapshotEntry) => snapshot.state === "failed" || keys.has(snapshot.id);
+    const folded = new Set(
+      snapshots
+        .filter((snapshot) => isAutomatic(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id))
+        .map(({ id }) => id),
+    );
+    return { period, foldedRows: foldRoutineRows(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
+  }
+
+  /** @param latest the latest good snapshot, or a later copy that was found */
+  return async function readTimeline(
+    input: z.output<typeof timelineInput>,
+    latest: { id: string; takenAt: string } | null,
+    label: string,
+  ): Promise<TimelinePage> {
+    const { cursor, limit } = input;
+    const since = parseSince(input.since, clock.nowMs());
+    const openLosses = (await losses.readState(input)).losses;
+    if (input.only === "losses") {
+      const rows = openLosses.map(buildLossRow).sort(compareNewestFirst);
+      return { rows, nextCursor: null, earlierCursor: null, snapshots: 0, key: null };
+    }
+    // The period always reaches back to the snapshots that the page offers.
+    const offered = [
+      ...(latest === null ? [] : [latest]),
+      ...openLosses.filter(({ leads }) => leads).map((loss) => loss.earlierSnapshot ?? loss.snapshot),
+    ];
+    const fromMs = Math.max(
+      0,
+      Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),
+    );
+    const at = parseTimelineCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
+    const zone = createTimeZoneConverter(normalizeTimeZone(input.timeZone));
+    const { period, foldedRows } = await loadTimelineRows(input, at, limit, {
+      latest: latest && { id: latest.id, hasNewer: await hasNewerSnapshot(input, latest.takenAt) },
+      losses: openLosses,
+      zone,
+      label,
+    });
+    const page = takeFirstRows(foldedRows, limit);
+    const untilMs =
+      (page.length < foldedRows.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
+    const hasMore = untilMs > at.fromMs;
+    const before = { from: new Date(0), until: new Date(at.fromMs) };
+    const hasEarlier =
+      !hasMore &&
+      !at.isUnfolded &&
+      (await store.listSnapshots(input, before, 1)).length +
+        (await store.listChangeSummaries(input, before, 1)).length >
+        0;
+    return {
+      rows: page.map(({ row }) => row),
+      nextCursor: hasMore ? encodeTimelineCursor({ ...at, untilMs }) : null,
+      earlierCursor: hasEarlier
+        ? encodeTimelineCursor({ fromMs: 0, untilMs: at.fromMs, isUnfolded: false })
+        : null,
+      snapshots: await store.countSnapshots(input, { from: since, until: null }),
+      key: null,
+    };
+  };
+}

@@ -1,0 +1,45 @@
+import { dayMs } from "#core/kernel/time/durations.ts";
+import type { ReportSpan } from "./slices.ts";
+
+type RecordedPeriods = {
+  installedAt: string | null;
+  /** Since when entries and runs are in the database. `entry` null: none are archived. */
+  entry: Date | null;
+  run: Date | null;
+  /** Datacenters that may not have existed at first, and users whose roles are assumed. */
+  perhapsNew: readonly string[];
+  assumed: readonly string[];
+};
+
+/** As in `core/monitoring/alerts/alert-checker.ts`. */
+const alertsKeptDays = 400;
+const formatDay = (date: Date): string => date.toISOString().slice(0, 10);
+
+/** What a report can't know about its period. */
+export function listReportLimitations(
+  periods: RecordedPeriods,
+  { from, until }: ReportSpan,
+  now: Date,
+): string[] {
+  const { entry, run, perhapsNew, assumed } = periods;
+  const installed = new Date(periods.installedAt ?? from);
+  const alertsSince = new Date(now.getTime() - alertsKeptDays * dayMs);
+  return [
+    formatDay(installed) > formatDay(from) && `Snapkeep was first used on ${formatDay(installed)}.`,
+    entry !== null &&
+      entry > from &&
+      `Audit entries from before ${formatDay(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
+    run === null && "No scheduled runs are recorded.",
+    run !== null &&
+      run > from &&
+      `Scheduled runs are recorded since ${formatDay(run)}. Earlier snapshots may not be counted if they were deleted.`,
+    alertsSince > from &&
+      alertsSince > installed &&
+      `Losses and alerts that ended before ${formatDay(alertsSince)} are no longer recorded.`,
+    until > now && "The period isn't over yet.",
+    perhapsNew.length > 0 &&
+      `Snapkeep doesn't record when a datacenter joined its cluster. These datacenters have no earlier good snapshot, so they may not have existed yet on their first days without a snapshot: ${perhapsNew.join(", ")}.`,
+    assumed.length > 0 &&
+      `Older versions of Snapkeep didn't record roles from identity provider groups. The report assumes that these users had their next known roles in the meantime, too: ${assumed.join(", ")}.`,
+  ].filter((gap) => gap !== false);
+}
