@@ -20,8 +20,8 @@ import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-m
 import { wentBackProof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseClusterTextList } from "#core/platform/clusters/view.ts";
-import { parsePreflightChecks } from "#core/restore/full/preflight/line.ts";
-import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-words.ts";
+import { parsePreflightChecks } from "#core/restore/full/preflight/check-result.ts";
+import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-text.ts";
 import { summarizeRemovedRecords } from "#core/restore/full/run/removed.ts";
 import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
 import { storedResult } from "#core/restore/partial/plan-files/results.ts";

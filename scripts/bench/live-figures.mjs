@@ -6,7 +6,7 @@ import { toRow } from "./statistics.mjs";
 const targetPercent = 0.5;
 
 function toFigure(name, { consulMs, snapkeepMs, wallMs, grownMb }) {
-  // As in core/inspect/changes/live/pace.ts. Other work on this host must not lengthen the pause, and so lower the share.
+  // As in core/inspect/changes/deletion-check/pace.ts. Other work on this host must not lengthen the pause, and so lower the share.
   const everyMs = Math.max(60_000, 200 * Math.min(wallMs, consulMs + snapkeepMs));
   const percentOf = (ms) => (100 * ms) / everyMs;
   const words = (ms) => `${ms.toFixed(0)} ms, ${percentOf(ms).toFixed(2)}%`;

@@ -22,7 +22,7 @@ export { createLossService, type LossService } from "./losses/service.ts";
 export { createLossStore } from "./losses/store.ts";
 export { upgradeLosses } from "./losses/upgrade.ts";
 export { type ShownLoss, toRestorableSnapshot, toSnapshotMoment } from "./losses/views.ts";
-export { describeLostCounts, describeMissingRecords } from "./losses/words.ts";
+export { describeLostCounts, describeMissingRecords } from "./losses/loss-text.ts";
 export { createChangeOperations } from "./operations.ts";
 export { parseKindChanges, toSnapshotChange } from "./rows.ts";
 export { createRecurringChangeFilter, recurringWindowMs, type UnusualChanges } from "./rule/amounts.ts";

@@ -5,7 +5,7 @@ import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
-import type { IndexAccess } from "./earlier-snapshots.ts";
+import type { IndexAccess } from "./snapshots-before-deletions.ts";
 import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toSnapshotChange } from "./rows.ts";
 import { createStillMissingKeyFinder } from "./still-missing.ts";

@@ -1,13 +1,13 @@
 import { type MissingKeySearch, findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { createAnswers } from "./answers.ts";
+import { createAnswers } from "./answer-cache.ts";
 import type { StillMissingKeys } from "./contract.ts";
 import {
   createPreDeletionSnapshotFinder,
   type GoodSnapshotRow,
   type IndexAccess,
   toGoodSnapshotMoment,
-} from "./earlier-snapshots.ts";
+} from "./snapshots-before-deletions.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 
 const pathsMax = 100;

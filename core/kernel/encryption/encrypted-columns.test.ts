@@ -34,7 +34,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     "core/platform/clusters/credentials.ts": 1,
     "core/backup/destinations/drivers.ts": 2,
     "core/monitoring/alerts/service.ts": 2,
-    "core/restore/full/auth-methods/kept.ts": 1,
+    "core/restore/full/auth-methods/saved-auth-methods.ts": 1,
     // `changeSignInKey` encrypts them again.
     "core/platform/access/second-factor.ts": 1,
     // Plan files keep their generation until they expire.

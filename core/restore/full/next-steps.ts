@@ -2,12 +2,12 @@ import { buildAgentJoinSteps, toNextSteps } from "#core/restore/verdict/index.ts
 import type { PreflightCheckName, RestoreDetail } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
 import { copiedTokensStep, copiedVaultStep, copyRollbackStep, buildCopyNextStep } from "./copy/steps.ts";
-import { buildDeletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
-import { type PreflightCheckResult, isWithoutAcls } from "./preflight/line.ts";
-import { otherTrustDomain } from "./preflight/origin-line.ts";
-import { decidePeeringAndCaSteps } from "./preflight/outside-lines.ts";
+import { buildDeletedTokenSteps } from "./preflight/deleted-tokens-check.ts";
+import { type PreflightCheckResult, isWithoutAcls } from "./preflight/check-result.ts";
+import { otherTrustDomain } from "./preflight/origin-check.ts";
+import { decidePeeringAndCaSteps } from "./preflight/external-system-checks.ts";
 import type { WorkloadImpact } from "./preflight/workloads.ts";
-import { buildWorkloadSteps } from "./preflight/workloads-line.ts";
+import { buildWorkloadSteps } from "./preflight/workloads-check.ts";
 
 type EndedRestore = Pick<
   RestoreDetail,

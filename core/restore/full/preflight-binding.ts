@@ -10,8 +10,8 @@ import {
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";
-import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./preflight/line.ts";
-import { findOriginInChecks } from "./preflight/origin-line.ts";
+import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
+import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { checkMaySkipSafety } from "./without-safety.ts";

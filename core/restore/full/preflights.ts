@@ -26,10 +26,10 @@ import {
   type startPreflightInput,
   type TokenCheck,
 } from "./contract.ts";
-import { describeCopyWarning, foldForCopy } from "./copy/lines.ts";
+import { describeCopyWarning, foldForCopy } from "./copy/warnings.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
-import { type PreflightCheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/line.ts";
-import { findOriginInChecks } from "./preflight/origin-line.ts";
+import { type PreflightCheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/check-result.ts";
+import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFactsReader } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";

@@ -14,7 +14,7 @@ import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.
 import type { Reach } from "#core/platform/access/contract.ts";
 import { createCancelledByError, type PreparedJob } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
-import { createSavedAuthMethods } from "./auth-methods/kept.ts";
+import { createSavedAuthMethods } from "./auth-methods/saved-auth-methods.ts";
 import type {
   AuthMethodsCheck,
   RestoreDetail,

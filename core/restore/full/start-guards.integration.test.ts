@@ -13,9 +13,9 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import type { SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createSavedAuthMethods } from "./auth-methods/kept.ts";
+import { createSavedAuthMethods } from "./auth-methods/saved-auth-methods.ts";
 import { preflightValidMs, startRestoreInput } from "./contract.ts";
-import { parsePreflightChecks } from "./preflight/line.ts";
+import { parsePreflightChecks } from "./preflight/check-result.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
 import { createRestoreRepairs } from "./repairs/service.ts";
 import { assertSafetySnapshot } from "./run/final-checks.ts";

@@ -4,4 +4,4 @@ export { buildNodeRepairPlan, type StaleNodeRepairPlan, repairStaleNodes } from 
 export { findReplacedNodes, matchReplacedNodes, type ReplacedNode, replacedNode } from "./replaced.ts";
 export { findStaleNodes, hasSameAddress } from "./stale-nodes.ts";
 export { areStillStranded, findStrandedClients } from "./stranded.ts";
-export { createDatacenterNameWarning, createReplacedNodesWarning } from "./words.ts";
+export { createDatacenterNameWarning, createReplacedNodesWarning } from "./warning-text.ts";

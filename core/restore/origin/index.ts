@@ -9,5 +9,5 @@ export {
   readSnapshotServers,
 } from "./service.ts";
 export { formatStoredLabel, writeSourceEntry } from "./source-entry.ts";
-export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings } from "./within-reach.ts";
-export { createOriginWarning, type OriginContext } from "./words.ts";
+export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings } from "./hidden-source.ts";
+export { createOriginWarning, type OriginContext } from "./warning-text.ts";

@@ -19,7 +19,7 @@ import {
   readTransactionResult,
   resolveInterruptedPartialRestore,
 } from "./outcome/interrupted.ts";
-import { addRemainingWork } from "./outcome/left-to-do.ts";
+import { addRemainingWork } from "./outcome/remaining-work.ts";
 import { type PlanRunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
 import type { PartialRestoreFiles } from "./plan-files/files.ts";
 import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";

@@ -45,7 +45,7 @@ import {
   undoableStates,
 } from "./rows.ts";
 import type { PlanChoice } from "./selection/selection.ts";
-import { type ResolvePlanChoice, buildAddFoldersRequest } from "./selection/with-folders.ts";
+import { type ResolvePlanChoice, buildAddFoldersRequest } from "./selection/add-folders.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";

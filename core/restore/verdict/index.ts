@@ -1,6 +1,6 @@
 export type { RestoreComparison, RestoreComparisonSide } from "./compare.ts";
-export { type RestoreVerification, type RestoreVerificationInput, verifyRestoredData } from "./examine.ts";
-export { sleepOrThrowOnAbort, type FailedRestoreComparison } from "./examine-until.ts";
+export { type RestoreVerification, type RestoreVerificationInput, verifyRestoredData } from "./verify-restore.ts";
+export { sleepOrThrowOnAbort, type FailedRestoreComparison } from "./retry-comparison.ts";
 export {
   buildAgentJoinSteps,
   type NextStep,
@@ -15,4 +15,4 @@ export {
   describeRestoreProof,
   isProvenUnchanged,
   type RestoreProof,
-} from "./words.ts";
+} from "./proof-text.ts";

@@ -16,7 +16,7 @@ import {
   type IndexAccess,
   openSnapshotIndex,
   toGoodSnapshotMoment,
-} from "../earlier-snapshots.ts";
+} from "../snapshots-before-deletions.ts";
 import type { ChangeStore } from "../store.ts";
 import { olderSnapshotBatchSize, listOlderSnapshots, type OlderSnapshot } from "./older-snapshots.ts";
 

@@ -3,7 +3,7 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
-import type { GoodSnapshotRow, IndexAccess } from "../earlier-snapshots.ts";
+import type { GoodSnapshotRow, IndexAccess } from "../snapshots-before-deletions.ts";
 import { createKeyHitComparator } from "../names.ts";
 import type { ChangeStore } from "../store.ts";
 import { createDatacenterSearch, type DatacenterSearch } from "./datacenter-search.ts";

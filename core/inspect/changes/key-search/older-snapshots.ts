@@ -1,6 +1,6 @@
 import { type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import type { GoodSnapshotRow } from "../earlier-snapshots.ts";
+import type { GoodSnapshotRow } from "../snapshots-before-deletions.ts";
 import { parsePathChanges } from "../rows.ts";
 import type { ChangeStore } from "../store.ts";
 

@@ -6,7 +6,7 @@ import type { EarlierSnapshot } from "../contract.ts";
 import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "./inventory.ts";
 import type { StoredLoss } from "./loss.ts";
 import type { MissingRecordSet } from "./missing.ts";
-import { countLostRecordsPresent } from "./records-in.ts";
+import { countLostRecordsPresent } from "./count-lost-records.ts";
 import type { LossStore } from "./store.ts";
 
 /** `unreadIds`: the snapshots that would be the better choice if they have the records, which is unknown so far. */

@@ -8,7 +8,7 @@ import { formatLossCounts, markIntendedInput } from "../contract.ts";
 import type { StoredLoss } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
-import { describeIntendedMark } from "./words.ts";
+import { describeIntendedMark } from "./loss-text.ts";
 
 type Deps = { store: LossStore; approvals: Pick<ApprovalService, "holdForApproval">; clock: SeenClock };
 type Input = z.output<typeof markIntendedInput>;

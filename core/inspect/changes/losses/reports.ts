@@ -9,7 +9,7 @@ import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
 import type { LossFilter, LossPeriod, LossStore, StoredDeletionCheck } from "./store.ts";
 import { type ShownLoss, toLosses, toRestorableSnapshot } from "./views.ts";
-import { describeLostCounts, describeMissingRecords } from "./words.ts";
+import { describeLostCounts, describeMissingRecords } from "./loss-text.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
 export type LossReportDeps = {

@@ -3,7 +3,7 @@ import { type TrackedLoss, isContinuedBy, createStoredLoss } from "../losses/los
 import { type CountFalls, selectExplainedFalls } from "../losses/lost-counts.ts";
 import { mergeMissing } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
-import { buildMissingParts } from "../losses/to-parts.ts";
+import { buildMissingParts } from "../losses/build-parts.ts";
 import type { NumbersByGroup, Lesson } from "../rule/ages.ts";
 import type { LostCount } from "../rule/counts.ts";
 import { judgeDeletion } from "../rule/judge.ts";

@@ -1,6 +1,6 @@
 import { type TrackedLoss, isLargeLoss, isSecondLookDue, isNoticeOrSmaller } from "../losses/loss.ts";
 import { type AddLossesDeps, addLosses } from "./add-losses.ts";
-import { updateTrackedLoss } from "./follow.ts";
+import { updateTrackedLoss } from "./update-loss.ts";
 import type { Observation } from "./observation.ts";
 
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */

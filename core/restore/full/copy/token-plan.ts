@@ -1,6 +1,6 @@
 import { explainFixedToken } from "#core/platform/clusters/names.ts";
 import type { TokenPlan } from "../contract.ts";
-import type { PreflightCheckResult } from "../preflight/line.ts";
+import type { PreflightCheckResult } from "../preflight/check-result.ts";
 import { explainSaveTokenRefusal } from "../repairs/previous-token.ts";
 import type { RestoreSecrets } from "../run/deps.ts";
 

@@ -7,7 +7,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { FindSnapshotToRestore } from "../choice/service.ts";
 import type { RestoreImpact } from "../contract.ts";
-import type { PreflightCheckResult } from "./line.ts";
+import type { PreflightCheckResult } from "./check-result.ts";
 
 export type PreflightDeps = {
   snapshots: SnapshotService;

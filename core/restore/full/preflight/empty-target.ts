@@ -1,7 +1,7 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import type { PreflightCheckResult } from "./line.ts";
+import type { PreflightCheckResult } from "./check-result.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** Record types that hold nothing of a user. Any type that this file doesn't name counts as data. */

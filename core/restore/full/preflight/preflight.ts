@@ -8,19 +8,19 @@ import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts"
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { getSuggestedSnapshot } from "../choice/describe.ts";
-import { checkWriteRestriction } from "./address-lines.ts";
-import { createArchiveChecks } from "./archive-checks.ts";
-import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-lines.ts";
+import { checkWriteRestriction } from "./address-checks.ts";
+import { createArchiveChecks } from "./live-comparison.ts";
+import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-state-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
-import { checkRestoreDiskSpace } from "./disk-space-line.ts";
+import { checkRestoreDiskSpace } from "./disk-space-check.ts";
 import { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
-import { type PreflightCheckResult, sortChecksBySeverity } from "./line.ts";
-import { getLoadFaults, checkRecordsLoadable } from "./load-line.ts";
-import { findOriginInChecks } from "./origin-line.ts";
-import { checkReplicatedRecords } from "./primary-line.ts";
+import { type PreflightCheckResult, sortChecksBySeverity } from "./check-result.ts";
+import { getLoadFaults, checkRecordsLoadable } from "./load-check.ts";
+import { findOriginInChecks } from "./origin-check.ts";
+import { checkReplicatedRecords } from "./primary-check.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
-import { checkRunningOperations, checkTargetHealth } from "./target-lines.ts";
+import { checkRunningOperations, checkTargetHealth } from "./target-checks.ts";
 import { createTokenChecks } from "./token-checks.ts";
 
 /** Runs all checks before a restore, without changing anything. */

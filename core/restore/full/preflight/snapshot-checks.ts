@@ -4,10 +4,10 @@ import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts"
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areServersOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { withSourceServers } from "../copy/source-servers.ts";
-import { checkServiceAddresses, createSharedServersWarning } from "./address-lines.ts";
-import { checkDrillResult } from "./archive-lines.ts";
+import { checkServiceAddresses, createSharedServersWarning } from "./address-checks.ts";
+import { checkDrillResult } from "./archive-state-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
-import { checkSnapshotContents } from "./fit-lines.ts";
+import { checkSnapshotContents } from "./compatibility-checks.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";

@@ -9,7 +9,7 @@ import {
 } from "../contract.ts";
 import { toRestoreSecrets } from "../new-row.ts";
 import type { RestoreService } from "../service.ts";
-import { describeRepairedNodes, describeSavedPreviousToken } from "./words.ts";
+import { describeRepairedNodes, describeSavedPreviousToken } from "./repair-text.ts";
 
 type Target = {
   kind: string;

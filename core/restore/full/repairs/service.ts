@@ -19,7 +19,7 @@ import {
   type RestoreDetail,
 } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { readArchivedNodeFacts } from "../preflight/new-servers-lines.ts";
+import { readArchivedNodeFacts } from "../preflight/new-servers-checks.ts";
 import { areOtherServersAnswering, assertSameServersAnswer, createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";

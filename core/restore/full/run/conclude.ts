@@ -28,7 +28,7 @@ import {
   toComparedOutcome,
   isProvenBefore,
   mayServersDiffer,
-} from "./outcome-words.ts";
+} from "./outcome-text.ts";
 import {
   type StoredRemovedCounts,
   countRecordsRemovedByRestore,

@@ -2,11 +2,11 @@ import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { redactHiddenOrigin, formatStoredLabel } from "#core/restore/origin/index.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
-import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/line.ts";
+import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/check-result.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { parseRestoreDoubts, withDoubts } from "./doubts.ts";
-import { auditOutcomesByState, isProvenBefore, parseAcceptedWarningNames } from "./outcome-words.ts";
+import { auditOutcomesByState, isProvenBefore, parseAcceptedWarningNames } from "./outcome-text.ts";
 
 type Deps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
 

@@ -3,9 +3,9 @@ import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/chan
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
-import { type PreflightCheckResult, preflightCheckResult } from "../preflight/line.ts";
+import { type PreflightCheckResult, preflightCheckResult } from "../preflight/check-result.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
-import { findWorkloadImpactInChecks } from "../preflight/workloads-line.ts";
+import { findWorkloadImpactInChecks } from "../preflight/workloads-check.ts";
 import type { RestoreRecord } from "../store.ts";
 
 /**

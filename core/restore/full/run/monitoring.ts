@@ -3,7 +3,7 @@ import { createConflictError, isAppError, nullIfExpected } from "#core/kernel/er
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import type { RestoreSample } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { formatPreflightDuration } from "../preflight/line.ts";
+import { formatPreflightDuration } from "../preflight/check-result.ts";
 import { areOtherServersAnswering } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { type CheckCounter, createCheckCounter } from "./check-counter.ts";

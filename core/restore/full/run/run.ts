@@ -5,7 +5,7 @@ import { createConclusion } from "./conclude.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { assertQuickChecksPass, assertSafetySnapshot } from "./final-checks.ts";
-import { toFailedRunOutcome } from "./outcome-words.ts";
+import { toFailedRunOutcome } from "./outcome-text.ts";
 import { createResume } from "./resume.ts";
 import { takeRestoreSafetySnapshot } from "./safety.ts";
 import { sendRestoreArchive, verifyArchiveInAdvance } from "./send.ts";

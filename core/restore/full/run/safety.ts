@@ -8,7 +8,7 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
-import { parseAcceptedWarningNames } from "./outcome-words.ts";
+import { parseAcceptedWarningNames } from "./outcome-text.ts";
 
 /** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
 const safetyPinnedMs = 30 * 24 * 3_600_000;

@@ -4,7 +4,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { RestoreVerification, FailedRestoreComparison } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import type { RestoreSecrets } from "./deps.ts";
-import { parseAcceptedWarningNames } from "./outcome-words.ts";
+import { parseAcceptedWarningNames } from "./outcome-text.ts";
 import type { RestoreStepRecorder } from "./steps.ts";
 
 export type TokensTried = {

@@ -4,7 +4,7 @@ import type { WantedRecord } from "../planning/plan-archive.ts";
 import type { ComparedPlanRecord } from "../planning/plan-record.ts";
 import { getAclLinkIds, getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
 import { parseTokenExpiryMs } from "../records/acl-token.ts";
-import { getModifyIndex } from "../records/ask.ts";
+import { getModifyIndex } from "../records/consul-requests.ts";
 import { getKindEndpoint } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { type AclSet, getAclName } from "./acl-set.ts";

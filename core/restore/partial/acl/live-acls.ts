@@ -5,7 +5,7 @@ import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { toWantedRecord, type WantedRecord } from "../planning/plan-archive.ts";
 import { getAclLinkIds } from "../records/acl.ts";
-import { getModifyIndex } from "../records/ask.ts";
+import { getModifyIndex } from "../records/consul-requests.ts";
 import { getPlainText } from "../records/kind.ts";
 import { toAclSet } from "./acl-set.ts";
 import type { EarlierPlans } from "./earlier-plans.ts";

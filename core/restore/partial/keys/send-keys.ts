@@ -2,7 +2,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type KeyChangeOutcome, toKeyChangeOutcome } from "./answers.ts";
-import { sendKeysOnce } from "./ask-keys.ts";
+import { sendKeysOnce } from "./send-once.ts";
 import { type KeyChange, settleTransaction } from "./key-changes.ts";
 import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
 

@@ -10,7 +10,7 @@ import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { settleUnansweredWrites } from "../writing/settle-open.ts";
 import { buildPartialRestoreEnd, type PartialRestoreEndDeps } from "./end.ts";
-import { addRemainingWork } from "./left-to-do.ts";
+import { addRemainingWork } from "./remaining-work.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 
 /** The token and signals of a plan's requests, and where they report waiting for a rate limit. */

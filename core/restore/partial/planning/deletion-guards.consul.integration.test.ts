@@ -4,7 +4,7 @@ import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
-import { createListCheck } from "./as-listed.ts";
+import { createListCheck } from "./list-check.ts";
 import { planDeletions } from "./plan-deletions.ts";
 
 const consul = prepareConsul();

@@ -9,7 +9,7 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
 import { toPlanChoice } from "../selection/selection.ts";
-import { createListCheck } from "./as-listed.ts";
+import { createListCheck } from "./list-check.ts";
 import type { SelectedSnapshotData } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { planRecords } from "./plan-records.ts";

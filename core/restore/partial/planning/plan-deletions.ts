@@ -15,7 +15,7 @@ import type { PlanFileAppender } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import { getKindEndpoint, getLiveRecordVersion } from "../records/index.ts";
 import type { Deletions } from "../selection/selection.ts";
-import type { ListCheck } from "./as-listed.ts";
+import type { ListCheck } from "./list-check.ts";
 import { findForwarding } from "./forwarding.ts";
 import { createSelectionTooLargeError } from "./plan-archive.ts";
 

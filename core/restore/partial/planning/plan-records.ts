@@ -8,7 +8,7 @@ import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
-import { findAclDependencies, findLostPolicies } from "../acl/needs.ts";
+import { findAclDependencies, findLostPolicies } from "../acl/dependencies.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
 import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -20,7 +20,7 @@ import { filterEntryItemsByName } from "../records/entry-items.ts";
 import { findDifferingFields, getKindEndpoint, getWriteOrder } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
-import type { ListCheck } from "./as-listed.ts";
+import type { ListCheck } from "./list-check.ts";
 import { describeForwardingReason, findForwarding } from "./forwarding.ts";
 import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";
 import {

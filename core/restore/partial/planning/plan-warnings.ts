@@ -13,7 +13,7 @@ import { createOriginWarning, type OriginContext } from "#core/restore/origin/in
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { getAclLinkIds } from "../records/acl.ts";
-import { fetchRecord } from "../records/ask.ts";
+import { fetchRecord } from "../records/consul-requests.ts";
 import { getOrCreateAuthRoute } from "../records/auth-writes.ts";
 import { getPlainText } from "../records/kind.ts";
 import type { PlanChoice } from "../selection/selection.ts";

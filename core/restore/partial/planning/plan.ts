@@ -12,7 +12,7 @@ import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import type { StoredPlanFacts } from "../rows.ts";
 import { toListedBytes } from "../selection/listed-choice.ts";
 import { type PlanChoice, formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
-import { createListCheck, type ListCheck } from "./as-listed.ts";
+import { createListCheck, type ListCheck } from "./list-check.ts";
 import type { KeysBelow } from "./keys-below.ts";
 import { readSelectedSnapshotData, type SelectedSnapshotData } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";

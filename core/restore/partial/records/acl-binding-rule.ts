@@ -1,5 +1,5 @@
 import { getAclWriteRights, toVariables } from "./acl.ts";
-import { generateUnusedId, getModifyIndex } from "./ask.ts";
+import { generateUnusedId, getModifyIndex } from "./consul-requests.ts";
 import { sendRouted, withRouteChecks } from "./auth-writes.ts";
 import { fetchMatchingRecord } from "./find-same.ts";
 import { getPlainText, type KindEndpoint, type PlainFields, pickSetFields } from "./kind.ts";

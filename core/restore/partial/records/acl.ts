@@ -1,7 +1,7 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
 import { hasConsulErrorText, isBareStatus, type AclPermission } from "#core/engine/consul/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { fetchRecord } from "./ask.ts";
+import { fetchRecord } from "./consul-requests.ts";
 import { getPlainList, getPlainText, isPlainFields, type PlainFields, pickSetFields } from "./kind.ts";
 
 // What the endpoints of ACL records have in common.

@@ -1,6 +1,6 @@
 import { hasConsulErrorText, type AclPermission } from "#core/engine/consul/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { getModifyIndex, fetchRecord, sendRecordRequest } from "./ask.ts";
+import { getModifyIndex, fetchRecord, sendRecordRequest } from "./consul-requests.ts";
 import {
   type ConsulResponse,
   computeRecordMark,

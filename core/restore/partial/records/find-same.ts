@@ -1,7 +1,7 @@
 import { toRecordName } from "#core/engine/archive/index.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { fetchRecordList } from "./ask.ts";
+import { fetchRecordList } from "./consul-requests.ts";
 import { findDifferingFields } from "./differences.ts";
 import { getPlainText, type PlainFields, pickSetFields } from "./kind.ts";
 

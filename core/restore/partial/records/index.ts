@@ -40,5 +40,5 @@ export function getWriteOrder(kind: RestorableKind, identity: string): number {
 }
 
 export { findDifferingFields } from "./differences.ts";
-export { adaptToConsulVersion } from "./fitted.ts";
+export { adaptToConsulVersion } from "./adapt-to-version.ts";
 export { type ConsulResponse, getLiveRecordVersion, hasVersion, type LiveRecord } from "./kind.ts";

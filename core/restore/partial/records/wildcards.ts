@@ -3,7 +3,7 @@
 import { toEntryItemName, toRecordName } from "#core/engine/archive/index.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { fetchRecord } from "./ask.ts";
+import { fetchRecord } from "./consul-requests.ts";
 import { findDifferingFields } from "./differences.ts";
 import { getPlainList, getPlainText, type PlainFields, pickSetFields } from "./kind.ts";
 

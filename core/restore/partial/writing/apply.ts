@@ -11,7 +11,7 @@ import {
   type PartialRestoreRunDeps,
   unknownIndexText,
 } from "./run.ts";
-import { createPlanWriter } from "./writing.ts";
+import { createPlanWriter } from "./plan-writer.ts";
 
 /**
  * Writes a plan to the datacenter: keys in transactions, then the other records one by one. Ends early if Snapkeep

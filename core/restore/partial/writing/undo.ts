@@ -11,7 +11,7 @@ import {
   unknownIndexText,
 } from "./run.ts";
 import { settleUnknownResults } from "./settle-open.ts";
-import { createPlanWriter } from "./writing.ts";
+import { createPlanWriter } from "./plan-writer.ts";
 
 type AppliedItem = PlanItem & { applied: ItemResult };
 

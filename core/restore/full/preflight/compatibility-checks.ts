@@ -1,0 +1,99 @@
+import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
+import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
+import { isVaultActive, type ReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
+import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
+import type { OriginContext } from "#core/restore/origin/index.ts";
+import { checkSnapshotSessions } from "./archive-state-checks.ts";
+import { checkMissingAuthMethods } from "./auth-methods-check.ts";
+import type { PreflightCheckResult } from "./check-result.ts";
+import { getLoadFaults, checkRecordsLoadable } from "./load-check.ts";
+import { checkReplacedNodes } from "./new-servers-checks.ts";
+import { checkSnapshotOrigin } from "./origin-check.ts";
+import { checkCaProvider, checkRestoredPeerings } from "./external-system-checks.ts";
+import { findTokenBySecret, hasSnapshotToken, type SnapshotFacts } from "./snapshot-facts.ts";
+import { checkRestoreToken, readTokenInUse, type TokenInUse } from "./token-access-checks.ts";
+import { checkVaultStorage, type VaultSearch } from "./vault.ts";
+import { checkEditionAndVersion, hasEnterpriseRecords } from "./version-checks.ts";
+
+/** A snapshot and the datacenter that it should replace. A null version is unknown. */
+type SnapshotAndTarget = DatacenterAccess & {
+  index: ContentsIndex;
+  facts: SnapshotFacts;
+  snapshotVersion: string | null;
+  targetVersion: string | null;
+};
+
+/** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
+export async function checkSnapshotContents(
+  question: SnapshotAndTarget,
+  { route, vaults, hasLeader }: { route: OriginContext; vaults: readonly VaultSearch[]; hasLeader: boolean },
+): Promise<PreflightCheckResult[]> {
+  const { client, datacenter, token, index, facts } = question;
+  const faults = getLoadFaults(index);
+  // The list of members can be long, so it is only read if the edition matters.
+  const serverBuild =
+    hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(question) : null;
+  const lines = [
+    ...(await checkEditionAndVersion({ ...question, serverBuild })),
+    checkRecordsLoadable(faults, question.targetVersion, serverBuild),
+  ];
+  for (const vault of vaults) {
+    const isLocked =
+      hasLeader && vault.path !== null ? await isVaultActive(client, datacenter, vault.path, token) : null;
+    lines.push(...checkVaultStorage(vault, (await index.kv.readTotals("")).keys, isLocked));
+  }
+  lines.push(checkSnapshotSessions(facts));
+  if (!hasLeader) return lines;
+  const sameCluster = await checkSnapshotOrigin(question, route);
+  const isInPlace = sameCluster.result === "pass";
+  // Most snapshots have no peering, and an outline reads their whole catalog.
+  if (facts.inspection.counts.peerings > 0)
+    lines.push(...checkRestoredPeerings(await loadIndexOutline(index), isInPlace));
+  return [
+    ...lines,
+    sameCluster,
+    ...(await checkReplacedNodes(question, route)),
+    ...(await checkCaProvider(index, isInPlace)),
+  ];
+}
+
+/**
+ * Whether the token can restore, and which tokens and auth methods still work afterwards.
+ * @param access.fingerprintOf has created the fingerprints in the index.
+ */
+export async function checkAclAccess(
+  question: SnapshotAndTarget,
+  access: {
+    hasToken: boolean;
+    hasPreviousToken?: boolean;
+    primary: ReportedPrimary;
+    computeFingerprint: Fingerprinter;
+  },
+): Promise<PreflightCheckResult[]> {
+  const inUse = await readTokenInUse(question.client, question.datacenter, question.token);
+  const lines = checkRestoreToken(
+    inUse,
+    await findAccessorInSnapshot(question.index, inUse, access.computeFingerprint),
+    {
+      ...question.facts,
+      hasToken: access.hasToken,
+      hasPreviousToken: access.hasPreviousToken ?? false,
+      targetVersion: question.targetVersion,
+      primary: access.primary,
+    },
+  );
+  if (!inUse.acl || inUse.mayRestore === false) return lines;
+  return [...lines, ...(await checkMissingAuthMethods(question))];
+}
+
+/** The accessor of the token in the snapshot, or null if the snapshot doesn't contain it. */
+async function findAccessorInSnapshot(
+  index: ContentsIndex,
+  { accessorId, secretId }: TokenInUse,
+  computeFingerprint: Fingerprinter,
+) {
+  if (secretId !== null) return findTokenBySecret(index, computeFingerprint(Buffer.from(secretId)));
+  return accessorId !== null && (await hasSnapshotToken(index, accessorId)) ? accessorId : null;
+}

@@ -1,0 +1,127 @@
+import { describeExpectedLosses, type IdentityReport } from "#core/engine/archive/identity/index.ts";
+import { tooLargeHelp } from "#core/engine/consul/index.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import type { RestoreComparison } from "./compare.ts";
+import type { FailedRestoreComparison } from "./retry-comparison.ts";
+import type { RestoreVerdict } from "./verdict.ts";
+
+export const verdictDataTexts: Record<RestoreVerdict, string> = {
+  snapshot: "the restored data",
+  safety: "its previous data",
+  both: "data that both snapshots have",
+  neither: "data that matches neither snapshot",
+};
+
+/** `restored` and `unchanged` (nothing was replaced) are proven. `unproven`: a user must check the datacenter. */
+export type RestoreProof = { end: "restored" | "unchanged" | "unproven"; text: string };
+
+export type RestoreAttempt = {
+  datacenter: string;
+  /** Null: Consul's response was lost. */
+  consulStatus: number | null;
+  /** The time limit of Consul that ended the transfer. */
+  cutBy: string | null;
+  hasSafety: boolean;
+  /**
+   * The whole archive was sent, and a later leader didn't have its data. Raft stores an archive on the leader first, so
+   * a leader that dies at that moment comes back with data that the others never get.
+   */
+  mayServersDiffer?: boolean;
+};
+
+const isRefusal = (status: number | null): boolean => status !== null && status >= 400 && status < 500;
+
+/** Whether a result proves that nothing was replaced. If both archives have the same data, only a refusal tells. */
+export const isProvenUnchanged = (verdict: RestoreVerdict | null, consulStatus: number | null): boolean =>
+  verdict === "both" ? isRefusal(consulStatus) : verdict === "safety" && consulStatus !== 200;
+
+/** Whether the data differs from the safety snapshot by more than what agents and applications write all the time. */
+const hasChanged = ({ snapshot, safety }: RestoreComparison): boolean =>
+  safety !== null && (!safety.matches || safety.writtenSince > snapshot.writtenSince);
+
+/** Describes what a comparison after a restore proves, in one sentence. */
+export function describeRestoreProof(examination: RestoreComparison, attempt: RestoreAttempt): RestoreProof {
+  const { verdict, snapshot: report } = examination;
+  const { datacenter, consulStatus, cutBy, hasSafety } = attempt;
+  const isAnswered = consulStatus === 200;
+  const because = cutBy === null ? "" : ` (${cutBy})`;
+  const answered = `${consulStatus === null ? "Consul's response was lost" : `Consul responded with ${consulStatus}`}${because}`;
+  const toUnprovenResult = (text: string): RestoreProof => ({
+    end: "unproven",
+    text: `${answered}${text} Check the datacenter before you do anything else.`,
+  });
+  if (attempt.mayServersDiffer)
+    return {
+      end: "unproven",
+      text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${verdictDataTexts[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
+    };
+  if (isProvenUnchanged(verdict, consulStatus))
+    return {
+      end: "unchanged",
+      text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
+    };
+  switch (verdict) {
+    case "snapshot":
+      if (isRefusal(consulStatus) && !hasChanged(examination))
+        return toUnprovenResult(
+          `. ${datacenter} matches the snapshot, but nothing shows that the restore replaced any data.`,
+        );
+      if (!isAnswered && !hasSafety && report.writtenSince > 0)
+        // Records that look newer can also be older ones: the servers' index can be a few seconds old.
+        return toUnprovenResult(
+          `. ${datacenter} has the restored data and ${pluralize(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
+        );
+      return {
+        end: "restored",
+        text: `${answered}, and a new snapshot confirms that ${datacenter} has the restored data: ${describeMatchCounts(report)}`,
+      };
+    case "both":
+      return {
+        end: "restored",
+        text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${describeMatchCounts(report)}`,
+      };
+    case "safety":
+      return toUnprovenResult(`, but ${datacenter} still had its previous data when it was compared.`);
+    case "neither": {
+      const previousDataText = hasSafety
+        ? "and it doesn't match its previous data either"
+        : "and there is no safety snapshot to compare with";
+      return toUnprovenResult(
+        `. ${datacenter} doesn't match the restored data (${pluralize(report.unexplained, "record differs", "records differ")}), ${previousDataText}.`,
+      );
+    }
+    default:
+      return verdict satisfies never;
+  }
+}
+
+/** Lists expected differences apart from the matching records, because only those prove the restore. */
+function describeMatchCounts(report: IdentityReport): string {
+  const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
+  const parts = [
+    `${formatCount(equal)} of ${pluralize(wanted, "record matches", "records match")}`,
+    ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
+    ...(moved > 0 ? [`${formatCount(moved)} changed by Consul itself`] : []),
+    ...(replicated > 0 ? [`${formatCount(replicated)} replicated from the primary datacenter`] : []),
+    ...(writtenSince > 0 ? [`${formatCount(writtenSince)} written since`] : []),
+  ];
+  return `${parts.join(", ")}.${describeExpectedLosses(report)}`;
+}
+
+/** Nothing is proven: the target could not be compared. */
+export function describeFailedComparison(
+  { problem, code }: FailedRestoreComparison,
+  attempt: Pick<RestoreAttempt, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
+): string {
+  const { datacenter, isAnswered, before, mayServersDiffer } = attempt;
+  const opening = isAnswered ? "Consul responded with 200, but" : before;
+  const denied =
+    code === "consul_denied"
+      ? " To verify the result, use a token from the snapshot: the current token isn't in it or can't take snapshots."
+      : "";
+  const doubt = mayServersDiffer
+    ? " Earlier, a new leader didn't have the restored data, so the servers may have different data. A second restore makes the servers agree."
+    : "";
+  return `${opening} ${datacenter} could not be compared with the snapshot: ${ensureFullStop(problem)}${denied}${doubt}`;
+}
