@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { storedCurrentRpos } from "#core/backup/schedules/objectives-in-force.ts";
+import { storedCurrentRpos } from "#core/backup/schedules/current-rpos.ts";
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
 import { storedLesson, storedRestored } from "#core/inspect/changes/losses/ages-store.ts";
 import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
@@ -18,7 +18,7 @@ import { parseLatestMessages } from "#core/monitoring/alerts/notifications/recei
 import { storedSilences } from "#core/monitoring/alerts/silences/silence.ts";
 import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-message.ts";
 import { wentBackProof } from "#core/monitoring/datacenters/contract.ts";
-import { parseGrants } from "#core/platform/access/grants.ts";
+import { parseGrants } from "#core/platform/access/users/grants.ts";
 import { parseClusterTextList } from "#core/platform/clusters/view.ts";
 import { parsePreflightChecks } from "#core/restore/full/preflight/check-result.ts";
 import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-text.ts";

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import type { z } from "zod";
-import { databaseName } from "#core/backup/self/held.ts";
+import { databaseName } from "#core/backup/self/backup-file-names.ts";
 import type { SnapshotDetail, TakeInput } from "#core/backup/snapshots/contract.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { readEnv } from "#core/kernel/env.ts";

@@ -1,5 +1,5 @@
-import type { Output } from "./output.ts";
-import type { TerminalProgress } from "./progress.ts";
+import type { Output } from "./terminal/output.ts";
+import type { TerminalProgress } from "./terminal/progress.ts";
 
 /** The parts of the process that a command can use. */
 export type CommandIo = {

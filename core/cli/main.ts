@@ -2,8 +2,8 @@
 // The command `snapkeep`. It is bundled into the single file dist/snapkeep.mjs. In a checkout, scripts/snapkeep.mjs
 // starts it.
 import { exitCodes } from "./exit.ts";
-import { createOutput } from "./output.ts";
-import { createTerminalProgress } from "./progress.ts";
+import { createOutput } from "./terminal/output.ts";
+import { createTerminalProgress } from "./terminal/progress.ts";
 import { runCommandLine } from "./run.ts";
 import { applyServiceSettings } from "./service/settings.ts";
 

@@ -3,18 +3,18 @@ import { fullVersion } from "#core/kernel/release.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, RequestFailed, UsageError } from "./exit.ts";
 import { type CommandIo, printToStderr } from "./io.ts";
-import { escapeForTerminal } from "./visible-text.ts";
+import { escapeForTerminal } from "./terminal/escape.ts";
 
 type Command = (args: readonly string[], io: CommandIo) => Promise<ExitCode>;
 /** Each command is loaded on demand, so that `--version` doesn't load the archive engine. */
 export type CommandLoaders = { readonly [name: string]: () => Promise<{ readonly run: Command }> };
 
 const fileCommands: CommandLoaders = {
-  verify: () => import("./verify.ts"),
-  inspect: () => import("./inspect.ts"),
-  diff: () => import("./diff.ts"),
-  browse: () => import("./browse.ts"),
-  drill: () => import("./drill.ts"),
+  verify: () => import("./inspect/verify.ts"),
+  inspect: () => import("./inspect/inspect.ts"),
+  diff: () => import("./diff/diff.ts"),
+  browse: () => import("./browse/browse.ts"),
+  drill: () => import("./drill/drill.ts"),
   restore: () => import("./restore/restore.ts"),
   take: () => import("./server/take.ts"),
   list: () => import("./server/list.ts"),

@@ -13,7 +13,7 @@ import { driverConfig } from "#core/engine/storage/contract.ts";
 import { openDriver } from "#core/engine/storage/index.ts";
 import { noProxies } from "#core/kernel/network/proxies.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
-import { fetchDiscoveryDocument } from "#core/platform/access/provider.ts";
+import { fetchDiscoveryDocument } from "#core/platform/access/provider/provider.ts";
 import { openProxy, policyWithoutDns } from "#testing/fixtures/proxy-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime } from "#testing/runtime.ts";

@@ -8,9 +8,9 @@ import {
   type ChainLink,
   toCanonicalText,
   toCanonicalFields,
-} from "#core/platform/audit/canonical.ts";
+} from "#core/platform/audit/chain/canonical.ts";
 import { firstPreviousHash } from "#core/platform/audit/contract.ts";
-import { toStoredTime } from "#core/platform/audit/rows.ts";
+import { toStoredTime } from "#core/platform/audit/reading/rows.ts";
 import { createAuditStore } from "#core/platform/audit/store.ts";
 
 export const testChainKey = "a key for tests and benchmarks, and for nothing else";

@@ -1,4 +1,4 @@
-import type { RetainedCopy } from "#core/backup/destinations/queries/held-sql.ts";
+import type { RetainedCopy } from "#core/backup/destinations/queries/retained-copies-sql.ts";
 
 /** A good copy of a snapshot of dc1, as the rules for copies see it. */
 export const copyOf = (takenAt: number, change: Partial<RetainedCopy> = {}): RetainedCopy => ({

@@ -12,7 +12,7 @@ import {
   prepareDeletionFixtures,
 } from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
-import { createOneDayCache } from "./fresh.ts";
+import { createOneDayCache } from "./one-day-cache.ts";
 
 const newFixture = prepareDeletionFixtures();
 const stored = { version: null, lockedUntil: null };

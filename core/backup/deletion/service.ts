@@ -9,7 +9,7 @@ import type {
 } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
-import { createOneDayCache } from "./fresh.ts";
+import { createOneDayCache } from "./one-day-cache.ts";
 import { type CopyCondition, hashStream, readBackCopy } from "./read-back.ts";
 import {
   type DeletionCopyRow,

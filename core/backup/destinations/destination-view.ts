@@ -4,7 +4,7 @@ import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts"
 import type { Destination, DestinationHoldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { lostKeysText } from "./encryption/keys.ts";
-import { parseDestinationRules } from "./expiry/own-rules.ts";
+import { parseDestinationRules } from "./expiry/destination-rules.ts";
 import type { ListingTimes } from "./listing/listing-times.ts";
 import { badCopyStates, type CopyState, type SharedLoss } from "./names.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";

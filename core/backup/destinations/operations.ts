@@ -6,7 +6,7 @@ import { everywhere } from "#core/kernel/operations/scope.ts";
 import { canReadForeignMessages } from "#core/platform/access/contract.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
-import { destinationAuditFields } from "./audited.ts";
+import { destinationAuditFields } from "./audit-fields.ts";
 import {
   assessedCoverage,
   snapshotFromCopy,

@@ -13,7 +13,7 @@ import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts"
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
-import type { createDestinationRules } from "./expiry/own-rules.ts";
+import type { createDestinationRules } from "./expiry/destination-rules.ts";
 import { isDatabaseRecipient } from "./names.ts";
 import { assertNothingLeftBehind } from "./ownership/move.ts";
 import { assertNoOverlap } from "./ownership/no-overlap.ts";

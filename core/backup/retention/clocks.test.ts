@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { noRules } from "./names.ts";
-import { withSnapshotClocks } from "./own-clocks.ts";
+import { withSnapshotClocks } from "./snapshot-clocks.ts";
 import { planRetention, type RetentionRules } from "./plan.ts";
 
 const begin = Date.parse("2027-01-04T12:20:00Z");

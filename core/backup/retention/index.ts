@@ -4,7 +4,7 @@ export { createKeptOperations } from "./kept-operations.ts";
 export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";
-export { type ClockReadings, withSnapshotClocks } from "./own-clocks.ts";
+export { type ClockReadings, withSnapshotClocks } from "./snapshot-clocks.ts";
 export {
   type RetentionCandidate,
   findGuaranteedKeepTime,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
-import { projectClockToNow, withSnapshotClocks } from "./own-clocks.ts";
+import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
 import {
   type RetentionCandidate,
   findGuaranteedKeepTime,

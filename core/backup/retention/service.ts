@@ -30,11 +30,11 @@ import type {
 import { forecastDeletions } from "./forecast.ts";
 import type { SharedHoldDeps } from "./holds.ts";
 import { graceMs } from "./names.ts";
-import { projectClockToNow, withSnapshotClocks } from "./own-clocks.ts";
+import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
 import { planRetention, type KeepReason, type RetentionRules } from "./plan.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 import type { RetentionRecord, RetentionStore, RetentionRunRecord } from "./store.ts";
-import { explainWhyKept } from "./words.ts";
+import { explainWhyKept } from "./keep-reason-text.ts";
 
 export type RetentionServiceDeps = {
   store: RetentionStore;

@@ -33,7 +33,7 @@ import {
   scheduleRun,
 } from "./contract.ts";
 import { badRunStates } from "./names.ts";
-import { computeLongestGapMinutes } from "./objective.ts";
+import { computeLongestGapMinutes } from "./rpo.ts";
 import { computeNextStart, computeStaggerMs } from "./slots.ts";
 import type { ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
 

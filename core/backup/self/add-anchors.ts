@@ -1,6 +1,6 @@
 import path from "node:path";
 import { readAnchors } from "#core/platform/audit/index.ts";
-import { anchorsName } from "./held.ts";
+import { anchorsName } from "./backup-file-names.ts";
 import type { TarFile } from "./tar-file.ts";
 
 /** Adds only the anchors of entries in the backup. A later one would look like a removed entry. */

@@ -11,7 +11,7 @@ import {
   selectCandidateSeries,
 } from "./candidates.ts";
 import type { NewFiles } from "./create-data-folder.ts";
-import { databaseName } from "./held.ts";
+import { databaseName } from "./backup-file-names.ts";
 import { BadSignatureError, type SeriesReading } from "./read-part.ts";
 import {
   describeRestoreError,
@@ -23,7 +23,7 @@ import {
 } from "./read-series.ts";
 import { sortSeriesForRestore } from "./restore-order.ts";
 import { changesName, groupIntoSeries, type BackupSeries, shortenInstallationId } from "./series.ts";
-import type { DestinationContents } from "./with-hidden.ts";
+import type { DestinationContents } from "./deleted-objects.ts";
 
 /** What the user says about the backup to restore. */
 export type SeriesChoice = {

@@ -9,7 +9,7 @@ import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
 import { rehearsalFileName } from "#core/kernel/settings/rehearsal.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
-import { anchorsName, archivesName, databaseName } from "./held.ts";
+import { anchorsName, archivesName, databaseName } from "./backup-file-names.ts";
 import {
   journalName,
   lockName,

@@ -9,9 +9,9 @@ import { pluralize } from "#core/kernel/text/format-text.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
-import { databaseName, keyFileName } from "./held.ts";
+import { databaseName, keyFileName } from "./backup-file-names.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
-import { databaseRestoredKey, serializeRestoredNote } from "./restored.ts";
+import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
 
 export type DestinationRestore = ChosenBackup & {
   dataFolder: string;

@@ -1,9 +1,9 @@
 export { type DestinationRestore, restoreFromDestination } from "./from-destination.ts";
-export { anchorsName, databaseName } from "./held.ts";
+export { anchorsName, databaseName } from "./backup-file-names.ts";
 export { toSqliteSidecarPaths } from "./leftovers.ts";
 export { moveAside } from "./move-aside.ts";
 export { restoreBackup } from "./restore.ts";
-export { logDatabaseRestore, readDatabaseRestoreNote } from "./restored.ts";
+export { logDatabaseRestore, readDatabaseRestoreNote } from "./restore-note.ts";
 export { createBackupStates } from "./state.ts";
 export { createDestinationBackups, noDestinationBackups } from "./to-destinations.ts";
 export { countUnlistedArchives } from "./unlisted-archives.ts";

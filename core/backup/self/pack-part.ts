@@ -4,7 +4,7 @@ import type { DatabaseImage } from "#core/engine/db/index.ts";
 import { hasMatchingKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { addAnchors } from "./add-anchors.ts";
-import { databaseName, keyFileName } from "./held.ts";
+import { databaseName, keyFileName } from "./backup-file-names.ts";
 import {
   aboutName,
   blockBytes,

@@ -17,7 +17,7 @@ import { refusal } from "#testing/refusal.ts";
 import { chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
-import { databaseName, keyFileName, checksumsFileName } from "./held.ts";
+import { databaseName, keyFileName, checksumsFileName } from "./backup-file-names.ts";
 import { restoreSeriesDatabase, restoreSeriesFiles } from "./read-series.ts";
 import { restoreBackup } from "./restore.ts";
 import {

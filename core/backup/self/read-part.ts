@@ -6,7 +6,7 @@ import { createGunzip } from "node:zlib";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { NewFiles } from "./create-data-folder.ts";
-import { anchorsName, databaseName, keyFileName } from "./held.ts";
+import { anchorsName, databaseName, keyFileName } from "./backup-file-names.ts";
 import {
   aboutName,
   blockBytes,

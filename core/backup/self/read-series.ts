@@ -4,8 +4,8 @@ import { Readable } from "node:stream";
 import { examineDatabaseCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
-import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./held.ts";
-import { isSentToDestinations } from "./held-files.ts";
+import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./backup-file-names.ts";
+import { isSentToDestinations } from "./backup-files.ts";
 import { applyPart, type SeriesReading, type ReadPart } from "./read-part.ts";
 import { blockBytes, changesName, type PartDescription, toFileObjectName } from "./series.ts";
 

@@ -4,9 +4,9 @@ import { writeSettingToCopy, toFileOpenError } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createDataFolder } from "./create-data-folder.ts";
-import { archivesName, databaseName, isAllowedBackupName, keyFileName, checksumsFileName } from "./held.ts";
+import { archivesName, databaseName, isAllowedBackupName, keyFileName, checksumsFileName } from "./backup-file-names.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
-import { databaseRestoredKey, serializeRestoredNote } from "./restored.ts";
+import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
 import { readTarEntries } from "./tar-entries.ts";
 
 export type RestoreReport = {

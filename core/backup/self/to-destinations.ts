@@ -10,7 +10,7 @@ import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
-import { createDestinationBackupWriter, type InDestinationDeps } from "./in-destination.ts";
+import { createDestinationBackupWriter, type InDestinationDeps } from "./update-destination.ts";
 import { readOrCreateSeriesOwner } from "./owner.ts";
 import type { createBackupStates } from "./state.ts";
 

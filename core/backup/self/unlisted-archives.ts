@@ -4,7 +4,7 @@ import { readSnapshotIdsFromCopy } from "#core/engine/db/index.ts";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
-import { databaseName } from "./held.ts";
+import { databaseName } from "./backup-file-names.ts";
 
 /** Counts the archives that a restored database doesn't know, usually because they are newer than its backup. */
 export async function countUnlistedArchives(env: Env): Promise<number> {

@@ -1,7 +1,7 @@
 import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { encryptedSuffix, type ListedObject } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { containsConsulValues, isAuditFileName, isSentToDestinations } from "./held-files.ts";
+import { containsConsulValues, isAuditFileName, isSentToDestinations } from "./backup-files.ts";
 import {
   filesPrefix,
   groupIntoSeries,

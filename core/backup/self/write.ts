@@ -24,7 +24,7 @@ import {
   keyFileName,
   listCompleteFiles,
   checksumsFileName,
-} from "./held.ts";
+} from "./backup-file-names.ts";
 import { createTarFile, type TarFile } from "./tar-file.ts";
 
 export type BackupOptions = {

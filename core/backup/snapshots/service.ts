@@ -14,7 +14,7 @@ import { createIntegrityChecks } from "./checking/integrity.ts";
 import { createMountCheck } from "./checking/mount-check.ts";
 import { createUnlistedCounter } from "./checking/unlisted.ts";
 import { statesWithArchive, type SnapshotDetail, savesPerHourMax } from "./contract.ts";
-import { createArchiveOpener } from "./downloading/opening.ts";
+import { createArchiveOpener } from "./downloading/open-archive.ts";
 import { createRemoteArchives } from "./downloading/remote-archives.ts";
 import { createSnapshotEdits } from "./edits.ts";
 import { createSnapshotHistory } from "./history/history.ts";

@@ -1,10 +1,10 @@
 import type { ChainReport } from "#core/platform/audit/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
-import { auditCommand } from "../commands/records.ts";
+import { auditCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
-import { withDatabase } from "./with-records.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** snapkeep audit verify|archive */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

@@ -16,7 +16,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isAllowedBackupName } from "#core/backup/self/held.ts";
+import { isAllowedBackupName } from "#core/backup/self/backup-file-names.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { restoreBackup, writeBackup } from "#core/runtime/index.ts";

@@ -21,16 +21,16 @@ import {
   restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseChoiceFlag, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { backupCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { formatUtcMinuteForTerminal } from "../numbers.ts";
+import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { readRecoveryKeys } from "../sources/recovery-key.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { parseBackupChoice } from "./backup-choice.ts";
-import { withDatabase } from "./with-records.ts";
+import { withDatabase } from "./with-database.ts";
 
 const rehearsalText =
   "This is a rehearsal: it runs no schedules, sends nothing, and only reads destinations and Consul. You can start it while production runs. To end it, stop it and delete its data folder.";

@@ -4,12 +4,12 @@ import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts"
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { changesCommand } from "../commands/records.ts";
+import { changesCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { writeTable } from "../table.ts";
-import { escapeForTerminal } from "../visible-text.ts";
-import { withDatabase } from "./with-records.ts";
+import { writeTable } from "../terminal/table.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

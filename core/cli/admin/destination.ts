@@ -1,11 +1,11 @@
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { destinationCommand } from "../commands/records.ts";
+import { destinationCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { writeTable } from "../table.ts";
-import { withDatabase } from "./with-records.ts";
+import { writeTable } from "../terminal/table.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** snapkeep destination list|confirm */
 export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {

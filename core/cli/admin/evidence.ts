@@ -2,10 +2,10 @@ import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { tryParseInput } from "#core/kernel/operations/parse-input.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { evidenceCommand } from "../commands/records.ts";
+import { evidenceCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { withDatabase } from "./with-records.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** snapkeep evidence --from 2026-10-01 --to 2026-12-31 > report.html */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

@@ -8,7 +8,7 @@ import {
   unwrapArchives,
 } from "#core/engine/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { readLocalFileStart } from "../archive-file.ts";
+import { readLocalFileStart } from "../sources/archive-file.ts";
 import type { FolderFile } from "../sources/files-in-folder.ts";
 import { isUnrelatedZip } from "./unrelated-zip.ts";
 

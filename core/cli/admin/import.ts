@@ -5,15 +5,15 @@ import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/files/text-file.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
-import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../archive-file.ts";
+import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { importCommand } from "../commands/records.ts";
+import { importCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { listFilesOldestFirst } from "../sources/files-in-folder.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { type FileImport, importFile } from "./import-file.ts";
-import { withDatabase } from "./with-records.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

@@ -2,14 +2,14 @@ import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { rotateKey } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { keyCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { describeKeyRotation, extractDatabaseMessage } from "./key-text.ts";
-import { findMigrationsFolder } from "./with-records.ts";
+import { findMigrationsFolder } from "./with-database.ts";
 
 const rehearsalText =
   "This is a rehearsal, so production keeps its key. Don't follow the steps below there: they only show what a rotation needs.";

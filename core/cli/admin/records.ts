@@ -3,13 +3,13 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { moveDatabaseToPostgresql } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { recordsCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
-import { findMigrationsFolder } from "./with-records.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+import { findMigrationsFolder } from "./with-database.ts";
 
 /** snapkeep records --to postgresql://… */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

@@ -1,11 +1,11 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { releaseCommand } from "../commands/records.ts";
+import { releaseCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { writeTable } from "../table.ts";
-import { withDatabase } from "./with-records.ts";
+import { writeTable } from "../terminal/table.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** snapkeep release */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

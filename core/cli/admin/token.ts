@@ -1,12 +1,12 @@
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
-import { tokenCommand as command } from "../commands/records.ts";
+import { tokenCommand as command } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { writeTable } from "../table.ts";
+import { writeTable } from "../terminal/table.ts";
 import { resolveGrantFlags } from "./grant-flags.ts";
-import { withDatabase } from "./with-records.ts";
+import { withDatabase } from "./with-database.ts";
 
 const lifeDaysDefault = 90;
 

@@ -7,12 +7,12 @@ import {
   parseWholeNumberFlag,
   requirePositionals,
 } from "../arguments.ts";
-import { userCommand } from "../commands/records.ts";
+import { userCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { writeTable } from "../table.ts";
+import { writeTable } from "../terminal/table.ts";
 import { resolveGrantFlags } from "./grant-flags.ts";
-import { withDatabase } from "./with-records.ts";
+import { withDatabase } from "./with-database.ts";
 
 /** snapkeep user list|create|reset|reset-second-factor|revoke-sessions|policy */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

@@ -26,7 +26,7 @@ import {
   releaseCommand,
   tokenCommand,
   userCommand,
-} from "./records.ts";
+} from "./database.ts";
 import { downloadCommand, listCommand, takeCommand } from "./server.ts";
 
 type Commands = { readonly [name: string]: CommandDefinition };

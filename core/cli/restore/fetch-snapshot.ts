@@ -8,7 +8,7 @@ import {
 import { extractServers } from "#core/kernel/consul/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { assertForwarded } from "#core/platform/clusters/index.ts";
-import { describeUnwritableFile, isWriteError } from "../new-file.ts";
+import { describeUnwritableFile, isWriteError } from "../sources/new-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /**

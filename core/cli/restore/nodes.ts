@@ -14,7 +14,7 @@ import {
 } from "#core/restore/new-servers/index.ts";
 import { findWorstNodeProblem, unsyncedText } from "#core/restore/new-servers/names.ts";
 import type { NextStep } from "#core/restore/verdict/index.ts";
-import type { ArchiveFile } from "../archive-file.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 
 /** The nodes in the archive, and those that the target has replaced since. Read before the restore. */

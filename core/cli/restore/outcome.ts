@@ -21,7 +21,7 @@ import {
 } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import type { NodesResult } from "./nodes.ts";
 import type { RestoreWarning } from "./warnings.ts";
 

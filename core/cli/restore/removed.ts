@@ -4,7 +4,7 @@ import {
   type RemovedCounts,
   toReplacedCounts,
 } from "#core/restore/full/preflight/index.ts";
-import type { ArchiveFile } from "../archive-file.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
 import { openFileStream } from "./scratch-file.ts";
 
 /** Counts what the safety snapshot has and the restored file lacks. null: unknown, which doesn't change the outcome. */

@@ -1,7 +1,7 @@
-import type { ArchiveFile } from "../archive-file.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { checkNodes, describeNodeRepair, readNodesBefore } from "./nodes.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 import { formatNextStep, writeNextSteps } from "./outcome.ts";

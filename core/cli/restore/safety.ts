@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { extractServerIds, type RaftServerIds } from "#core/kernel/consul/consul-servers.ts";
-import { renameWithoutOverwrite } from "../new-file.ts";
+import { renameWithoutOverwrite } from "../sources/new-file.ts";
 import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 

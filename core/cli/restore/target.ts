@@ -16,7 +16,7 @@ import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { UsageError } from "../exit.ts";
 
 /** The default of Consul's own command line. */

@@ -2,7 +2,7 @@ import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightCheckView, PreflightCheckName } from "#core/restore/full/contract.ts";
 import { type PreflightCheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 
 export type RestoreWarning = Pick<PreflightCheckView, "name" | "title" | "detail" | "todo">;

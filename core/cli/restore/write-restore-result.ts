@@ -1,6 +1,6 @@
 import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { CommandIo } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { describeNodeRepair } from "./nodes.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 import { type RestoreCommandResult, writeNextSteps } from "./outcome.ts";

@@ -1,6 +1,6 @@
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { UsageError } from "../exit.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 
 export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
 

@@ -7,7 +7,7 @@ import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/prox
 import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { stripQuotes } from "#core/kernel/text/pasted-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 
 const answerMs = 60_000;
 

@@ -13,8 +13,8 @@ import {
 import { listCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { type TerminalRow, writeTable } from "../table.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { type TerminalRow, writeTable } from "../terminal/table.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { type ServerApi, connectToServer } from "./connect.ts";
 
 const pageRowsMax = 200;

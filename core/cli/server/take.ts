@@ -8,7 +8,7 @@ import { parseArguments, parseFormatFlag, requirePositionals } from "../argument
 import { takeCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { chooseDatacenter } from "./choose-datacenter.ts";
 import { type ServerApi, connectToServer } from "./connect.ts";
 

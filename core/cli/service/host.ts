@@ -5,7 +5,7 @@ import { applySavedArchivesFolder } from "#core/kernel/settings/archives-folder.
 import { type Env, listUnknownVariables, readEnv } from "#core/kernel/env.ts";
 import { isPathSetting } from "#core/kernel/settings/setting-text.ts";
 import { UsageError } from "../exit.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatEarlierDataCommands } from "./earlier-data.ts";
 import type { Variables } from "./environment-file.ts";
 import { listServiceFolders } from "./installation.ts";

@@ -12,7 +12,7 @@ import { parseArguments, parseWholeNumberFlag, requirePositionals } from "../arg
 import { serviceCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import type { Variables } from "./environment-file.ts";
 import { readHost } from "./host.ts";
 import { type ServiceHost, type InstallPlan, planInstall, type InstallStep, stateFolder } from "./plan.ts";

@@ -2,7 +2,7 @@ import path from "node:path";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readSettingsFile } from "#core/runtime/index.ts";
-import { withDatabase } from "../admin/with-records.ts";
+import { withDatabase } from "../admin/with-database.ts";
 import { hasInstallation } from "./settings.ts";
 
 export type ServiceFolders = {

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import path from "node:path";
 import { UsageError } from "../exit.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 
 /** The Node and the Snapkeep that run this command. `root` is the folder of the package or the checkout. */
 export type ServiceProgram = { readonly node: string; readonly root: string };

@@ -5,11 +5,11 @@ import {
   openArchiveFile,
   openStdin,
   readEnvOrThrowUsage,
-} from "../archive-file.ts";
+} from "./archive-file.ts";
 import type { sourceFlags } from "../commands/sources.ts";
 import { UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { readRecoveryKeys, wrapWithDecryption } from "./recovery-key.ts";
 
 export type SourceFlags = { readonly [Name in keyof typeof sourceFlags]?: string | undefined };

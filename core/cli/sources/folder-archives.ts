@@ -6,10 +6,10 @@ import {
   openArchiveFile,
   readLocalFileStart,
   toUnreadableFileError,
-} from "../archive-file.ts";
+} from "./archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { type FolderFile, listFilesOldestFirst } from "./files-in-folder.ts";
 import { isEncrypted, describeMissingRecoveryKey, wrapWithDecryption } from "./recovery-key.ts";
 

@@ -2,10 +2,10 @@ import { randomUUID } from "node:crypto";
 import { unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { type ArchiveFile, readBytes } from "../archive-file.ts";
+import { type ArchiveFile, readBytes } from "./archive-file.ts";
 import { RequestFailed } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { openNewFile } from "../new-file.ts";
+import { openNewFile } from "./new-file.ts";
 import type { ServerFlags } from "../server/connect.ts";
 import { describeDamagedDownload, findOnServer } from "../server/find-on-server.ts";
 

@@ -12,13 +12,13 @@ import {
   missedForMs,
 } from "#core/restore/full/choice/index.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
-import type { ArchiveFile } from "../archive-file.ts";
+import type { ArchiveFile } from "./archive-file.ts";
 import { UsageError } from "../exit.ts";
-import { createRunFingerprinter } from "../fingerprinter.ts";
+import { createRunFingerprinter } from "../contents/fingerprinter.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { describeLoadProblem } from "../load-text.ts";
-import { formatUtcMinuteForTerminal } from "../numbers.ts";
-import { escapeForTerminal } from "../visible-text.ts";
+import { describeLoadProblem } from "../inspect/load-text.ts";
+import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatSnapshotChoice } from "./choice-text.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
 

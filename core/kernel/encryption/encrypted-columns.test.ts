@@ -36,11 +36,11 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     "core/monitoring/alerts/service.ts": 2,
     "core/restore/full/auth-methods/saved-auth-methods.ts": 1,
     // `changeSignInKey` encrypts them again.
-    "core/platform/access/second-factor.ts": 1,
+    "core/platform/access/credentials/second-factor.ts": 1,
     // Plan files keep their generation until they expire.
     "core/restore/partial/plan-files/files.ts": 1,
     // The rotation itself.
-    "core/platform/access/key-change.ts": 1,
+    "core/platform/access/sign-in/key-change.ts": 1,
     "core/runtime/keyring/encrypt-again.ts": 1,
     "core/runtime/keyring/keyring.ts": 1,
   });

@@ -4,12 +4,12 @@ import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { formatOrList } from "#core/kernel/text/format-text.ts";
 import { type Role, roles } from "./names.ts";
 
-export * from "./account-shapes.ts";
-export * from "./grant-shapes.ts";
+export * from "./account/account-schemas.ts";
+export * from "./users/grant-schemas.ts";
 export * from "./names.ts";
-export * from "./policy-shapes.ts";
-export * from "./sign-in-shapes.ts";
-export * from "./user-shapes.ts";
+export * from "./policy/policy-schemas.ts";
+export * from "./sign-in/sign-in-schemas.ts";
+export * from "./users/user-schemas.ts";
 
 // All roles can create API tokens, because a token never has more permissions than its creator.
 const viewer: Permission[] = ["cluster.read", "snapshot.read", "restore.read", "token.make"];

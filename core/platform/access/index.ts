@@ -1,10 +1,10 @@
-export { createAccountOperations } from "./account-operations.ts";
-export { changeSignInKey } from "./key-change.ts";
-export { readOidcSettings } from "./oidc-settings.ts";
+export { createAccountOperations } from "./account/account-operations.ts";
+export { changeSignInKey } from "./sign-in/key-change.ts";
+export { readOidcSettings } from "./provider/oidc-settings.ts";
 export { type AccessService, createAccessService } from "./service.ts";
-export { findSessionPolicyError, createConfirmationRequiredError } from "./session-needs.ts";
-export type { SignedIn, SignInAnswer } from "./sign-in.ts";
-export { toClientNetwork } from "./throttle.ts";
+export { findSessionPolicyError, createConfirmationRequiredError } from "./policy/session-needs.ts";
+export type { SignedIn, SignInAnswer } from "./sign-in/sign-in.ts";
+export { toClientNetwork } from "./sign-in/throttle.ts";
 export {
   type RedeemedTicket,
   type TicketKind,
@@ -12,4 +12,4 @@ export {
   type TicketService,
   type TicketUse,
 } from "./tickets.ts";
-export { createUserOperations } from "./user-operations.ts";
+export { createUserOperations } from "./users/user-operations.ts";

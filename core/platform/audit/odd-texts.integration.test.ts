@@ -6,7 +6,7 @@ import { fillLog, plausibleRows } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { databaseUrlOf, isOnPostgresql } from "#testing/test-records.ts";
-import { type AuditColumns, toStorableText } from "./canonical.ts";
+import { type AuditColumns, toStorableText } from "./chain/canonical.ts";
 
 let fixture: AuditFixture;
 

@@ -6,8 +6,8 @@ import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { buildActionFilters } from "./action-filters.ts";
-import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./activity.ts";
+import { buildActionFilters } from "./sentences/action-filters.ts";
+import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./reading/activity.ts";
 import {
   type AuditEntry,
   activity,
@@ -27,9 +27,9 @@ import {
   lastChainReport,
   withoutKeyNames,
 } from "./contract.ts";
-import { buildAuditSentence } from "./sentence.ts";
+import { buildAuditSentence } from "./sentences/sentence.ts";
 import type { AuditService } from "./service.ts";
-import type { SentenceEntry } from "./target-words.ts";
+import type { SentenceEntry } from "./sentences/target-text.ts";
 
 /** The data in the ticket of an export. */
 export type AuditExportContext = z.output<typeof exportInput>;

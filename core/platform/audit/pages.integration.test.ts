@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { fillLog, plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { type AuditColumns, createSeals } from "./canonical.ts";
+import { type AuditColumns, createSeals } from "./chain/canonical.ts";
 import {
   type AuditEntry,
   type AuditListInput,
@@ -9,9 +9,9 @@ import {
   auditListInput,
   type ExportFormat,
 } from "./contract.ts";
-import { type AuditSql, toCursorText } from "./filter-sql.ts";
-import { createAuditReads } from "./reads.ts";
-import { storedTimeToIso } from "./rows.ts";
+import { type AuditSql, toCursorText } from "./reading/filter-sql.ts";
+import { createAuditReads } from "./reading/reads.ts";
+import { storedTimeToIso } from "./reading/rows.ts";
 import { createAuditStore } from "./store.ts";
 
 const count = 13_000;

@@ -6,7 +6,7 @@ import { plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { isOnPostgresql, openTestDatabase } from "#testing/test-records.ts";
-import { createSeals } from "./canonical.ts";
+import { createSeals } from "./chain/canonical.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 
 let fixture: AuditFixture;

@@ -5,10 +5,10 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts";
 import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
-import { type AnchorSettings, createAnchors } from "./anchors.ts";
-import { createApprovalReader } from "./approvals.ts";
-import { createSeals, type EarlierKey } from "./canonical.ts";
-import { listAuditClusters } from "./clusters.ts";
+import { type AnchorSettings, createAnchors } from "./outside/anchors.ts";
+import { createApprovalReader } from "./approvals/approvals.ts";
+import { createSeals, type EarlierKey } from "./chain/canonical.ts";
+import { listAuditClusters } from "./reading/clusters.ts";
 import type {
   AuditEntry,
   AuditOutcome,
@@ -17,20 +17,20 @@ import type {
   ExportFormat,
   LastChainReport,
 } from "./contract.ts";
-import { exportRows } from "./export.ts";
-import { createFeeds, type AuditReceiver } from "./feeds.ts";
-import { createUploadScopeResolver, findSecondScope } from "./filing.ts";
-import { createFolderFiles } from "./folder-files.ts";
-import { buildOpenIntentsSql } from "./lookups-sql.ts";
-import { readMentions } from "./mentions.ts";
-import { prepareChain } from "./prepare.ts";
-import { createAuditReads } from "./reads.ts";
-import { toAuditEntry, toStoredTime } from "./rows.ts";
-import { createSegments } from "./segments.ts";
+import { exportRows } from "./outside/export.ts";
+import { createFeeds, type AuditReceiver } from "./outside/feeds.ts";
+import { createUploadScopeResolver, findSecondScope } from "./upload-scope.ts";
+import { createFolderFiles } from "./outside/folder-files.ts";
+import { buildOpenIntentsSql } from "./reading/lookups-sql.ts";
+import { readMentions } from "./reading/mentions.ts";
+import { prepareChain } from "./chain/prepare.ts";
+import { createAuditReads } from "./reading/reads.ts";
+import { toAuditEntry, toStoredTime } from "./reading/rows.ts";
+import { createSegments } from "./outside/segments.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 import { createSystemSubject } from "./system-subject.ts";
-import { listAuditTokens } from "./tokens.ts";
-import { verifyAuditChain } from "./verify.ts";
+import { listAuditTokens } from "./reading/tokens.ts";
+import { verifyAuditChain } from "./chain/verify.ts";
 
 export type AuditSubject = AuditedAction;
 export type AuditService = ReturnType<typeof createAuditService>;

@@ -18,14 +18,14 @@ import {
   toCanonicalText,
   toCanonicalFields,
   toStorableText,
-} from "./canonical.ts";
+} from "./chain/canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
-import { entryParameterSql, type AuditSql, auditSql } from "./filter-sql.ts";
-import type { ChainedAuditRow, AuditDialect } from "./on-database.ts";
-import { postgresqlAuditDialect } from "./on-postgresql.ts";
-import { sqliteAuditDialect } from "./on-sqlite.ts";
-import { buildChainLineSql, buildStoredRowJsonSql } from "./row-sql.ts";
-import { parseStoredRow, parseStoredRows } from "./rows.ts";
+import { entryParameterSql, type AuditSql, auditSql } from "./reading/filter-sql.ts";
+import type { ChainedAuditRow, AuditDialect } from "./dialects/dialect.ts";
+import { postgresqlAuditDialect } from "./dialects/postgresql.ts";
+import { sqliteAuditDialect } from "./dialects/sqlite.ts";
+import { buildChainLineSql, buildStoredRowJsonSql } from "./reading/row-sql.ts";
+import { parseStoredRow, parseStoredRows } from "./reading/rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */
 export type NewAuditEntry = Omit<AuditColumns, "entry"> & ColumnTypes["AuditEntry"];

@@ -3,7 +3,7 @@ import type { ConsulClient } from "#core/engine/consul/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { withLeaseGuard } from "./held-client.ts";
+import { withLeaseGuard } from "./lease-guarded-client.ts";
 import { readHealth } from "./read-health.ts";
 import { createReadOnlyClient } from "./read-only-client.ts";
 

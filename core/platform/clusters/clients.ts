@@ -4,7 +4,7 @@ import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
-import { withLeaseGuard } from "./held-client.ts";
+import { withLeaseGuard } from "./lease-guarded-client.ts";
 import { createReadOnlyClient } from "./read-only-client.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseClusterTextList } from "./view.ts";

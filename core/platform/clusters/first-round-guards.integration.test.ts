@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createHealthMonitor } from "./health.ts";
-import { createSavedDatacenters } from "./seen.ts";
+import { createSavedDatacenters } from "./saved-datacenters.ts";
 
 const newFixture = prepareRetentionFixtures();
 

@@ -7,7 +7,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, LargeLossFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
-import { readNeededDatacenters } from "./needed.ts";
+import { readNeededDatacenters } from "./needed-datacenters.ts";
 import { readHealth } from "./read-health.ts";
 import { type KnownServers, readKnownServers } from "./servers/known.ts";
 import type { Answerer } from "./servers/own-servers.ts";

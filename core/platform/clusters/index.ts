@@ -2,7 +2,7 @@ export { createHealthMonitor, type HealthMonitor } from "./health.ts";
 export { createClusterOperations } from "./operations.ts";
 export { hasNewAddress, hasOtherAddresses } from "./other-addresses.ts";
 export { readHealth } from "./read-health.ts";
-export { createSavedDatacenters } from "./seen.ts";
+export { createSavedDatacenters } from "./saved-datacenters.ts";
 export { askServers } from "./server-answers.ts";
 export { readAnsweringServers } from "./servers/answering.ts";
 export { areOtherThanChecked, OtherServersError } from "./servers/checked.ts";

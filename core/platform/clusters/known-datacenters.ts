@@ -4,9 +4,9 @@ import { areDisjointServerIds, type RaftServers, toServerIds } from "#core/kerne
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { findRestoreObstacle } from "./names.ts";
-import type { NeededDatacenters } from "./needed.ts";
+import type { NeededDatacenters } from "./needed-datacenters.ts";
 import type { HealthReading } from "./read-health.ts";
-import type { SavedDatacenter } from "./seen.ts";
+import type { SavedDatacenter } from "./saved-datacenters.ts";
 import { advanceServerTrail, type ServerTrail } from "./servers/trail.ts";
 
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {

@@ -5,7 +5,7 @@ import { haveSameServer } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
-import { clusterAuditFields, toAuditedCluster } from "./audited.ts";
+import { clusterAuditFields, toAuditedCluster } from "./audit-fields.ts";
 import {
   agentAnswer,
   agentQuestion,

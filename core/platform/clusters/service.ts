@@ -12,7 +12,7 @@ import { createClients } from "./clients.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
-import { createConnectionTester } from "./examiner.ts";
+import { createConnectionTester } from "./connection-tester.ts";
 import {
   assertConnectionKept,
   assertRemovable,
@@ -20,7 +20,7 @@ import {
   assertValidClusterInput,
 } from "./input-checks.ts";
 import { pickMonitoringSettings, pickClusterSettings } from "./names.ts";
-import { keepDistrustedAddresses } from "./servers/aside.ts";
+import { keepDistrustedAddresses } from "./servers/distrusted-addresses.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
 import { parseClusterTextList, toClusterView } from "./view.ts";
 

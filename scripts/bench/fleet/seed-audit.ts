@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { type Database, writeSetting } from "#core/engine/db/index.ts";
-import type { AuditColumns } from "#core/platform/audit/canonical.ts";
-import { toStoredTime } from "#core/platform/audit/rows.ts";
+import type { AuditColumns } from "#core/platform/audit/chain/canonical.ts";
+import { toStoredTime } from "#core/platform/audit/reading/rows.ts";
 import { fillLog } from "#testing/data/audit-log.ts";
 import type { SeededDatacenter, Slot } from "./seed-rows.ts";
 

@@ -12,7 +12,7 @@ import { createListingTimes } from "../listing/listing-times.ts";
 import { claimMs } from "../ownership/claims.ts";
 import { type DestinationMarker, markerName, writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
-import { createFoundFileStore } from "../queries/found-store.ts";
+import { createFoundFileStore } from "../queries/found-file-store.ts";
 import { createCopier } from "./copier.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;

@@ -5,7 +5,7 @@ import type { Fault } from "#testing/faults/fault-types.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { refusal } from "#testing/refusal.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { testDriver } from "./try-driver.ts";
+import { testDriver } from "./test-driver.ts";
 
 const bucket = "tested";
 let s3: S3Server;

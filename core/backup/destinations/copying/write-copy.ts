@@ -9,7 +9,7 @@ import { AppError, formatFullMessage, isAppError, toAppError } from "#core/kerne
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Drivers } from "../drivers.ts";
 import type { Locks } from "../expiry/locks.ts";
-import type { OtherCopiesReader } from "../local-archives/from-copies.ts";
+import type { OtherCopiesReader } from "../local-archives/copy-reader.ts";
 import type { DestinationOwnership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import type { CopyChecks } from "../verification/checks.ts";

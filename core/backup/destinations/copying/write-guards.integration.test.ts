@@ -7,7 +7,7 @@ import { ago, content, daysAgo, inTurn, type Step } from "#testing/fixtures/dele
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createLocks } from "../expiry/locks.ts";
-import { createCopyReader } from "../local-archives/from-copies.ts";
+import { createCopyReader } from "../local-archives/copy-reader.ts";
 import { createOwnership } from "../ownership/ownership.ts";
 import { createCopyChecks } from "../verification/checks.ts";
 import { createCopyWriter } from "./write-copy.ts";

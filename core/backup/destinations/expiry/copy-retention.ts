@@ -9,11 +9,11 @@ import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { Drivers } from "../drivers.ts";
-import type { RetainedCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { planMissingCopies, selectCopiesToDelete } from "./copy-rules.ts";
 import type { Locks } from "./locks.ts";
-import { hasUnreadableRules, parseDestinationRules, toCopyRetention } from "./own-rules.ts";
+import { hasUnreadableRules, parseDestinationRules, toCopyRetention } from "./destination-rules.ts";
 
 const checkEveryMs = 600_000;
 const retryMs = 3_600_000;

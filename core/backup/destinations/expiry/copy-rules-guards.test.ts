@@ -3,7 +3,7 @@ import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { copyOf as goodCopy } from "#testing/data/held-copy.ts";
-import type { RetainedCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import {
   computeGuaranteedKeepTimes,
   planMissingCopies,

@@ -5,7 +5,7 @@ import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { copyOf } from "#testing/data/held-copy.ts";
 import { computeInitialLockEnd, lockMsMin } from "../names.ts";
-import type { RetainedCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import {
   computeGuaranteedKeepTimes,
   type CopyRetentionRules,

@@ -8,7 +8,7 @@ import {
 } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
-import type { RetainedCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 
 /** How long copies stay in a destination. `rules` null: as long as their snapshots, plus `outliveDays`. */
 export type CopyRetentionRules = { rules: RetentionRules | null; outliveDays: number };

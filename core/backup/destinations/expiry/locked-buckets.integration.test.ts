@@ -11,7 +11,7 @@ import { applyRules } from "#testing/data/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { testDriver } from "../copying/try-driver.ts";
+import { testDriver } from "../copying/test-driver.ts";
 
 /** Larger than one part of a multipart upload. */
 const severalParts = 20 * 1024 * 1024;

@@ -7,10 +7,10 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import { computeInitialLockEnd } from "../names.ts";
-import type { RetainedCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { computeGuaranteedKeepTimes } from "./copy-rules.ts";
-import { parseDestinationRules } from "./own-rules.ts";
+import { parseDestinationRules } from "./destination-rules.ts";
 
 const failuresMax = 5;
 /** Limits the effect of a mistyped rule. Longer locks are extended by a month at a time. */

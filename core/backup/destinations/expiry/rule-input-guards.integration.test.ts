@@ -12,7 +12,7 @@ import {
   type SnapshotChange,
   type Step,
 } from "#testing/fixtures/deletion-fixture.ts";
-import type { RetainedCopy } from "../queries/held-sql.ts";
+import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import { createCopyStore } from "../store.ts";
 
 const newFixture = prepareDeletionFixtures();

@@ -13,7 +13,7 @@ import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isCopyName } from "../copying/object-name.ts";
-import { testDriver } from "../copying/try-driver.ts";
+import { testDriver } from "../copying/test-driver.ts";
 
 describe("leftovers in a bucket", () => {
   let s3: S3Server;

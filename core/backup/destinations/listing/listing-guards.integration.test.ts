@@ -12,7 +12,7 @@ import { toWaitingCopyRow } from "../copying/copy-row.ts";
 import { queueCopies } from "../copying/queue-copies.ts";
 import { writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
-import { createFoundFileStore } from "../queries/found-store.ts";
+import { createFoundFileStore } from "../queries/found-file-store.ts";
 import { reconcileDestination } from "./reconcile.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;

@@ -9,9 +9,9 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobQueue, type Turn } from "#core/platform/jobs/index.ts";
 import { toCopyId, toFoundFileId } from "../copying/copy-row.ts";
 import { type CopyName, parseCopyName, toSafeFolderName } from "../copying/object-name.ts";
-import type { FoundFileRow, FoundFileStore } from "../queries/found-store.ts";
+import type { FoundFileRow, FoundFileStore } from "../queries/found-file-store.ts";
 import type { DestinationRecord } from "../store.ts";
-import { readObjectStart } from "./read-start.ts";
+import { readObjectStart } from "./read-object-start.ts";
 
 /** Files with such a name are reported if they aren't snapshots. Others are skipped. */
 const archiveName = /\.snap(\.age)?$/i;

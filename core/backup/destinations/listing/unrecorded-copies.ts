@@ -5,7 +5,7 @@ import { type QueueDeps, queueCopies } from "../copying/queue-copies.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { findHiddenVersion } from "../verification/hidden-version.ts";
-import { readObjectStart } from "./read-start.ts";
+import { readObjectStart } from "./read-object-start.ts";
 
 /** The start waits this long at most. The copier finds the copies of a slower destination later. */
 const searchTimeoutMs = 10_000;

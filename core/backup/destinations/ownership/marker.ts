@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { z } from "zod";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { readObjectStart } from "../listing/read-start.ts";
+import { readObjectStart } from "../listing/read-object-start.ts";
 
 const markerPrefix = "snapkeep-destination";
 /** In the root of a destination, next to the folders of the clusters. */

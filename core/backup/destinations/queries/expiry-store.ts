@@ -5,7 +5,7 @@ import { withCopyClocks } from "../expiry/copy-rules.ts";
 import type { CopyState } from "../names.ts";
 import { copyBatchSize, badCopyStatesSql } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
-import { buildCopyDatacentersSql, buildRetainedCopiesSql, parseRetainedCopies } from "./held-sql.ts";
+import { buildCopyDatacentersSql, buildRetainedCopiesSql, parseRetainedCopies } from "./retained-copies-sql.ts";
 
 const notGoodSql = `'waiting', 'copying', ${badCopyStatesSql}`;
 

@@ -7,7 +7,7 @@ import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Locks } from "../expiry/locks.ts";
-import { readObjectStart } from "../listing/read-start.ts";
+import { readObjectStart } from "../listing/read-object-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 
 const findings = {

@@ -13,7 +13,7 @@ import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
 import { readClusterFacts, toAnswerColumns, toAnswerFacts } from "./answer-facts.ts";
-import { markIfBehind } from "./behind.ts";
+import { markIfBehind } from "./lagging-follower.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { nameEarlierLeaders } from "./leader-names.ts";
 import { type TurnDeps, takeInTurn } from "./take-turn.ts";

@@ -9,7 +9,7 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { toLoadProblemColumn } from "../storing/load-problem.ts";
 import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
-import { findPreviousAccessorId } from "./accessor-before.ts";
+import { findPreviousAccessorId } from "./previous-accessor.ts";
 import { parseTimeFromFileName } from "./name-time.ts";
 import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";

@@ -3,7 +3,7 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatArchiveFolderRequestLine, isFoundCopy } from "../found-copy.ts";
 import { parseTimeFromRaftId, parseStoredSnapshotMeta } from "../history/rows.ts";
 import type { ClusterAssignment, SnapshotRecord, SnapshotStore } from "../store.ts";
-import { findPreviousAccessorId } from "./accessor-before.ts";
+import { findPreviousAccessorId } from "./previous-accessor.ts";
 
 export type AssignOptions = {
   /** Whether the file is already in the archive folder and can stay there. */

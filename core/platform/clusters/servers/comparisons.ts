@@ -8,7 +8,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";
-import { chooseDistrustedAddresses } from "./aside.ts";
+import { chooseDistrustedAddresses } from "./distrusted-addresses.ts";
 import { type KnownServersDeps, readKnownServers } from "./known.ts";
 import { groupAddressesByServers } from "./sides.ts";
 

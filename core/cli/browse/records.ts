@@ -1,0 +1,126 @@
+import type { RecordKind } from "#core/engine/archive/contract.ts";
+import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/engine/archive/index.ts";
+import { redactRecord } from "#core/engine/archive/redaction/index.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
+import { openStoredIndex } from "../contents/contents-index.ts";
+import { type ExitCode, exitCodes } from "../exit.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
+import { createRunFingerprinter } from "../contents/fingerprinter.ts";
+import { createBufferedOutput } from "../terminal/buffered-output.ts";
+import type { CommandIo } from "../io.ts";
+import { createJsonList } from "../terminal/json-list.ts";
+import { type ShownRecord, toColumnHeadings, toRecordCells } from "./record-columns.ts";
+import { createTable } from "../terminal/table.ts";
+
+export type RecordListOptions = {
+  readonly kind: RecordKind;
+  readonly reveal: boolean;
+  readonly format: "pretty" | "json";
+};
+
+/** Lists all records of a kind in the order of state.bin. */
+export async function printRecords(
+  archive: ArchiveFile,
+  options: RecordListOptions,
+  io: CommandIo,
+): Promise<ExitCode> {
+  // An index has no secrets, so revealing them needs the archive.
+  const storedContents = options.reveal ? null : await openStoredIndex(archive);
+  if (storedContents === null) return await printFromArchive(archive, options, io);
+  const { index, close } = storedContents;
+  try {
+    io.progress.hide();
+    const printer = createRecordPrinter(options, io.out.write);
+    let after: string | undefined;
+    do {
+      const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after });
+      for (const record of page.items) await printer.add(record);
+      after = page.next ?? undefined;
+    } while (after !== undefined);
+    await printer.end();
+    return exitCodes.fine;
+  } finally {
+    await close();
+  }
+}
+
+async function printFromArchive(
+  archive: ArchiveFile,
+  options: RecordListOptions,
+  io: CommandIo,
+): Promise<ExitCode> {
+  const bufferedOutput = createBufferedOutput(io.out);
+  const printer = createRecordPrinter(options, bufferedOutput.write);
+  const report = await readRecords(archive, options, printer.add);
+  io.progress.hide();
+  if (!report.ok) {
+    bufferedOutput.drop();
+    await printArchiveFindings(io, archive.name, report);
+    return exitCodes.found;
+  }
+  await printer.end();
+  await bufferedOutput.release();
+  return exitCodes.fine;
+}
+
+/** Reads and verifies the archive, and passes its records on after each piece. */
+async function readRecords(
+  archive: ArchiveFile,
+  { kind, reveal }: RecordListOptions,
+  add: (record: ShownRecord) => Promise<void> | undefined,
+): Promise<VerifyReport> {
+  const fingerprint = createRunFingerprinter();
+  let pendingRecords: ShownRecord[] = [];
+  const verifier = createArchiveVerifier({
+    visitor: {
+      other: (record) => {
+        if (record.kind === kind)
+          pendingRecords.push(reveal ? record : { ...record, ...redactRecord(record, fingerprint) });
+      },
+    },
+  });
+  const flushRecords = async (): Promise<void> => {
+    const records = pendingRecords;
+    pendingRecords = [];
+    for (const record of records) await add(record);
+  };
+  for await (const chunk of archive.open()) {
+    await verifier.write(chunk);
+    await flushRecords();
+  }
+  const report = await verifier.end();
+  await flushRecords();
+  return report;
+}
+
+type RecordPrinter = {
+  readonly add: (record: ShownRecord) => Promise<void> | undefined;
+  readonly end: () => Promise<void>;
+};
+
+function createRecordPrinter(
+  { kind, format }: RecordListOptions,
+  write: (text: string) => Promise<void> | undefined,
+): RecordPrinter {
+  if (format === "json") {
+    const list = createJsonList(write, { kind }, "records");
+    return {
+      add: ({ identity, typeName, bytes, fields }) =>
+        list.add({ identity, typeName, bytes, fields: toPlainJson(fields) }),
+      end: async () => void (await list.end({})),
+    };
+  }
+  const table = createTable(write, toColumnHeadings(kind));
+  let count = 0;
+  return {
+    add: (record) => {
+      count += 1;
+      return table.add(toRecordCells(kind, record));
+    },
+    end: async () => {
+      await table.end();
+      await write(`\n${pluralize(count, "record")}\n`);
+    },
+  };
+}

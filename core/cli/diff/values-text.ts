@@ -1,0 +1,136 @@
+import { createHash } from "node:crypto";
+import {
+  type Difference,
+  classifyValueBytes,
+  diffTexts,
+  type ArchiveFieldDifference,
+  type TextDiffResult,
+} from "#core/engine/archive/compare/index.ts";
+import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
+import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
+import type { DifferenceValues, DiffValue } from "./values.ts";
+import { formatBinaryBytes } from "../terminal/numbers.ts";
+import { escapeForTerminal, escapeKeepingTabs } from "../terminal/escape.ts";
+
+const indent = "    ";
+const fieldCharsMax = 400;
+
+/** The values of a difference, indented, line by line. */
+export function formatDifferenceValues(difference: Difference, values: DifferenceValues): string {
+  const lines =
+    values.of === "record"
+      ? values.fields.map((field) => formatFieldLine(field, difference))
+      : toValueLines(values.before, values.after);
+  if (lines.length === 0 && difference.change === "changed") return `${indent}only automatic changes\n`;
+  return lines.map((line) => `${indent}${line}\n`).join("");
+}
+
+/** For a record on only one side, there is nothing to compare its fields with. */
+function formatFieldLine({ path, before, after }: ArchiveFieldDifference, { change }: Difference): string {
+  const text = {
+    added: () => formatFieldValue(after, withoutEmpty),
+    removed: () => formatFieldValue(before, withoutEmpty),
+    changed: () => `${formatFieldValue(before)} → ${formatFieldValue(after)}`,
+    touched: () => `${formatFieldValue(before)} → ${formatFieldValue(after)}`,
+  }[change]();
+  return `${formatDiffFieldPath(path)}: ${text}`;
+}
+
+/** `Service.Port`, `Policies[0].ID` */
+export function formatDiffFieldPath(path: ArchiveFieldDifference["path"]): string {
+  return escapeForTerminal(
+    path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`)).join(""),
+  ).slice(1);
+}
+
+/**
+ * Most fields of a new service are empty defaults of Consul that would hide its ports. Leaves out empty fields with
+ * Go's names.
+ */
+function withoutEmpty(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutEmpty);
+  if (typeof value !== "object" || value === null) return value;
+  const entries = Object.entries(value).map(([name, inner]) => [name, withoutEmpty(inner)] as const);
+  return Object.fromEntries(entries.filter(([name, inner]) => !/^[A-Z]/.test(name) || !isEmpty(inner)));
+}
+
+function isEmpty(value: unknown): boolean {
+  if (typeof value === "object" && value !== null) return Object.keys(value).length === 0;
+  return value === null || value === "" || value === 0 || value === false;
+}
+
+function formatFieldValue(
+  value: ArchiveFieldDifference["before"],
+  filterJson: (json: unknown) => unknown = (json) => json,
+): string {
+  if (value === undefined) return "none";
+  if (isRedactedValue(value))
+    return `redacted (${formatBinaryBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
+  const address = value instanceof Uint8Array ? decodeVirtualIp(value) : null;
+  const text = address ?? escapeForTerminal(JSON.stringify(filterJson(toPlainJson(value))));
+  return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
+}
+
+function toValueLines(before: DiffValue | null, after: DiffValue | null): string[] {
+  const isText = (side: DiffValue | null) =>
+    side === null || (side.state === "open" && classifyValueBytes(side.bytes) !== "binary");
+  const valueSummary = [before, after]
+    .filter((side) => side !== null)
+    .map(summarizeValue)
+    .join(" → ");
+  if (!isText(before) || !isText(after)) return [`value: ${valueSummary}`];
+  const decodeOpenValue = (side: DiffValue | null) =>
+    side?.state === "open" ? side.bytes.toString("utf8") : "";
+  const diff = diffTexts(decodeOpenValue(before), decodeOpenValue(after), { pretty: true });
+  if (diff.kind === "lines" && diff.hunks.length > 0) return toDiffLines(diff);
+  if (diff.kind !== "lines") return [`value: ${valueSummary}, too large for a line-by-line diff`];
+  return before !== null && after !== null && diff.pretty
+    ? ["the same JSON with different formatting or order"]
+    : ["an empty value"];
+}
+
+const marks = { same: " ", removed: "-", added: "+" } as const;
+
+function toDiffLines({ hunks }: Extract<TextDiffResult, { kind: "lines" }>): string[] {
+  return hunks.flatMap((hunk) => [
+    `@@ -${hunk.beforeStart},${hunk.beforeLines} +${hunk.afterStart},${hunk.afterLines} @@`,
+    ...hunk.lines.map(({ kind, parts }) => {
+      const text = parts.map((part) => part.text).join("");
+      return `${marks[kind]}${escapeKeepingTabs(text.replace(/\n$/, ""))}`;
+    }),
+  ]);
+}
+
+function summarizeValue(value: DiffValue): string {
+  if (value.state === "too-large") return `${formatBinaryBytes(value.bytes)}, too large to show`;
+  if (value.state === "closed") {
+    return `redacted by rule ${escapeForTerminal(value.rule)} (${formatBinaryBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
+  }
+  const { bytes } = value;
+  const digest = createHash("sha256").update(bytes).digest("hex");
+  const kind = classifyValueBytes(bytes) === "binary" ? "binary" : "text";
+  return `${kind}, ${formatBinaryBytes(bytes.length)}, SHA-256 ${digest.slice(0, 16)}…`;
+}
+
+/** For programs: whole values, or `{ state: "closed" }` with their length and fingerprint. */
+export function toJsonValues(values: DifferenceValues): object {
+  if (values.of === "record") {
+    const fields = values.fields.map(({ path, before, after, churn }) => ({
+      path,
+      // A missing field is left out.
+      ...(before !== undefined && { before: toPlainJson(before) }),
+      ...(after !== undefined && { after: toPlainJson(after) }),
+      churn,
+    }));
+    return { fields };
+  }
+  return { values: { before: toJsonValue(values.before), after: toJsonValue(values.after) } };
+}
+
+function toJsonValue(value: DiffValue | null): object | null {
+  if (value?.state !== "open") return value;
+  const form = classifyValueBytes(value.bytes);
+  const content =
+    form === "binary" ? { base64: value.bytes.toString("base64") } : { text: value.bytes.toString("utf8") };
+  return { state: "open", form, bytes: value.bytes.length, ...content };
+}

@@ -1,0 +1,20 @@
+import type { Inspection } from "#core/engine/archive/index.ts";
+import { describeOwnLoad } from "#core/engine/archive/loadable/index.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+
+/** Why the Consul that wrote a snapshot can't load it, or null. */
+export const describeLoadProblem = ({ loadFaults, serverVersions }: Inspection) =>
+  describeOwnLoad(loadFaults, serverVersions.names[0] ?? null);
+
+/** Only a warning without an exit code, because the archive verifies. */
+export async function writeLoadProblem(
+  write: (text: string) => Promise<void> | undefined,
+  inspection: Inspection,
+): Promise<void> {
+  const problem = describeLoadProblem(inspection);
+  if (problem === null) return;
+  const { title, detail, todo } = problem;
+  await write(
+    `\n  Warning: ${escapeForTerminal(title)}.\n  ${escapeForTerminal(detail)}\n  ${escapeForTerminal(todo)}\n`,
+  );
+}

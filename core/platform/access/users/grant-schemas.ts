@@ -1,0 +1,32 @@
+import { z } from "zod";
+import { passwordCharsMax, passwordCharsMin, roles } from "../names.ts";
+
+export const idSchema = z.string().min(1).max(60);
+
+export const grantSchema = z.object({
+  role: z.enum(roles),
+  clusterId: idSchema.nullable().default(null),
+  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+});
+export const grantsSchema = z
+  .array(grantSchema)
+  .max(50, "At most 50 roles")
+  .refine((grants) => grants.every((grant) => grant.clusterId !== null || grant.datacenter === null), {
+    message: "Select the cluster of the datacenter",
+  });
+
+export const usernameSchema = z
+  .string()
+  .trim()
+  .regex(
+    /^[a-z0-9][a-z0-9._-]{1,39}$/,
+    "Use 2 to 40 characters: a-z, 0-9, dot, dash and underscore. Start with a letter or digit",
+  );
+
+/** For the name of a new account: the sign-in ignores capitals, too. */
+export const newUsernameSchema = z.string().max(1_000).toLowerCase().pipe(usernameSchema);
+
+export const passwordSchema = z
+  .string()
+  .min(passwordCharsMin, `At least ${passwordCharsMin} characters`)
+  .max(passwordCharsMax, `At most ${passwordCharsMax} characters`);

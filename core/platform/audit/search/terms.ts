@@ -1,0 +1,136 @@
+import type { AuditCluster, AuditOutcome, AuditToken, SentenceFacts } from "../contract.ts";
+import { normalizeSearchText, parseSearchTerms } from "../reading/filter-sql.ts";
+import { actionSynonyms, outcomesByWord } from "./synonyms.ts";
+import { buildAuditSentence, getActionWording } from "../sentences/sentence.ts";
+
+/** An entry matches a term if it has its text, or one of its keys, outcomes or IDs. */
+export type AuditSearchTerm = {
+  text: string;
+  keys: string[];
+  outcomes?: readonly AuditOutcome[];
+  ids?: string[];
+};
+/** What the words of a search can stand for. */
+export type SearchableNames = {
+  actions: readonly string[];
+  clusters: readonly AuditCluster[];
+  tokens: readonly AuditToken[];
+};
+
+// The search table has an entry's action, cluster and API token as one word each, with a prefix that no usual word has.
+export const toActionSearchKey = (action: string): string => `zza${Buffer.from(action).toString("hex")}`;
+export const toClusterSearchKey = (id: string): string => `zzc${Buffer.from(id).toString("hex")}`;
+const toTokenSearchKey = (id: string): string => `zzt${Buffer.from(id).toString("hex")}`;
+
+/** The most words that can name an action or a cluster together. */
+const nameWordsMax = 6;
+
+/**
+ * Divides a text at its spaces into terms that must all match: the longest runs of words that name actions or clusters,
+ * the words for results, and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has
+ * one. The "who" of a question and the "to" of `failed to sign in` are no terms: an empty result would suggest that no
+ * user did it.
+ */
+export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSearchTerm[] {
+  const parts = q
+    .replace(/^\s*who\s+(?=\S)/i, "")
+    .split(/\s+/)
+    .flatMap((part) => splitLabel(part, names.clusters))
+    .filter((part) => splitNormalizedText(part).length > 0);
+  const findSearchKeys = createSearchKeyFinder(names);
+  const terms: AuditSearchTerm[] = [];
+  for (let from = 0; from < parts.length; ) {
+    let to = Math.min(parts.length, from + nameWordsMax) + 1;
+    let term: AuditSearchTerm;
+    do {
+      to -= 1;
+      const text = parts.slice(from, to).join(" ");
+      term = { text, keys: findSearchKeys(text, to === parts.length && parseSearchTerms(q).isOpen) };
+    } while (term.keys.length === 0 && to > from + 1);
+    const last = terms.at(-1);
+    term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
+    if (last !== undefined && isPhrase(last) && isPhrase(term)) last.text += ` ${term.text}`;
+    else terms.push(term);
+    from = to;
+  }
+  const meaningfulTerms = terms.filter(
+    (term) => !isPhrase(term) || !splitNormalizedText(term.text).every(isSmall),
+  );
+  return meaningfulTerms.length > 0 ? meaningfulTerms : terms;
+}
+
+const isPhrase = ({ keys, outcomes = [] }: AuditSearchTerm): boolean => keys.length + outcomes.length === 0;
+
+/** Sentences say `prod/dc1`, but entries store the two names apart. */
+function splitLabel(part: string, clusters: SearchableNames["clusters"]): string[] {
+  const [, cluster = "", datacenter = ""] = /^([^/]+)\/([^/]+)$/.exec(part) ?? [];
+  const isLabel = clusters.some(({ name }) =>
+    ` ${normalizeSearchText(name)}`.endsWith(` ${normalizeSearchText(cluster)}`),
+  );
+  return isLabel ? [cluster, datacenter] : [part];
+}
+
+const splitNormalizedText = (text: string): string[] => parseSearchTerms(normalizeSearchText(text)).words;
+
+/** These only name an action together with other words. */
+const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
+const isSmall = (word: string): boolean => smallWords.has(word);
+
+function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
+  // A user's name also stands for the API tokens that they created.
+  const namedObjects = [
+    ...clusters.map(({ id, name }) => ({ id, name, key: toClusterSearchKey(id) })),
+    ...tokens.map(({ id, creator }) => ({ id, name: creator ?? "", key: toTokenSearchKey(id) })),
+  ].map((object) => ({ ...object, name: ` ${splitNormalizedText(object.name).join(" ")} ` }));
+  return (text: string, isOpen: boolean): string[] => {
+    const words = splitNormalizedText(text);
+    const matchesWord = (vocabularyWord: string, word: string, at: number) =>
+      word === vocabularyWord ||
+      word === `${vocabularyWord}s` ||
+      (isOpen && at === words.length - 1 && vocabularyWord.startsWith(word));
+    const matchesAction = (action: string) =>
+      words.every((word, at) =>
+        getActionVocabulary(action).some((vocabularyWord) => matchesWord(vocabularyWord, word, at)),
+      );
+    const phrase = ` ${splitNormalizedText(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
+    return [
+      ...(words.every(isSmall) ? [] : actions.filter(matchesAction).map(toActionSearchKey)),
+      ...namedObjects.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
+    ];
+  };
+}
+
+/** An entry that says nothing but its action. */
+export const blankEntry = {
+  actorKind: "person",
+  actorName: "",
+  target: "",
+  targetId: null,
+  outcome: "ok",
+  detail: null,
+  changes: null,
+} as const;
+/** Entries whose sentences have different verbs for the same action. */
+const samples: Omit<SentenceFacts, "action">[] = [
+  blankEntry,
+  { ...blankEntry, target: " (rollback of r)", changes: { before: {}, after: {} } },
+];
+const vocabularies = new Map<string, string[]>();
+
+/** The words of an action's ID and of its sentences, with the verb in both tenses, and its other words. */
+function getActionVocabulary(action: string): string[] {
+  const cachedVocabulary = vocabularies.get(action);
+  if (cachedVocabulary !== undefined) return cachedVocabulary;
+  const texts = samples.flatMap((sample) => {
+    const entry = { ...sample, action };
+    const parts = buildAuditSentence(entry).filter(
+      ({ kind, text }) => kind === "words" && text !== entry.target,
+    );
+    return [getActionWording(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
+  });
+  const words = [
+    ...new Set(splitNormalizedText([action, ...texts, actionSynonyms.get(action) ?? ""].join(" "))),
+  ];
+  vocabularies.set(action, words);
+  return words;
+}
