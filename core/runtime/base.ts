@@ -13,11 +13,11 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { watchUnreadableValues } from "#core/monitoring/alerts/index.ts";
 import { checkDataFolderPermissions, prepareDataFolder } from "./database/data-folder.ts";
-import { openServerDatabase } from "./database/open-records.ts";
+import { openServerDatabase } from "./database/open-server-database.ts";
 import { checkSettings } from "./doctor/check-settings.ts";
 import { createEvents } from "./events.ts";
 import { loadServerKeyring } from "./keyring/master-key.ts";
-import { createPlatformServices } from "./services/records.ts";
+import { createPlatformServices } from "./services/platform.ts";
 
 /** Tests can change when background work happens. */
 export type TestIntervals = {

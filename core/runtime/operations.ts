@@ -38,7 +38,7 @@ import { createSchedulesAnswerOperations } from "./api/released/schedules-answer
 import { createChartsOperations } from "./api/released/snapshot-charts.ts";
 import { createSummaryOperations } from "./api/released/snapshot-summary.ts";
 import { createReleasedValueOperations } from "./api/released/value-lines.ts";
-import { assignOperationNames } from "./execution/named.ts";
+import { assignOperationNames } from "./execution/operation-names.ts";
 import type { Services } from "./services.ts";
 
 /** All operations by name. */

@@ -41,7 +41,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     "core/restore/partial/plan-files/files.ts": 1,
     // The rotation itself.
     "core/platform/access/sign-in/key-change.ts": 1,
-    "core/runtime/keyring/encrypt-again.ts": 1,
+    "core/runtime/keyring/reencrypt.ts": 1,
     "core/runtime/keyring/keyring.ts": 1,
   });
 });

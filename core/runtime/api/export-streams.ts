@@ -15,7 +15,7 @@ import {
   createTicketSubject,
   type TicketRedeemer,
   type TicketRedeemerDeps,
-} from "./redeeming.ts";
+} from "./ticket-redeemer.ts";
 
 const storedExport = defineStoredJson("the filter of an export", exportInput);
 const storedFolder = defineStoredJson("the folder of a download", exportFolderInput);

@@ -16,7 +16,7 @@ import {
   createTicketRedeemer,
   createTicketSubject,
   type TicketRedeemerDeps,
-} from "./redeeming.ts";
+} from "./ticket-redeemer.ts";
 
 const storedUpload = defineStoredJson("the details of an upload", uploadContext);
 

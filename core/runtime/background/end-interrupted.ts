@@ -1,5 +1,5 @@
 import type { Services } from "../services.ts";
-import type { createAuditIntentCloser } from "./open-intents.ts";
+import type { createAuditIntentCloser } from "./audit-intent-closer.ts";
 
 /**
  * Ends the work that a crashed process left: first the rows of each feature, then their entries in the audit log.

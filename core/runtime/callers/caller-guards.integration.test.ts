@@ -11,7 +11,7 @@ import { prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { dc1, system, tokenOf, user } from "#testing/fixtures/approval-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createCallerIdentifier } from "./caller-of.ts";
+import { createCallerIdentifier } from "./identify-caller.ts";
 import { createCommandCaller } from "./command-caller.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;

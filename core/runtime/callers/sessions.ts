@@ -17,7 +17,7 @@ import {
 } from "#core/platform/access/contract.ts";
 import type { AccessService, SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import { createRefusalEntryLimiter } from "../execution/refusal-rows.ts";
+import { createRefusalEntryLimiter } from "../execution/refusal-entry-limiter.ts";
 
 const refusalCodes = ["unauthenticated", "forbidden", "rate_limited"];
 

@@ -34,18 +34,18 @@ import { createAuditOperations, verifyAuditArchiveFile } from "#core/platform/au
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { readUntrustedProxyProblem } from "../api/proxy-watch.ts";
 import { createReleasedLossOperations } from "../api/released/losses.ts";
-import { openDatabaseForCommand } from "../database/open-records.ts";
+import { openDatabaseForCommand } from "../database/open-server-database.ts";
 import { createEvents } from "../events.ts";
 import { createExecute } from "../execution/execute.ts";
 import { createFailureLog } from "../execution/failure-log.ts";
-import { assignOperationNames } from "../execution/named.ts";
+import { assignOperationNames } from "../execution/operation-names.ts";
 import { keyOfCommand } from "../keyring/master-key.ts";
 import type { Operations } from "../operations.ts";
-import { createPlatformServices } from "../services/records.ts";
+import { createPlatformServices } from "../services/platform.ts";
 import { createBackupServices } from "../services.ts";
 import { followAppliedFile } from "../settings-file/apply.ts";
-import { createSettingsImporter } from "../settings-file/take-over.ts";
-import { createLocalSettingsOperations } from "./local-plans.ts";
+import { createSettingsImporter } from "../settings-file/import-settings.ts";
+import { createLocalSettingsOperations } from "./settings-operations.ts";
 
 export type LocalRuntime = Awaited<ReturnType<typeof openLocalRuntime>>;
 

@@ -6,7 +6,7 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
-import { checkInstallation } from "../doctor/check-up.ts";
+import { checkInstallation } from "../doctor/check-installation.ts";
 
 const readMode = (file: string): number => statSync(file).mode & 0o777;
 

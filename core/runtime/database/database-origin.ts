@@ -7,7 +7,7 @@ import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
 import { startCounterFileName } from "./missing-database.ts";
-import { resolveSqlitePath } from "./open-records.ts";
+import { resolveSqlitePath } from "./open-server-database.ts";
 
 const settingKey = "database.origin";
 

@@ -5,7 +5,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { layFreshRecords, migrationsFolder } from "#testing/fresh-records.ts";
-import { openServerDatabase } from "./open-records.ts";
+import { openServerDatabase } from "./open-server-database.ts";
 
 async function start(dataFolder: string, variables: Record<string, string> = {}): Promise<void> {
   const env = readEnv({ SNAPKEEP_DATA: dataFolder, ...variables });

@@ -19,8 +19,8 @@ import { refusal } from "#testing/refusal.ts";
 import { askPostgres } from "#testing/servers/postgres.ts";
 import { createTestDatabase, databaseUrlOf, withRecordsFile } from "#testing/test-records.ts";
 import { loadServerKeyring } from "../keyring/master-key.ts";
-import { createPlatformServices } from "../services/records.ts";
-import { moveDatabaseToPostgresql } from "./move-records.ts";
+import { createPlatformServices } from "../services/platform.ts";
+import { moveDatabaseToPostgresql } from "./move-to-postgresql.ts";
 
 const log = createLogger("silent");
 

@@ -2,7 +2,7 @@ import { describeIgnoredParameters, examinePostgresql } from "#core/engine/db/in
 import type { Env } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createPostgresqlSource } from "../database/postgresql-marks.ts";
-import { findReasonToWaitForDump, newDatabaseWarning } from "../database/whole-database.ts";
+import { findReasonToWaitForDump, newDatabaseWarning } from "../database/restored-dump-check.ts";
 import type { DoctorFinding } from "./finding.ts";
 
 const protectionTexts = {

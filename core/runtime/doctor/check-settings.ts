@@ -1,7 +1,7 @@
 import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readOidcSettings } from "#core/platform/access/index.ts";
-import { readSettingsFile } from "../settings-file/form.ts";
+import { readSettingsFile } from "../settings-file/read-settings-file.ts";
 
 /**
  * Validates the settings before anything is written, so that the previous version can still use the database if the

@@ -32,7 +32,7 @@ import {
 import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
-import type { RefusedRequest, RefusalSummarizer } from "./repeated-refusals.ts";
+import type { RefusedRequest, RefusalSummarizer } from "./refusal-summarizer.ts";
 import { runShared } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.

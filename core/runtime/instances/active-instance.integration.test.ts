@@ -6,7 +6,7 @@ import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
-import { getPostgresqlMigrationsFolder } from "../database/open-records.ts";
+import { getPostgresqlMigrationsFolder } from "../database/open-server-database.ts";
 import { becomeActive } from "./active-instance.ts";
 
 const secret = "a secret that all instances share";

@@ -11,9 +11,9 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { getPostgresqlMigrationsFolder } from "../database/open-records.ts";
+import { getPostgresqlMigrationsFolder } from "../database/open-server-database.ts";
 import { createPostgresqlSource } from "../database/postgresql-marks.ts";
-import { createRestoredDumpCheck } from "../database/whole-database.ts";
+import { createRestoredDumpCheck } from "../database/restored-dump-check.ts";
 import { assertKeyMatchesMark } from "../keyring/master-key.ts";
 import { cleanUpDeletedArchivesOnStandby } from "./deleted-elsewhere.ts";
 

@@ -5,7 +5,7 @@ import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts"
 import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { openDatabaseForCommand } from "../database/open-records.ts";
+import { openDatabaseForCommand } from "../database/open-server-database.ts";
 
 // Without a shared folder, the active instance can only delete the archives of its own host.
 

@@ -9,10 +9,10 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { getPostgresqlMigrationsFolder, openDatabaseForCommand } from "../database/open-records.ts";
+import { getPostgresqlMigrationsFolder, openDatabaseForCommand } from "../database/open-server-database.ts";
 import { createPostgresqlSource } from "../database/postgresql-marks.ts";
-import { createRestoredDumpCheck } from "../database/whole-database.ts";
-import { formatOwnAddress } from "../services/records.ts";
+import { createRestoredDumpCheck } from "../database/restored-dump-check.ts";
+import { formatOwnAddress } from "../services/platform.ts";
 
 type Options = { env: Env; dataFolder: string; migrationsFolder: string; log: Logger };
 type Work<T> = (db: Database) => Promise<T>;

@@ -19,7 +19,7 @@ import {
   parseAgentMinutes,
   parseAgentText,
 } from "./agent-values.ts";
-import type { DeclaredSettings } from "./form.ts";
+import type { DeclaredSettings } from "./read-settings-file.ts";
 import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
 
 /** The result for one key of the file. No key is ignored silently. */

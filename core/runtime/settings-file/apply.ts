@@ -8,14 +8,14 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
-import { type SettingsFileEntry, getSettingsEntryName } from "./doubts.ts";
+import { type SettingsFileEntry, getSettingsEntryName } from "./ambiguities.ts";
 import { type SavedConfigs, omitEmptyFileFields, fillInSavedSecrets } from "./empty-files.ts";
 import {
   createInvalidSettingsError,
   filterEntryFileFields,
   readSettingsFile,
   type DeclaredSettings,
-} from "./form.ts";
+} from "./read-settings-file.ts";
 import { readLastAppliedSettingsFile, writeLastAppliedSettingsFile } from "./last-applied.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 

@@ -6,7 +6,7 @@ import { followSecret, readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { omitEmptyFileFields, fillInSavedSecrets } from "./empty-files.ts";
-import { readSettingsFile } from "./form.ts";
+import { readSettingsFile } from "./read-settings-file.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
 const folder = makeTempFolder("snapkeep-renewed-");

@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { readAgentFile } from "./agent.ts";
-import { readSettingsFile } from "./form.ts";
+import { readSettingsFile } from "./read-settings-file.ts";
 
 let folder: string;
 beforeAll(() => {

@@ -9,7 +9,7 @@ import { readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
-import { type FileField, filterEntryFileFields, type SettingsFile } from "./form.ts";
+import { type FileField, filterEntryFileFields, type SettingsFile } from "./read-settings-file.ts";
 
 /** Other fields can come from files, too. They only change at a start, which records that in the audit log. */
 const credentialFields = {

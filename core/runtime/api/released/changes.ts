@@ -10,7 +10,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { releasedRemoval, toRemoval } from "./removal.ts";
-import { replaceOperationOutput } from "./with-answer.ts";
+import { replaceOperationOutput } from "./replace-output.ts";
 
 type Deps = { losses: Pick<LossReports, "listOpenLarge">; changeStore: ChangeStore; clock: Clock };
 

@@ -5,7 +5,7 @@ import type { createOutlookOperations } from "#core/backup/retention/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Services } from "../../services.ts";
-import { replaceOperationOutput } from "./with-answer.ts";
+import { replaceOperationOutput } from "./replace-output.ts";
 
 export const createReleasedRetentionOperations = (
   { "retention.outlook": today }: ReturnType<typeof createOutlookOperations>,

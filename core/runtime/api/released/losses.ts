@@ -3,7 +3,7 @@ import { type Loss, datacenterLosses, loss } from "#core/inspect/changes/contrac
 import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { releasedRemoval, toRemoval } from "./removal.ts";
-import { replaceOperationOutput } from "./with-answer.ts";
+import { replaceOperationOutput } from "./replace-output.ts";
 
 const releasedLoss = loss.extend({ isCritical: z.boolean() });
 const releasedState = datacenterLosses.extend({

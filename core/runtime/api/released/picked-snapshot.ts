@@ -13,7 +13,7 @@ import {
 } from "#core/monitoring/datacenters/index.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { Services } from "../../services.ts";
-import { replaceOperationOutput } from "./with-answer.ts";
+import { replaceOperationOutput } from "./replace-output.ts";
 
 export const createReleasedPickOperations = (
   { "datacenters.pick": today }: ReturnType<typeof createDatacenterOperations>,

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { readSettingsFile } from "./form.ts";
+import { readSettingsFile } from "./read-settings-file.ts";
 
 let folder: string;
 beforeEach(() => {

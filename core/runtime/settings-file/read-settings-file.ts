@@ -8,7 +8,7 @@ import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
-import { describeRepeatedEntries, describeUnknownFields } from "./doubts.ts";
+import { describeRepeatedEntries, describeUnknownFields } from "./ambiguities.ts";
 import { readJsonSettingsFile } from "./read-json.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */

@@ -16,8 +16,8 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { assertKeyMatchesMark, keyOfCommand } from "../keyring/master-key.ts";
-import { createPlatformServices } from "../services/records.ts";
-import { getPostgresqlMigrationsFolder, resolveSqlitePath } from "./open-records.ts";
+import { createPlatformServices } from "../services/platform.ts";
+import { getPostgresqlMigrationsFolder, resolveSqlitePath } from "./open-server-database.ts";
 import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
 
 export type DatabaseMoveResult = {

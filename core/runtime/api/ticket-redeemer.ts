@@ -20,7 +20,7 @@ import {
   type TicketUse,
 } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import { createRefusalEntryLimiter } from "../execution/refusal-rows.ts";
+import { createRefusalEntryLimiter } from "../execution/refusal-entry-limiter.ts";
 
 const actions: Record<TicketKind, string> = {
   download: "snapshot.download",

@@ -11,9 +11,9 @@ import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, openLocalRuntime } from "../commands/local.ts";
 import { checkDataFolderPermissions, prepareDataFolder } from "../database/data-folder.ts";
 import { findNewDatabaseObstacle } from "../database/missing-database.ts";
-import { resolveSqlitePath } from "../database/open-records.ts";
-import { newDatabaseWarning } from "../database/whole-database.ts";
-import { formatOwnAddress } from "../services/records.ts";
+import { resolveSqlitePath } from "../database/open-server-database.ts";
+import { newDatabaseWarning } from "../database/restored-dump-check.ts";
+import { formatOwnAddress } from "../services/platform.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import type { DoctorFinding } from "./finding.ts";
 

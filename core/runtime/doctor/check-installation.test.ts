@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { checkNodeSupport } from "./check-up.ts";
+import { checkNodeSupport } from "./check-installation.ts";
 
 it.each([
   ["20.20.2", "warning"],

@@ -1,12 +1,12 @@
 import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { findWeakenings } from "#core/monitoring/protection/index.ts";
-import { createLocalSettingsOperations } from "../commands/local-plans.ts";
+import { createLocalSettingsOperations } from "../commands/settings-operations.ts";
 import { executeAllOrNone } from "../execution/all-or-none.ts";
-import { assignOperationNames } from "../execution/named.ts";
+import { assignOperationNames } from "../execution/operation-names.ts";
 import type { Operations } from "../operations.ts";
 import type { BackupServices } from "../services.ts";
 import { applySettings } from "./apply.ts";
-import type { DeclaredSettings } from "./form.ts";
+import type { DeclaredSettings } from "./read-settings-file.ts";
 import { readLastAppliedSettingsFile } from "./last-applied.ts";
 
 /** A setting that an import replaces. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createRefusalEntryLimiter } from "./refusal-rows.ts";
+import { createRefusalEntryLimiter } from "./refusal-entry-limiter.ts";
 
 const now = { ms: 0 };
 const createLimiter = () => createRefusalEntryLimiter({ nowMs: () => 0, monotonicMs: () => now.ms });

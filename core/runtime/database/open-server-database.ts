@@ -18,7 +18,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { assertKeyMatchesMark } from "../keyring/master-key.ts";
 import { findNewDatabaseObstacle, moveOldWriteAheadLogAside } from "./missing-database.ts";
 import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
-import { newDatabaseWarning } from "./whole-database.ts";
+import { newDatabaseWarning } from "./restored-dump-check.ts";
 
 type Options = {
   env: Env;
