@@ -3,7 +3,7 @@ import { MantineProvider } from "@mantine/core";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { setNonce } from "get-nonce";
 import { type ReactNode, useState } from "react";
-import { createQueryClient } from "./_client/query-client.ts";
+import { createQueryClient } from "./_client/requests/query-client.ts";
 import { ToastHost } from "./_ui/status/toast-host.tsx";
 import { TimeProvider } from "./_ui/text/time.tsx";
 import { cssVariablesResolver, theme } from "./_ui/theme/theme.ts";

@@ -1,17 +1,17 @@
 import { QueryClient } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
-import type { KnownClusters } from "#app/_client/datacenter-label.ts";
-import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
-import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
-import { type CoverageByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
+import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import type { KnownClusters } from "#app/_client/shared-data/datacenter-label.ts";
+import { newestRestoresQuery } from "#app/_client/shared-data/restore-queries.ts";
+import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { worstStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
+import { type CoverageByPermission, ViewerProvider } from "#app/_client/session/viewer.tsx";
 import { loadQuery } from "#app/_server/load-query.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";
 import { readRequestNonce, readRequestTimeZone } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
-import { EarlyInputScript } from "#app/early-acts-script.tsx";
+import { EarlyInputScript } from "#app/early-input-script.tsx";
 import { Providers } from "#app/providers.tsx";
 import {
   computeReach,

@@ -1,6 +1,6 @@
 import "server-only";
 import type { z } from "zod";
-import type { ActionResult } from "#app/_client/action-result.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { toPublicError } from "#core/kernel/errors.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { readRequestContext } from "./request.ts";

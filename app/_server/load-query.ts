@@ -1,7 +1,7 @@
 import "server-only";
 import { noop, type QueryClient } from "@tanstack/react-query";
-import type { ApiQueryKey } from "#app/_client/api-query.ts";
-import { toQuery } from "#app/_client/with-query.ts";
+import type { ApiQueryKey } from "#app/_client/requests/api-query.ts";
+import { toQuery } from "#app/_client/url/with-query.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";

@@ -2,8 +2,8 @@ import "server-only";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { type DataTag, dehydrate, hashKey, type InfiniteData, QueryClient } from "@tanstack/react-query";
 import { cache, type ReactNode } from "react";
-import type { ApiQueryKey } from "#app/_client/api-query.ts";
-import { PrefetchedData } from "#app/_client/prefetched-data.tsx";
+import type { ApiQueryKey } from "#app/_client/requests/api-query.ts";
+import { PrefetchedData } from "#app/_client/requests/prefetched-data.tsx";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";
 import { getRuntime } from "./runtime.ts";
 

@@ -1,4 +1,4 @@
-import { readParams, type UrlParams } from "#app/_client/url-params.ts";
+import { readParams, type UrlParams } from "#app/_client/url/url-params.ts";
 import { readRequestUrl } from "./request.ts";
 
 /** The search parameters that Next.js passes to a page. */

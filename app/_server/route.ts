@@ -1,5 +1,5 @@
 import "server-only";
-import { timeHeader } from "#app/_client/server-clock.ts";
+import { timeHeader } from "#app/_client/requests/server-clock.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { type HttpProblem, toHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import { readRequestContext } from "./request.ts";

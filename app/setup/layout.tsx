@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
-import { HydrationSignal } from "#app/_client/awake.ts";
+import { HydrationSignal } from "#app/_client/browser/hydration-signal.ts";
 import { readRequestNonce, readRequestTimeZone } from "#app/_server/request.ts";
-import { EarlyInputScript } from "#app/early-acts-script.tsx";
+import { EarlyInputScript } from "#app/early-input-script.tsx";
 import { Providers } from "#app/providers.tsx";
 
 export default async function SetupLayout({ children }: { children: ReactNode }) {

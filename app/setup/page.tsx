@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { getCurrentCaller, lacksTwoFactor, toViewer, withNextParam } from "#app/_server/session.ts";
 import { AuthFrame, Brand } from "#app/_ui/layout/auth-frame.tsx";

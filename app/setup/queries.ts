@@ -1,5 +1,5 @@
 import { queryOptions } from "@tanstack/react-query";
-import { ApiError, getJson } from "#app/_client/api.ts";
+import { ApiError, getJson } from "#app/_client/requests/api.ts";
 import type { Viewer } from "#core/platform/access/contract.ts";
 
 /** The signed-in user; null at the start of the setup. */

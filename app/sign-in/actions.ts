@@ -1,7 +1,7 @@
 "use server";
 
 import { headers } from "next/headers";
-import type { ActionResult } from "#app/_client/action-result.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { runAsActionResult } from "#app/_server/action.ts";
 import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";

@@ -1,4 +1,4 @@
-import { unwrapAsync } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import type { PasskeySignInInput } from "#core/platform/access/contract.ts";
 import { beginPasskey } from "./actions.ts";
 

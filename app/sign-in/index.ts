@@ -1,1 +1,1 @@
-export { signOutAndReload } from "./leave.ts";
+export { signOutAndReload } from "./sign-out.ts";

@@ -1,6 +1,6 @@
-import { ApiError } from "#app/_client/api.ts";
-import { ForeignAnswer, foreignAnswerHelp } from "#app/_client/sending.ts";
-import { isUpgradeError } from "#app/_client/upgrade.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { ForeignAnswer, foreignAnswerHelp } from "#app/_client/server-actions/sending.ts";
+import { isUpgradeError } from "#app/_client/server-actions/upgrade.ts";
 import { ReloadButton } from "#app/_ui/controls/reload-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 

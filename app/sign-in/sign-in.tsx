@@ -1,7 +1,7 @@
 "use client";
 import { IconIdBadge2, IconKey } from "@tabler/icons-react";
 import { type FormEvent, useRef, useState } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { PlainButton } from "#app/_ui/controls/plain-button.tsx";
 import { PlainField } from "#app/_ui/controls/plain-field.tsx";

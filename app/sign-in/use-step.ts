@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { type ActionResult, unwrapAsync } from "#app/_client/action-result.ts";
+import { type ActionResult, unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 
 type Ends<Input, Answer> = {
   done: (answer: Answer, input: Input) => void;

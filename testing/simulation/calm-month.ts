@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { type Repeat, withRepeat } from "#app/_ui/timetable/repeats.ts";
-import { defaultBackupPlan } from "#app/(console)/schedules/_lib/usual-timetables.ts";
+import { defaultBackupPlan } from "#app/(console)/schedules/_lib/default-schedules.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { clusterId } from "../runtime.ts";
 import { isSoaking } from "../seed.ts";

@@ -1,5 +1,5 @@
-import { apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { neverRefetch } from "#app/_client/never-refetch.ts";
+import { apiPagesQuery, apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
+import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import type {
   ChildrenInput,
   ChildrenPage,

@@ -1,11 +1,11 @@
 // The keys and records that a user selects in a snapshot, up to the plan of their partial restore.
 export { ItemRestoreButtons } from "./_components/later.tsx";
-export { SelectionTray } from "./_components/tray.tsx";
+export { SelectionTray } from "./_components/selection-tray.tsx";
 export {
   type SelectableItem,
   parsePrefixPattern,
   toSelectableFolder,
   toSelectableKey,
   toSelectedRecord,
-} from "./_lib/choices.ts";
+} from "./_lib/selectable-items.ts";
 export { planPartialRestore } from "./actions.ts";

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
+import { worstStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
 import css from "./shell.module.css";
 
 /** The badge of the Alerts link: the number of causes of open alerts, without notices and silenced alerts. */

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useOptimistic } from "react";
-import { navigationEvent } from "#app/_client/navigation-event.ts";
+import { navigationEvent } from "#app/_client/url/navigation-event.ts";
 import css from "./loading-bar.module.css";
 
 /** Shows that a click has registered while the next page loads. */

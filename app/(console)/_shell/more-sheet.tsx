@@ -8,13 +8,13 @@ import {
 } from "@mantine/core";
 import { IconBook, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
-import { useViewer } from "#app/_client/use-viewer.ts";
+import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { signOutAndReload } from "#app/sign-in/index.ts";
 import { navigationAreas, settingsAreas } from "./areas.ts";
-import { DatacentersInTrouble } from "./in-trouble.tsx";
+import { DatacentersInTrouble } from "./datacenters-in-trouble.tsx";
 import css from "./more-sheet.module.css";
-import { colorSchemeOptions } from "./schemes.ts";
+import { colorSchemeOptions } from "./color-schemes.ts";
 import { VersionNote } from "./version.tsx";
 
 type Props = { opened: boolean; onClose: () => void };

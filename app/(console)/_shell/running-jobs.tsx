@@ -1,9 +1,9 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { filterActiveRestores, newestRestoresQuery } from "#app/_client/restore-queries.ts";
-import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
+import { filterActiveRestores, newestRestoresQuery } from "#app/_client/shared-data/restore-queries.ts";
+import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { describeRestoreJob } from "#app/_ui/restores/job-words.ts";
+import { describeRestoreJob } from "#app/_ui/restores/job-text.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { toWholePercent } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";

@@ -2,15 +2,15 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
-import { watchActivity } from "#app/_client/activity.ts";
-import { HydrationSignal } from "#app/_client/awake.ts";
-import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { type KnownClusters, rememberClustersForLabels } from "#app/_client/datacenter-label.ts";
-import { sessionEnded, watchTyping } from "#app/_client/session-end.ts";
-import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { isPageOutdated, saveInputForReload, keptInputKey } from "#app/_client/upgrade.ts";
-import { useViewer } from "#app/_client/use-viewer.ts";
+import { watchActivity } from "#app/_client/session/activity.ts";
+import { HydrationSignal } from "#app/_client/browser/hydration-signal.ts";
+import { followChanges, reloadMissedChanges } from "#app/_client/requests/change-stream.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { type KnownClusters, rememberClustersForLabels } from "#app/_client/shared-data/datacenter-label.ts";
+import { sessionEnded, watchTyping } from "#app/_client/session/session-end.ts";
+import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { isPageOutdated, saveInputForReload, keptInputKey } from "#app/_client/server-actions/upgrade.ts";
+import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/controls/reload-button.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { hideToast, showToast } from "#app/_ui/status/toast.ts";
@@ -114,7 +114,7 @@ async function refillSavedInput(): Promise<void> {
   const savedJson = sessionStorage.getItem(keptInputKey);
   if (savedJson === null) return;
   sessionStorage.removeItem(keptInputKey);
-  await (await import("./refill.ts")).refillForms(JSON.parse(savedJson));
+  await (await import("./refill-forms.ts")).refillForms(JSON.parse(savedJson));
 }
 
 /** Offers a reload if the failed button has no error note that does, and fills in the input afterwards. */
@@ -158,7 +158,7 @@ function JobWatcher() {
     const previouslyRunning = data.recent.filter((row) => runningIds.current.has(row.id));
     runningIds.current = new Set(filterRunningSnapshots(data).map((row) => row.id));
     if (previouslyRunning.length === 0) return;
-    void import("./snapshot-end.ts").then(({ toFinishedSnapshotToast }) => {
+    void import("./finished-snapshot-toast.ts").then(({ toFinishedSnapshotToast }) => {
       for (const row of previouslyRunning) {
         const end = toFinishedSnapshotToast(row);
         // Users only see successes of their own snapshots, but all failures.

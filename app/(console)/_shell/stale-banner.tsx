@@ -1,8 +1,8 @@
 "use client";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { toServerMs } from "#app/_client/server-clock.ts";
-import { type Staleness, watchStaleness } from "#app/_client/staleness.ts";
+import { toServerMs } from "#app/_client/requests/server-clock.ts";
+import { type Staleness, watchStaleness } from "#app/_client/requests/staleness.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import css from "./stale-banner.module.css";

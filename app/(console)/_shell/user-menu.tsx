@@ -1,7 +1,7 @@
 "use client";
 import { IconSettings } from "@tabler/icons-react";
 import { lazy, Suspense, useId, useRef, useState } from "react";
-import { useViewer } from "#app/_client/use-viewer.ts";
+import { useViewer } from "#app/_client/session/use-viewer.ts";
 import css from "./user-menu.module.css";
 
 const UserPopup = lazy(() => import("./user-popup.tsx").then((module) => ({ default: module.UserPopup })));

@@ -13,7 +13,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { signOutAndReload } from "#app/sign-in/index.ts";
-import { colorSchemeOptions } from "./schemes.ts";
+import { colorSchemeOptions } from "./color-schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";
 import { VersionNote } from "./version.tsx";
 

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { requireViewer } from "#app/_server/session.ts";

@@ -1,4 +1,4 @@
-import { actionQuery, apiQuery } from "#app/_client/api-query.ts";
+import { actionQuery, apiQuery } from "#app/_client/requests/api-query.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { getSignInPolicy, listUsers } from "./actions.ts";
 

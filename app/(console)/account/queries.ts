@@ -1,4 +1,4 @@
-import { actionQuery } from "#app/_client/api-query.ts";
+import { actionQuery } from "#app/_client/requests/api-query.ts";
 import { getAccount, listPasskeys, listSessions } from "./actions.ts";
 
 export const accountQuery = actionQuery("account", "account.get", getAccount);

@@ -1,4 +1,4 @@
-export { AlertActionButton } from "./_components/condition-act.tsx";
+export { AlertActionButton } from "./_components/alert-action-button.tsx";
 export { ChannelDialog, SilenceDialog } from "./_components/later.ts";
 export { SilenceButton } from "./_components/silence-button.tsx";
 export { SilenceNotes } from "./_components/silence-notes.tsx";

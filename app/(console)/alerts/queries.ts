@@ -1,4 +1,4 @@
-import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
+import { apiListQuery, apiQuery } from "#app/_client/requests/api-query.ts";
 import type {
   ChannelList,
   DeliveryListInput,

@@ -8,7 +8,7 @@ import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { EndpointEntry } from "./_components/endpoint.tsx";
-import { EndpointSearch } from "./_components/find-endpoints.tsx";
+import { EndpointSearch } from "./_components/endpoint-search.tsx";
 import { type EndpointView, toApiReferenceSections } from "./_lib/reference.ts";
 
 export const metadata: Metadata = { title: "API reference" };

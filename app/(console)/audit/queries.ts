@@ -1,5 +1,5 @@
-import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
-import { choosePollInterval } from "#app/_client/changes.ts";
+import { apiListQuery, apiQuery } from "#app/_client/requests/api-query.ts";
+import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
 import type {
   AuditEntryDetail,
   AuditFacets,

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { approvalsQuery } from "../schedules/index.ts";
 import { ClustersView } from "./_components/clusters-view.tsx";

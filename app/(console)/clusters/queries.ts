@@ -1,4 +1,4 @@
-import { apiQuery } from "#app/_client/api-query.ts";
+import { apiQuery } from "#app/_client/requests/api-query.ts";
 import type { FolderCheck } from "#core/inspect/changes/contract.ts";
 
 /** @param folders one per line */

@@ -1,11 +1,11 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { legacyUrlParams, resolveLegacyHref } from "#app/_client/datacenter-url.ts";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { legacyUrlParams, resolveLegacyHref } from "#app/_client/url/datacenter-url.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { ComparisonPageView } from "./_components/compare.tsx";
-import { buildComparisonResultQueries } from "./_lib/listed.ts";
+import { buildComparisonResultQueries } from "./_lib/result-queries.ts";
 import { type CompareParams, compareParams, liveSideParam } from "./_lib/params.ts";
 import { comparisonQuery, otherSideSnapshotsQuery } from "./queries.ts";
 

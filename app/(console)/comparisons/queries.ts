@@ -1,6 +1,6 @@
-import { apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { neverRefetch } from "#app/_client/never-refetch.ts";
-import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import { apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
+import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
+import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import type { Comparison, ComparedRecord, ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type {
   DifferenceFocus,

@@ -1,1 +1,1 @@
-export { LazyTryIt } from "./_components/late-try-it.tsx";
+export { LazyTryIt } from "./_components/lazy-try-it.tsx";

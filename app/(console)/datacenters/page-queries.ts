@@ -1,11 +1,11 @@
 import "server-only";
-import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
-import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
+import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
+import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { prefetchFirstPage, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readRequestTimeZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { chooseShownSnapshotId } from "./_lib/picked-id.ts";
+import { chooseShownSnapshotId } from "./_lib/shown-snapshot.ts";
 import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */

@@ -1,5 +1,5 @@
 import { redirect } from "next/navigation";
-import { legacyUrlParams, resolveLegacyHref } from "#app/_client/datacenter-url.ts";
+import { legacyUrlParams, resolveLegacyHref } from "#app/_client/url/datacenter-url.ts";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 
 /** The history of a key is in the timeline of its datacenter. Tickets and chats still link to this address. */

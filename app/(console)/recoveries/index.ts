@@ -1,3 +1,3 @@
 export { PartialRestoreSummary } from "./_components/partial-restore-summary.tsx";
-export { toPartialRestoreBadge } from "./_lib/partial-restore-words.ts";
+export { toPartialRestoreBadge } from "./_lib/partial-restore-text.ts";
 export { partialRestoreListQuery } from "./queries.ts";

@@ -1,6 +1,6 @@
-import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { choosePollInterval } from "#app/_client/changes.ts";
-import { neverRefetch } from "#app/_client/never-refetch.ts";
+import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
+import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
+import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import type {
   PlanItemValues,
   LatestSnapshotCheck,
@@ -9,7 +9,7 @@ import type {
   PartialRestoreListInput,
   PartialRestorePage,
 } from "#core/restore/partial/contract.ts";
-import { isPartialRestoreInProgress } from "./_lib/partial-restore-words.ts";
+import { isPartialRestoreInProgress } from "./_lib/partial-restore-text.ts";
 
 const busyMs = 1_000;
 const calmMs = 5_000;

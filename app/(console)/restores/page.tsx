@@ -1,10 +1,10 @@
 import type { Metadata } from "next";
-import { listParams, toPagedListInput } from "#app/_client/list-params.ts";
-import { restoresQuery } from "#app/_client/restore-queries.ts";
+import { listParams, toPagedListInput } from "#app/_client/url/list-params.ts";
+import { restoresQuery } from "#app/_client/shared-data/restore-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
-import { RestoreList } from "./_components/restore-list.tsx";
+import { RestoreList } from "./_components/list/restore-list.tsx";
 
 export const metadata: Metadata = { title: "Restores" };
 

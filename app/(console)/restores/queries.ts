@@ -1,7 +1,7 @@
-import { apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { choosePollInterval } from "#app/_client/changes.ts";
-import { neverRefetch } from "#app/_client/never-refetch.ts";
-import { isRestoreInProgress, isRestoreMonitored } from "#app/_client/restore-facts.ts";
+import { apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
+import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
+import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
+import { isRestoreInProgress, isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { AuthMethodsCheck, PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 

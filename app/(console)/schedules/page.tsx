@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { textParam } from "#app/_client/url-params.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
+import { textParam } from "#app/_client/url/url-params.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";

@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
+import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { SnapshotHistoryView } from "./_components/history/history.tsx";

@@ -1,5 +1,5 @@
-import { apiListQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { copiesQuery } from "#app/_client/copy-queries.ts";
+import { apiListQuery, apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
+import { copiesQuery } from "#app/_client/shared-data/copy-queries.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
 import type { ChartsInput, Measure, SnapshotTrends } from "#core/backup/snapshots/contract.ts";
 import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";

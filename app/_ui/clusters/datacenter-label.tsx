@@ -1,6 +1,6 @@
 "use client";
 
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { DatacenterToLabel } from "#core/kernel/text/datacenter-label.ts";
 
 /** A datacenter's label on one line. Without enough space it loses its start, because names differ at their end. */

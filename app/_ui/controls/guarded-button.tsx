@@ -2,7 +2,7 @@
 
 import { Button, type ButtonProps } from "@mantine/core";
 import type { ReactNode } from "react";
-import { useCanAll } from "#app/_client/use-can-all.ts";
+import { useCanAll } from "#app/_client/session/use-can-all.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { Tip } from "../popups/tip.tsx";

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
-import { pickFormError } from "#app/_client/field-errors.ts";
+import { pickFormError } from "#app/_client/forms/field-errors.ts";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { ModalFooter } from "./modal-footer.tsx";
 

@@ -1,9 +1,9 @@
 "use client";
 import type { ReactNode } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "./action-dialog.tsx";
-import { toastIfAwaitingApproval } from "./say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "./approval-toast.ts";
 
 type Props = {
   /** "the schedule of dc1", for the title and the button. */

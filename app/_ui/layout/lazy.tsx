@@ -1,6 +1,6 @@
 "use client";
 import { type ReactNode, Suspense, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
-import { useHydrated } from "#app/_client/use-hydrated.ts";
+import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
 
 /**
  * For controls that are loaded on demand. The server renders `fallback` instead, because a visible button without its

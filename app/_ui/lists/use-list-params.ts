@@ -1,6 +1,6 @@
 "use client";
-import { listParams, toPagedListInput } from "#app/_client/list-params.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { listParams, toPagedListInput } from "#app/_client/url/list-params.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 
 /** The part of a list that the URL names, with the `input` for its query. */
 export function useListParams() {

@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconCheck, IconLink } from "@tabler/icons-react";
 import { lazy, type ReactNode } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useCopy } from "../controls/copy-button.tsx";
 import { DialogSlot } from "../dialogs/dialog-slot.tsx";
 import { useDialog } from "../dialogs/use-dialog.ts";
@@ -12,7 +12,7 @@ import { type LabeledValue, FactList } from "../layout/facts.tsx";
 import { Panel, PanelHeader } from "../layout/panel.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { Time, useNow } from "../text/time.tsx";
-import { formatTimeLeft } from "./job-words.ts";
+import { formatTimeLeft } from "./job-text.ts";
 import layout from "./restore-page.module.css";
 
 const DeclineDialog = lazy(() =>

@@ -1,8 +1,8 @@
 "use client";
 
 import { useState } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "../dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "./reason-field.tsx";
 

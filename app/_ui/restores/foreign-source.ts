@@ -1,4 +1,4 @@
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 

@@ -1,7 +1,7 @@
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { leastDaysMax, type RuleName, ruleMax, ruleNames } from "#core/backup/retention/names.ts";
 import css from "./rule-fields.module.css";
-import { retentionRuleLabels } from "./rule-words.ts";
+import { retentionRuleLabels } from "./rule-text.ts";
 
 export type RuleCounts = Record<RuleName | "leastDays", number>;
 type Props = {

@@ -2,9 +2,9 @@
 import { Button } from "@mantine/core";
 import { IconCircleX, IconRefresh } from "@tabler/icons-react";
 import { type ReactNode, useEffect } from "react";
-import { ApiError } from "#app/_client/api.ts";
-import { AnswerLost, answerLostTitle } from "#app/_client/sending.ts";
-import { isUpgradeError } from "#app/_client/upgrade.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { AnswerLost, answerLostTitle } from "#app/_client/server-actions/sending.ts";
+import { isUpgradeError } from "#app/_client/server-actions/upgrade.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { ErrorManualLink } from "../controls/manual-link.tsx";
 import { ReloadButton, reloadHint, upgradeToastId } from "../controls/reload-button.tsx";

@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { isGoneError } from "#app/_client/api.ts";
+import { isGoneError } from "#app/_client/requests/api.ts";
 import { Link } from "../controls/link.tsx";
 import { ErrorPanel } from "./error-panel.tsx";
 

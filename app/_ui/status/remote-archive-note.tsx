@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { formatBytes } from "../text/format.ts";
 import { Note } from "./note.tsx";

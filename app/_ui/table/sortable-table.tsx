@@ -1,8 +1,8 @@
 "use client";
 import { IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useMemo, useState } from "react";
-import { fieldParam } from "#app/_client/url-params.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { fieldParam } from "#app/_client/url/url-params.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import filterBar from "../controls/filter-bar.module.css";
 import { formatNumber } from "../text/format.ts";
 import { filterRows, readSort, sortRows } from "./arrange.ts";

@@ -1,6 +1,6 @@
 "use client";
 import { createContext, useContext } from "react";
-import { toServerMs } from "#app/_client/server-clock.ts";
+import { toServerMs } from "#app/_client/requests/server-clock.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { toLocalTimes } from "./server-times.ts";
 import { useTimes } from "./time.tsx";

@@ -1,4 +1,4 @@
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss, lossCheckLabel, type SnapshotSource } from "#core/backup/snapshots/names.ts";
 import type { Times } from "./times.ts";

@@ -1,6 +1,6 @@
 "use client";
 import { createContext, type ReactNode, useContext, useMemo, useState, useSyncExternalStore } from "react";
-import { syncWithServerTime, toServerMs } from "#app/_client/server-clock.ts";
+import { syncWithServerTime, toServerMs } from "#app/_client/requests/server-clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { TimeInput } from "#core/kernel/text/time-text.ts";
 import { formatAge, formatDuration } from "./format.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { useEffect, useMemo } from "react";
-import { useHydrated } from "#app/_client/use-hydrated.ts";
-import { useLocalStorageValue } from "#app/_client/use-stored.ts";
+import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
+import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
 import { normalizeTimeZone } from "#core/kernel/time/time-zone.ts";
 import { zoneCookie } from "./zone-cookie.ts";
 

@@ -1,5 +1,5 @@
 "use client";
-import { type TimetableQueryInput, useTimetable } from "#app/_client/use-timetable.ts";
+import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
 import { formatUtcMinute } from "#core/kernel/text/time-text.ts";
 import { Time, Until, useTimes } from "../text/time.tsx";
 import css from "./timetable.module.css";

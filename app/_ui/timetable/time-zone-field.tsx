@@ -1,7 +1,7 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useId, useSyncExternalStore } from "react";
-import { useTimetable } from "#app/_client/use-timetable.ts";
+import { useTimetable } from "#app/_client/shared-data/use-timetable.ts";
 
 type Props = {
   value: string;

@@ -1,7 +1,7 @@
 "use client";
 import { SegmentedControl, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { type TimetableQueryInput, useTimetable } from "#app/_client/use-timetable.ts";
+import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
 import { RepeatTimeFields } from "./repeat-time-fields.tsx";
 import { detectCronRepeat, parseCronTime, type Repeat, repeats, withRepeat } from "./repeats.ts";
 import css from "./timetable.module.css";

@@ -6,7 +6,7 @@ import { pluralize } from "#core/kernel/text/format-text.ts";
 import classes from "./field-changes.module.css";
 import { toLeaves } from "./field-leaves.ts";
 import { RecordFieldText, isShortFieldValue } from "./field-value.tsx";
-import { markInvisibleCharacters } from "./show-unseen.ts";
+import { markInvisibleCharacters } from "./invisible-characters.ts";
 
 type Props = {
   fields: readonly ComparedField[];

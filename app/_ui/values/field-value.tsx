@@ -2,7 +2,7 @@ import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import type { RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { formatBytes, formatDigest } from "../text/format.ts";
-import { markInvisibleCharactersInLine } from "./show-unseen.ts";
+import { markInvisibleCharactersInLine } from "./invisible-characters.ts";
 import { fromBase64 } from "./value-view-text.ts";
 
 type Value = NonNullable<ComparedField["before"]> | null;

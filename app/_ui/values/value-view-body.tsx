@@ -1,11 +1,11 @@
 "use client";
 import { type ReactNode, useMemo, useState } from "react";
-import { useIsWideScreen } from "#app/_client/use-wide.ts";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { formatBytes } from "../text/format.ts";
 import { compareValues } from "./compare-values.ts";
 import { RevealedBar } from "./reveal-form.tsx";
-import { useReveal } from "./reveal-form-timer.ts";
+import { useReveal } from "./use-reveal.ts";
 import { RevealOffer, type RevealPurpose } from "./reveal-offer.tsx";
 import { TextDiffViewer, type TextDiffView } from "./text-diff.tsx";
 import { findRedactionRule, isSameValue, type ValuePair } from "./value-pair.ts";

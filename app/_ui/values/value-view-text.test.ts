@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { markInvisibleCharacters, markInvisibleCharactersInLine } from "./show-unseen.ts";
+import { markInvisibleCharacters, markInvisibleCharactersInLine } from "./invisible-characters.ts";
 import { formatHexLine, fromBase64, indentJson, toSafeFileName, decodeUtf8Lossy } from "./value-view-text.ts";
 
 describe("JSON", () => {

@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { notFound, redirect } from "next/navigation";
 import { cache } from "react";
-import { fieldParam } from "#app/_client/url-params.ts";
+import { fieldParam } from "#app/_client/url/url-params.ts";
 import { getManualRoot } from "#app/_server/manual-root.ts";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { searchCharsMax } from "#app/_ui/text/manual-sections.ts";

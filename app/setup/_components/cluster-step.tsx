@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { FactList } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -14,7 +14,7 @@ import {
   useConnectionTest,
 } from "#app/(console)/clusters/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { SkipSetupLink } from "./skip-all.tsx";
+import { SkipSetupLink } from "./skip-setup-link.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 
 type Props = { onDone: (cluster: ClusterView) => void };

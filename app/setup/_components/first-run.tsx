@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode, useEffect, useState } from "react";
-import { watchActivity } from "#app/_client/activity.ts";
+import { watchActivity } from "#app/_client/session/activity.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";

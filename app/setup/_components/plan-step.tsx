@@ -4,7 +4,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { BackupPlanFields, useBackupPlan } from "#app/(console)/schedules/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { SkipSetupLink } from "./skip-all.tsx";
+import { SkipSetupLink } from "./skip-setup-link.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 
 /** One preselected plan. It ends on the page of the first datacenter, which shows the safeguards that are still missing. */

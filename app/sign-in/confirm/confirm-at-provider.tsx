@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconIdBadge2 } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { unwrapAsync } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";

@@ -1,12 +1,12 @@
 "use client";
 import { Button, Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { endConfirmation } from "#app/_client/confirmation.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { endConfirmation } from "#app/_client/session/confirmation.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { getConfirmation } from "./actions.ts";
-import { ConfirmationMethods } from "./confirm-ways.tsx";
+import { ConfirmationMethods } from "./confirmation-methods.tsx";
 
 const cancel = () => endConfirmation(false);
 

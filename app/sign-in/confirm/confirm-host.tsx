@@ -1,6 +1,6 @@
 "use client";
 import { lazy, Suspense, useEffect } from "react";
-import { endConfirmation, waitingActions } from "#app/_client/confirmation.ts";
+import { endConfirmation, waitingActions } from "#app/_client/session/confirmation.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 
 const ConfirmDialog = lazy(() =>

@@ -2,14 +2,14 @@
 import { Button } from "@mantine/core";
 import { IconDeviceMobile, IconFingerprint } from "@tabler/icons-react";
 import { useCallback } from "react";
-import { useHydrated } from "#app/_client/use-hydrated.ts";
+import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { AddPasskeyDialog, SetUpAppDialog } from "#app/(console)/account/index.ts";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";
 import { describeUnreportedTwoFactor } from "#core/platform/access/names.ts";
-import { ConfirmationMethods } from "../confirm/confirm-ways.tsx";
-import { signOutAndReload } from "../leave.ts";
+import { ConfirmationMethods } from "../confirm/confirmation-methods.tsx";
+import { signOutAndReload } from "../sign-out.ts";
 
 type Props = { ways: ConfirmationView; hasPasskeys: boolean; next: string };
 

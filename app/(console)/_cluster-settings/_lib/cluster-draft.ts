@@ -1,4 +1,4 @@
-import type { EveryField } from "#app/_client/every-field.ts";
+import type { EveryField } from "#app/_client/forms/every-field.ts";
 import { tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import type { ClusterInput, ClusterView, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { clusterDefaults, type PlainSettings, pickClusterSettings } from "#core/platform/clusters/names.ts";

@@ -2,7 +2,7 @@
 
 import { IconChevronRight } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { explainNoArchive } from "#app/_client/snapshot-facts.ts";
+import { explainNoArchive } from "#app/_client/shared-data/snapshot-state.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";

@@ -1,4 +1,4 @@
-import { createEnumParam, fieldParam, textParam } from "#app/_client/url-params.ts";
+import { createEnumParam, fieldParam, textParam } from "#app/_client/url/url-params.ts";
 
 export const contentsParams = {
   /** `records` opens the fourth tab. */

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
-import { markInvisibleCharactersInLine } from "#app/_ui/values/show-unseen.ts";
+import { markInvisibleCharactersInLine } from "#app/_ui/values/invisible-characters.ts";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";

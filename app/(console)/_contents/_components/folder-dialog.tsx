@@ -2,9 +2,9 @@
 import { TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { pickFieldErrors } from "#app/_client/field-errors.ts";
-import { startDownload } from "#app/_client/start-download.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
+import { startDownload } from "#app/_client/server-actions/start-download.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";

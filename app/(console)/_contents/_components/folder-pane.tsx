@@ -1,7 +1,7 @@
 "use client";
 import { IconDownload } from "@tabler/icons-react";
 import { lazy } from "react";
-import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
+import { useSnapshotScope } from "#app/_client/shared-data/use-snapshot-scope.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";

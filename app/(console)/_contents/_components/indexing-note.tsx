@@ -1,6 +1,6 @@
 "use client";
 import { IconLoader2 } from "@tabler/icons-react";
-import { useHasElapsed } from "./use-later.ts";
+import { useHasElapsed } from "./use-has-elapsed.ts";
 
 /** Most responses come immediately. A slower one is creating the index first. */
 const slowMs = 1_200;

@@ -1,7 +1,7 @@
 "use client";
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
-import { useIsWideScreen } from "#app/_client/use-wide.ts";
-import { useVirtualRows } from "#app/_client/use-window.ts";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
+import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
 import { KeyRow } from "./key-row.tsx";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";

@@ -2,15 +2,15 @@
 import { ActionIcon } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { Suspense } from "react";
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { useSnapshotScope } from "#app/_client/shared-data/use-snapshot-scope.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { isRestorableRecord } from "#app/_ui/restores/restorable-kinds.ts";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatKeyName, KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
-import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
+import { useReveal } from "#app/_ui/values/use-reveal.ts";
 import { ItemRestoreButtons, toSelectedRecord } from "#app/(console)/_selection/index.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { revealRecord } from "../actions.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { IconHistory } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
+import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";

@@ -3,8 +3,8 @@ import { Button } from "@mantine/core";
 import { IconLoader2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -13,7 +13,7 @@ import type { KeyValue } from "#core/inspect/contents/contract.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { revealValue } from "../actions.ts";
 import { keyValueQuery } from "../queries.ts";
-import { useHasElapsed } from "./use-later.ts";
+import { useHasElapsed } from "./use-has-elapsed.ts";
 
 type InSnapshot = { id: string; value: KeyValue };
 type Props = {

@@ -1,5 +1,5 @@
 "use client";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { contentsParams, type SnapshotTab, toTabParams } from "./contents-params.ts";
 import { isTableKind, type TableKind } from "./kinds.ts";
 

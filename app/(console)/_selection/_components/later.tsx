@@ -4,5 +4,5 @@ import { lazy } from "react";
 
 // Loaded only when the user selects something in a snapshot.
 export const ItemRestoreButtons = lazy(() =>
-  import("./restore-buttons.tsx").then((module) => ({ default: module.ItemRestoreButtons })),
+  import("./item-restore-buttons.tsx").then((module) => ({ default: module.ItemRestoreButtons })),
 );

@@ -3,22 +3,22 @@
 import { Button } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
-import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import {
   type DatacenterChoice,
   DatacenterSelect,
   toDatacenterChoice,
 } from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
-import { type SelectedSnapshotItem, clearSelectedItems, deselectItem } from "../_lib/chosen-store.ts";
+import { type SelectedSnapshotItem, clearSelectedItems, deselectItem } from "../_lib/selection-store.ts";
 import { useCreatePlan } from "../_lib/use-create-plan.ts";
-import classes from "./tray.module.css";
+import classes from "./selection-tray.module.css";
 
 type Props = {
   row: SnapshotDetail;

@@ -1,7 +1,7 @@
 import { useRouter } from "next/navigation";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { planPartialRestore } from "../actions.ts";
-import { clearSelectedItems } from "./chosen-store.ts";
+import { clearSelectedItems } from "./selection-store.ts";
 
 /** Creates the plan of a partial restore, which writes nothing, and opens it. */
 export function useCreatePlan(snapshotId: string) {

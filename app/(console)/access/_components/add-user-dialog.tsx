@@ -1,13 +1,13 @@
 "use client";
 import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { pickFieldErrors } from "#app/_client/field-errors.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
 import { createDefaultGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
-import { OneTimePasswordResult } from "./password-shown.tsx";
+import { OneTimePasswordResult } from "./one-time-password-result.tsx";
 
 type Props = { provider: string | null; opened: boolean; onClose: () => void };
 

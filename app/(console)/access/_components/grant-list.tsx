@@ -1,6 +1,6 @@
 "use client";
 import type { Grant } from "#core/kernel/operations/permission.ts";
-import { describeGrantScope, encodeScopeOption } from "../_lib/grant-words.ts";
+import { describeGrantScope, encodeScopeOption } from "../_lib/grant-text.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 

@@ -5,7 +5,7 @@ import { useId, useRef } from "react";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
-import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
+import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
 import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-names.ts";
 import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";

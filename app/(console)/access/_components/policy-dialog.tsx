@@ -1,14 +1,14 @@
 "use client";
 import { Checkbox, Select, Switch } from "@mantine/core";
 import { useState } from "react";
-import { ApiError } from "#app/_client/api.ts";
-import { fetchSaved } from "#app/_client/fetch-saved.ts";
-import { useAction } from "#app/_client/use-action.ts";
-import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
-import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-words.ts";
+import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-text.ts";
 import { getSignInPolicy, setSignInPolicy } from "../actions.ts";
 
 type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; onClose: () => void };

@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { FactList } from "#app/_ui/layout/facts.tsx";
@@ -11,7 +11,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
-import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-words.ts";
+import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-text.ts";
 import { policyQuery } from "../queries.ts";
 
 const PolicyDialog = lazy(() =>

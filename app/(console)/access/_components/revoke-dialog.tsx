@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";

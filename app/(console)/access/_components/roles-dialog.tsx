@@ -1,11 +1,11 @@
 "use client";
 import { useState } from "react";
-import { fetchSaved } from "#app/_client/fetch-saved.ts";
-import { useAction } from "#app/_client/use-action.ts";
-import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
+import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
+import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
 import { roleNames } from "../_lib/role-names.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import { listUsers, setGrants } from "../actions.ts";

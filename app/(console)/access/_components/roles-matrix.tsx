@@ -4,7 +4,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Grant, Permission } from "#core/kernel/operations/permission.ts";
 import { permissionsOfRole, type Role, roles } from "#core/platform/access/contract.ts";
-import { groupPermissions } from "../_lib/permission-words.ts";
+import { groupPermissions } from "../_lib/permission-text.ts";
 import { roleTexts } from "../_lib/role-names.ts";
 import { AccessFrame } from "./access-frame.tsx";
 import css from "./roles-matrix.module.css";

@@ -1,6 +1,6 @@
 "use client";
 import { IconTrash } from "@tabler/icons-react";
-import { useCan, useViewer } from "#app/_client/use-viewer.ts";
+import { useCan, useViewer } from "#app/_client/session/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
@@ -8,7 +8,7 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import { isExpiringSoon, isTokenInactive } from "../_lib/token-words.ts";
+import { isExpiringSoon, isTokenInactive } from "../_lib/token-text.ts";
 import { GrantList } from "./grant-list.tsx";
 
 type Props = { tokens: readonly TokenView[]; onRevoke: (token: TokenView) => void };

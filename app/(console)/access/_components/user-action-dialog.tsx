@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword, UserView } from "#core/platform/access/contract.ts";
 import { describeUserAction, type UserAction } from "../_lib/user-actions.ts";
@@ -14,7 +14,7 @@ import {
   resetSecondFactor,
   setBreakGlass,
 } from "../actions.ts";
-import { OneTimePasswordResult } from "./password-shown.tsx";
+import { OneTimePasswordResult } from "./one-time-password-result.tsx";
 
 const calls: Record<UserAction, (id: string) => Promise<ActionResult<{ id: string }>>> = {
   password: (id) => resetPassword({ id }),

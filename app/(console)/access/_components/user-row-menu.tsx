@@ -12,7 +12,7 @@ import {
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import type { UserAction } from "../_lib/user-actions.ts";
-import { explainBlockedUserActions } from "../_lib/user-words.ts";
+import { explainBlockedUserActions } from "../_lib/user-text.ts";
 
 export type UserMenuAction = UserAction | "roles";
 type Props = { user: UserView; onAct: (act: UserMenuAction, user: UserView) => void };

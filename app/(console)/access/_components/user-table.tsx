@@ -7,7 +7,7 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { describeSignInMethods, describeTwoFactor, isAdminWithOnlyPassword } from "../_lib/user-words.ts";
+import { describeSignInMethods, describeTwoFactor, isAdminWithOnlyPassword } from "../_lib/user-text.ts";
 import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";
 import { type UserMenuAction, UserRowMenu } from "./user-row-menu.tsx";

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 
 export type ClusterScopes = { id: string; name: string; datacenters: readonly string[] };
 

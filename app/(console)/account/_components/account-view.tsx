@@ -7,11 +7,11 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { accountQuery } from "../queries.ts";
 import css from "./account.module.css";
-import { AuthenticatorAppPanel } from "./app-panel.tsx";
+import { AuthenticatorAppPanel } from "./authenticator-app-panel.tsx";
 import { PasskeysPanel } from "./passkeys-panel.tsx";
 import { PasswordPanel } from "./password-panel.tsx";
 import { SessionsPanel } from "./sessions-panel.tsx";
-import { ProfilePanel } from "./who-panel.tsx";
+import { ProfilePanel } from "./profile-panel.tsx";
 
 /** The user's own roles, sign-in methods and sessions. */
 export function AccountPageView() {

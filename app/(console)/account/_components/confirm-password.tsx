@@ -1,7 +1,7 @@
 "use client";
 import { PasswordInput } from "@mantine/core";
 import { useState } from "react";
-import { pickFieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { ActionDialog, type ActionDialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm, type ActionFormProps } from "#app/_ui/dialogs/action-form.tsx";
 

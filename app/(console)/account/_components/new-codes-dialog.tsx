@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { newRecoveryCodes } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";

@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -14,12 +14,12 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { SessionView } from "#core/platform/access/contract.ts";
-import { describeUserAgent } from "../_lib/agent-words.ts";
+import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";
 
 const EndOtherSessionsDialog = lazy(() =>
-  import("./end-others-dialog.tsx").then((module) => ({ default: module.EndOtherSessionsDialog })),
+  import("./end-other-sessions-dialog.tsx").then((module) => ({ default: module.EndOtherSessionsDialog })),
 );
 
 /** All browsers in which the user is signed in. */

@@ -1,8 +1,8 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import { pickFieldErrors } from "#app/_client/field-errors.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";

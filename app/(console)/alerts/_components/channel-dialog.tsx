@@ -2,7 +2,7 @@
 import { Button, Checkbox, Select, Switch, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -15,12 +15,12 @@ import type {
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
-import { isHeartbeatChannelKind, channelKindTexts } from "../_lib/channel-words.ts";
+import { isHeartbeatChannelKind, channelKindTexts } from "../_lib/channel-text.ts";
 import { useSaveChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ChannelConfigFields } from "./config-fields.tsx";
-import { ChannelTestButton } from "./try-channel.tsx";
+import { ChannelTestButton } from "./channel-test-button.tsx";
 
 type Props = {
   saved: ChannelView | null;

@@ -2,7 +2,7 @@
 import { Select, TextInput } from "@mantine/core";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { type ChannelKind, channelFields, pagerdutyUrl } from "#core/monitoring/channels/names.ts";
-import { channelFieldTexts } from "../_lib/channel-words.ts";
+import { channelFieldTexts } from "../_lib/channel-text.ts";
 import css from "./alerts.module.css";
 
 type Props = {

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { alertsQuery, formatAlertTitle } from "#app/_client/alert-queries.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { alertsQuery, formatAlertTitle } from "#app/_client/shared-data/alert-queries.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -16,7 +16,7 @@ import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AlertView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
-import { toDeliveryBadge } from "../_lib/channel-words.ts";
+import { toDeliveryBadge } from "../_lib/channel-text.ts";
 import { deliveriesQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 

@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { useCanAll } from "#app/_client/use-can-all.ts";
+import { useCanAll } from "#app/_client/session/use-can-all.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { SilenceDialog } from "./later.ts";

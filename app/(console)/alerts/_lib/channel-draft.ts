@@ -1,4 +1,4 @@
-import { fetchSaved } from "#app/_client/fetch-saved.ts";
+import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
 import { type DatacenterChoice, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ChannelView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";

@@ -1,4 +1,4 @@
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { findCommonScope } from "#core/monitoring/alerts/names.ts";
 

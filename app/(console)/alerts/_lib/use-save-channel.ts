@@ -1,7 +1,7 @@
 import { useState } from "react";
-import type { EveryField } from "#app/_client/every-field.ts";
-import { useAction } from "#app/_client/use-action.ts";
-import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
+import type { EveryField } from "#app/_client/forms/every-field.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import type { ChannelView, SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { saveChannel, testChannel } from "../actions.ts";

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { type RefObject, useEffect, useRef } from "react";
-import { isTyping } from "#app/_client/is-typing.ts";
+import { isTyping } from "#app/_client/browser/is-typing.ts";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";

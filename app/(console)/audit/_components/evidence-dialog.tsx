@@ -2,8 +2,8 @@
 
 import { SegmentedControl, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { pickFieldErrors } from "#app/_client/field-errors.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";

@@ -1,5 +1,5 @@
 import { Fragment } from "react";
-import { withQuery } from "#app/_client/with-query.ts";
+import { withQuery } from "#app/_client/url/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";

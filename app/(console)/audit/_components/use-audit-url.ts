@@ -2,7 +2,7 @@
 
 import { useDebouncedValue } from "@mantine/hooks";
 import { useCallback } from "react";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import {
   type AuditFilters,

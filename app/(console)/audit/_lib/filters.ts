@@ -1,4 +1,4 @@
-import { createEnumParam, fieldParam, numberParam, textParam } from "#app/_client/url-params.ts";
+import { createEnumParam, fieldParam, numberParam, textParam } from "#app/_client/url/url-params.ts";
 import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
 import type { AuditListInput, AuditOutcome, ExportInput } from "#core/platform/audit/contract.ts";
 import { actorKinds } from "#core/platform/audit/names.ts";

@@ -1,7 +1,7 @@
 "use client";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
   fetchCluster,
   toClusterDraft,

@@ -1,6 +1,6 @@
 "use client";
 import { IconPencil, IconPlugConnected, IconTrash } from "@tabler/icons-react";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { withQuery } from "#app/_client/with-query.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { withQuery } from "#app/_client/url/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";

@@ -1,5 +1,5 @@
 "use client";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeDatacenter } from "../actions.ts";

@@ -3,7 +3,7 @@ import { Button, Group, Input } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { RefObject } from "react";
-import { apiQuery } from "#app/_client/api-query.ts";
+import { apiQuery } from "#app/_client/requests/api-query.ts";
 import type { FolderSuggestions as SuggestedFoldersResponse } from "#core/inspect/changes/contract.ts";
 import { toWatchedPrefixes } from "#core/inspect/changes/names.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";

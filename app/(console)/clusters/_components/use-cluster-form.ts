@@ -1,10 +1,10 @@
 "use client";
 import { useState } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
-import { ApiError } from "#app/_client/api.ts";
-import { useAction } from "#app/_client/use-action.ts";
-import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
-import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
   type ClusterDraft,
   fetchCluster,

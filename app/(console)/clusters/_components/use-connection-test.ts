@@ -1,6 +1,6 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import type { ConnectionReport, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { testConnection } from "../actions.ts";
 

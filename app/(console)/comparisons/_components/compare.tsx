@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy, useCallback } from "react";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";

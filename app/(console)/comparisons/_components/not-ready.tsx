@@ -13,7 +13,7 @@ import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
-import { describeSideSnapshot } from "../_lib/side-words.ts";
+import { describeSideSnapshot } from "../_lib/side-text.ts";
 import classes from "./compare.module.css";
 import type { ComparisonState } from "./use-comparison.ts";
 

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { IconBroadcast } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
@@ -21,7 +21,7 @@ import {
   formatSideName,
   type DisplayedSide,
   toDisplayedSide,
-} from "../_lib/side-words.ts";
+} from "../_lib/side-text.ts";
 import { otherSideSnapshotsQuery } from "../queries.ts";
 
 type Props = {

@@ -1,9 +1,9 @@
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { describeSideSnapshot, type DisplayedSide } from "../_lib/side-words.ts";
+import { describeSideSnapshot, type DisplayedSide } from "../_lib/side-text.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
 /** An unlabelled upload can be from any cluster. */

@@ -4,10 +4,10 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { IconBroadcast, IconCheck } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { isArchiveExpected, isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
-import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { isArchiveExpected, isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
+import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
@@ -21,7 +21,7 @@ import {
   formatSideName,
   type DisplayedSide,
   toDisplayedSide,
-} from "../_lib/side-words.ts";
+} from "../_lib/side-text.ts";
 import { toSameDatacenterFilter } from "../queries.ts";
 import classes from "./side-picker.module.css";
 

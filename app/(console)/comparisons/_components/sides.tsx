@@ -10,7 +10,7 @@ import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
-import { formatSideName } from "../_lib/side-words.ts";
+import { formatSideName } from "../_lib/side-text.ts";
 import css from "./compare.module.css";
 import type { ComparisonState, SideState } from "./use-comparison.ts";
 

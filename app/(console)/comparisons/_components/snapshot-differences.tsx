@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy, type ReactNode, Suspense, useCallback, useState } from "react";
-import { withQuery } from "#app/_client/with-query.ts";
+import { withQuery } from "#app/_client/url/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";

@@ -2,18 +2,18 @@
 
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { ApiError } from "#app/_client/api.ts";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { pickPanelError } from "#app/_client/staleness.ts";
-import { useStreamedResults } from "#app/_client/use-followed.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartComparisonInput } from "#core/inspect/comparisons/contract.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { chooseLiveDatacenter, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
-import { type DisplayedSide, toDisplayedSide } from "../_lib/side-words.ts";
+import { type DisplayedSide, toDisplayedSide } from "../_lib/side-text.ts";
 import { startComparison } from "../actions.ts";
 import { comparisonQuery } from "../queries.ts";
 

@@ -8,7 +8,7 @@ import type {
   DifferenceOutline,
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
-import { isForRestore, toOutlineInput } from "../_lib/listed.ts";
+import { isForRestore, toOutlineInput } from "../_lib/result-queries.ts";
 import { type CompareParams, toDifferenceFocus } from "../_lib/params.ts";
 import { comparisonQuery, outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 

@@ -12,7 +12,7 @@ import {
   toggleItem,
   toSelection,
 } from "./difference-choice.ts";
-import { formatRestoreSelectionButton } from "./difference-words.ts";
+import { formatRestoreSelectionButton } from "./difference-text.ts";
 
 /** Each group has three differences. Its list may name fewer. */
 const listItemIds = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);

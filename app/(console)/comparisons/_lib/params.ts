@@ -4,7 +4,7 @@ import {
   fieldParam,
   offParam,
   textParam,
-} from "#app/_client/url-params.ts";
+} from "#app/_client/url/url-params.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 
 /** null removes a parameter from the URL. */

@@ -1,5 +1,5 @@
 import type { DifferenceFocus, DifferenceGroup, OutlineFolder } from "#core/restore/differences/contract.ts";
-import { changeTitles } from "./difference-words.ts";
+import { changeTitles } from "./difference-text.ts";
 
 export type DifferenceListSection = { title: string; hint: string; folders: readonly OutlineFolder[] };
 type GroupSection = { title: string; hint: string; groups: readonly DifferenceGroup[] };

@@ -3,7 +3,7 @@
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
-import { useDatacenterActions } from "./use-actions.tsx";
+import { useDatacenterActions } from "./use-datacenter-actions.tsx";
 
 export const actionButtonLooks = {
   primary: { variant: "primary" },

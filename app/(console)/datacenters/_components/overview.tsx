@@ -2,14 +2,14 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { datacenterStatusesQuery } from "#app/_client/verdict-queries.ts";
+import { datacenterStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { fitsOverviewCards } from "../_lib/has-cards.ts";
+import { fitsOverviewCards } from "../_lib/overview-cards.ts";
 import { findSoleDatacenter } from "../_lib/only-datacenter.ts";
-import { DatacenterPagePlaceholder } from "./not-loaded.tsx";
+import { DatacenterPagePlaceholder } from "./page-placeholder.tsx";
 
 // Loaded on demand, because an installation shows only one of the three overviews.
 const DatacenterCardsOverview = lazy(() =>

@@ -1,14 +1,14 @@
 "use client";
 
 import { IconGitCompare, IconRestore } from "@tabler/icons-react";
-import { buildDifferencesHref } from "#app/_client/restore-url.ts";
-import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
+import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
-import { MissingRecordsForm } from "./known-parts.tsx";
-import css from "./picked.module.css";
+import { MissingRecordsForm } from "./missing-records-form.tsx";
+import css from "./picked-snapshot-panel.module.css";
 
 type Props = { picked: PickedSnapshot; dc: Datacenter; focus: DifferenceFocus; onChoose: () => void };
 

@@ -9,7 +9,7 @@ import { SilenceDialog } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
-import { useDatacenterActions } from "./use-actions.tsx";
+import { useDatacenterActions } from "./use-datacenter-actions.tsx";
 
 const StatusMenu = lazy(() => import("./status-menu.tsx").then((module) => ({ default: module.StatusMenu })));
 

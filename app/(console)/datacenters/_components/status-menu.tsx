@@ -1,9 +1,9 @@
 "use client";
 
-import { useAccessDecider } from "#app/_client/viewer.tsx";
+import { useAccessDecider } from "#app/_client/session/viewer.tsx";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { DatacenterAction, DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
-import type { DatacenterActionBehavior } from "./use-actions.tsx";
+import type { DatacenterActionBehavior } from "./use-datacenter-actions.tsx";
 
 type Props = {
   page: DatacenterPage;

@@ -3,8 +3,8 @@
 import { IconSearch } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { lazy, useRef, useState } from "react";
-import { buildTimelineHref, datacenterParams } from "#app/_client/datacenter-url.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { buildTimelineHref, datacenterParams } from "#app/_client/url/datacenter-url.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
@@ -12,10 +12,10 @@ import input from "#app/_ui/theme/input.module.css";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { isIncident } from "../_lib/incident.ts";
-import { chooseDifferenceFocus } from "../_lib/picked-focus.ts";
-import { chooseShownSnapshotId } from "../_lib/picked-id.ts";
+import { chooseDifferenceFocus } from "../_lib/difference-focus.ts";
+import { chooseShownSnapshotId } from "../_lib/shown-snapshot.ts";
 import { timelineQuery } from "../queries.ts";
-import { PickedSnapshotPanel } from "./picked.tsx";
+import { PickedSnapshotPanel } from "./picked-snapshot-panel.tsx";
 import css from "./split.module.css";
 import { TimelinePanel } from "./timeline.tsx";
 
@@ -23,7 +23,7 @@ const KeyVersionsPanel = lazy(() =>
   import("./versions/key-versions.tsx").then((module) => ({ default: module.KeyVersionsPanel })),
 );
 const NoLeaderSteps = lazy(() =>
-  import("./next-steps.tsx").then((module) => ({ default: module.NoLeaderSteps })),
+  import("./no-leader-steps.tsx").then((module) => ({ default: module.NoLeaderSteps })),
 );
 const BothSnapshots = lazy(() =>
   import("#app/_ui/restores/both-snapshots.tsx").then((module) => ({ default: module.BothSnapshots })),

@@ -2,12 +2,12 @@
 
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
-import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
+import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterAction, DatacenterStatusView } from "#core/monitoring/datacenters/contract.ts";

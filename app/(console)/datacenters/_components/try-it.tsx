@@ -3,9 +3,9 @@
 import { ActionIcon, Button } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useLocalStorageValue } from "#app/_client/use-stored.ts";
-import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
-import { usePermissionCheck } from "#app/_client/viewer.tsx";
+import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
+import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
+import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import css from "./try-it.module.css";

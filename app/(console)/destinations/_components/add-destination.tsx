@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { createFailureToastHandler } from "#app/_ui/status/say-failed.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
 import { DestinationDialog, type DestinationSuggestion } from "./destination-dialog.tsx";

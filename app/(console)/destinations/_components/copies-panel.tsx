@@ -1,7 +1,7 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
-import { unwrapAsync } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
@@ -13,7 +13,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { bringBack } from "../actions.ts";
-import { CopyLockText } from "./lock-words.tsx";
+import { CopyLockText } from "./copy-lock-text.tsx";
 
 type Copy = CopyPage["rows"][number];
 type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string | null) => void };

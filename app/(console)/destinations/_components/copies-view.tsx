@@ -1,11 +1,11 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { copiesQuery } from "#app/_client/copy-queries.ts";
+import { copiesQuery } from "#app/_client/shared-data/copy-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { EmptyJobList } from "#app/_ui/lists/nothing-yet.tsx";
-import { SnapshotFilterNote } from "#app/_ui/lists/only-of-snapshot.tsx";
+import { EmptyJobList } from "#app/_ui/lists/empty-job-list.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/snapshot-filter-note.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { CopiesPanel } from "./copies-panel.tsx";
 

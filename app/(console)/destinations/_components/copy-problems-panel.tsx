@@ -11,7 +11,7 @@ import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
-import { useRetryCopies } from "./loss-answer.tsx";
+import { useRetryCopies } from "./off-host-summary.tsx";
 
 type Props = { coverage: CopyCoverage; mayManage: boolean };
 

@@ -2,9 +2,9 @@
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { chooseDatabase } from "../actions.ts";

@@ -1,8 +1,8 @@
 import { IconBucket, IconDeviceFloppy, IconFolder } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time, useNow } from "#app/_ui/text/time.tsx";
@@ -10,7 +10,7 @@ import type { Destination } from "#core/backup/destinations/contract.ts";
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { notOffHostLabels } from "../_lib/copy-words.ts";
+import { notOffHostLabels } from "../_lib/copy-text.ts";
 import css from "./destinations.module.css";
 
 /** The first row, for the local archives. */

@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
-import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { pickPanelError } from "#app/_client/staleness.ts";
+import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { pickPanelError } from "#app/_client/requests/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";

@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -16,10 +16,10 @@ import { coverageQuery } from "../queries.ts";
 import { CopyProblemsPanel } from "./copy-problems-panel.tsx";
 import { DestinationDialogs, type OpenDestinationDialog } from "./destination-dialogs.tsx";
 import { DestinationsPanel } from "./destinations-panel.tsx";
-import { OffHostSummary } from "./loss-answer.tsx";
-import { OffHostCopiesPanel } from "./loss-panel.tsx";
+import { OffHostSummary } from "./off-host-summary.tsx";
+import { OffHostCopiesPanel } from "./off-host-copies-panel.tsx";
 import { NoDestinations } from "./no-destinations.tsx";
-import { DatabaseBackupsPanel } from "./own-backups-panel.tsx";
+import { DatabaseBackupsPanel } from "./database-backups-panel.tsx";
 
 /** The destinations, and then which datacenters have an off-host copy. */
 export function DestinationsView() {

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { computeInitialLockEnd } from "#core/backup/destinations/names.ts";

@@ -1,4 +1,4 @@
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 
 type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
 

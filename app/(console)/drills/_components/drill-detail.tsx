@@ -10,7 +10,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-skeleton.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -24,10 +24,10 @@ import {
   explainDrillResult,
   formatDrillTitle,
   toDrillBadge,
-} from "../_lib/drill-words.ts";
+} from "../_lib/drill-text.ts";
 import { drillQuery } from "../queries.ts";
 import { LazyDrillSteps } from "./drill-progress.tsx";
-import { DrillRecordCountsPanel } from "./kinds-panel.tsx";
+import { DrillRecordCountsPanel } from "./record-counts-panel.tsx";
 
 /** Shows whether a Consul server returned the records of the archive unchanged, and the differences. */
 export function DrillDetail({ id }: { id: string }) {

@@ -13,7 +13,7 @@ import {
   formatDrillTitle,
   summarizeDrillResult,
   toDrillBadge,
-} from "../_lib/drill-words.ts";
+} from "../_lib/drill-text.ts";
 import classes from "./drills.module.css";
 
 type Props = {

@@ -1,13 +1,13 @@
 "use client";
 
 import { IconPlayerStop } from "@tabler/icons-react";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
-import { drillPhaseLabels, listDrillPhases } from "../_lib/drill-words.ts";
+import { drillPhaseLabels, listDrillPhases } from "../_lib/drill-text.ts";
 import { cancelDrill } from "../actions.ts";
 
 /** The progress of a drill, the same for every user. */

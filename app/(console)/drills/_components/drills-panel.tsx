@@ -1,13 +1,13 @@
 "use client";
 
 import { datacenterColumn, createStartTimeColumn } from "#app/_ui/lists/job-columns.tsx";
-import { EmptyJobList } from "#app/_ui/lists/nothing-yet.tsx";
+import { EmptyJobList } from "#app/_ui/lists/empty-job-list.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import type { DrillPage, DrillRow } from "#core/restore/drills/contract.ts";
-import { drillPhaseLabels, toDrillBadge } from "../_lib/drill-words.ts";
+import { drillPhaseLabels, toDrillBadge } from "../_lib/drill-text.ts";
 
 type Props = { page: DrillPage; cursor: string | null; onCursor: (cursor: string | null) => void };
 

@@ -1,12 +1,12 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
+import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { SnapshotFilterNote } from "#app/_ui/lists/only-of-snapshot.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/snapshot-filter-note.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { drillListQuery } from "../queries.ts";

@@ -1,6 +1,6 @@
 "use client";
 
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { removeDrillSchedule } from "../actions.ts";

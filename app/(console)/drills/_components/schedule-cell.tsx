@@ -1,12 +1,12 @@
 "use client";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Ago, Until } from "#app/_ui/text/time.tsx";
 import { describeDays, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
-import { toDrillBadge } from "../_lib/drill-words.ts";
+import { toDrillBadge } from "../_lib/drill-text.ts";
 
 type Props = {
   dc: { clusterId: string; clusterName: string; datacenter: string };

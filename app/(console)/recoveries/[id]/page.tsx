@@ -2,8 +2,8 @@ import type { Metadata } from "next";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { PartialRestoreDetailView } from "../_components/partial-restore-detail.tsx";
-import { findDefaultFilter } from "../_lib/item-words.ts";
-import { isInEffect } from "../_lib/partial-restore-words.ts";
+import { findDefaultFilter } from "../_lib/item-text.ts";
+import { isInEffect } from "../_lib/partial-restore-text.ts";
 import { latestSnapshotQuery, partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };

@@ -2,9 +2,9 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { planWithFolders } from "../actions.ts";

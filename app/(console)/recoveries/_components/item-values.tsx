@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";

@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { textParam } from "#app/_client/url-params.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { textParam } from "#app/_client/url/url-params.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { LongList } from "#app/_ui/restores/long-list.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -19,7 +19,7 @@ import {
   isItemFilterValue,
   listItemFilters,
   type ItemFilterValue,
-} from "../_lib/item-words.ts";
+} from "../_lib/item-text.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
 import { ItemRow } from "./item-row.tsx";
 import classes from "./partial-restores.module.css";

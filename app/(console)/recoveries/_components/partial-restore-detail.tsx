@@ -3,9 +3,9 @@
 import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { lazy, useEffect, useRef, useState } from "react";
-import { isGoneError } from "#app/_client/api.ts";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { isGoneError } from "#app/_client/requests/api.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
@@ -17,8 +17,8 @@ import type { ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
 import { describeForeignSource, formatForeignSourceSuffix } from "#app/_ui/restores/foreign-source.ts";
 import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { RestoreSkeleton } from "#app/_ui/restores/restore-waiting.tsx";
-import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
+import { RestoreSkeleton } from "#app/_ui/restores/restore-skeleton.tsx";
+import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -38,11 +38,11 @@ import {
   formatSelectionLabel,
   isPartialRestoreInProgress,
   toPartialRestoreBadge,
-} from "../_lib/partial-restore-words.ts";
+} from "../_lib/partial-restore-text.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 import { PlanItemList } from "./items-panel.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
-import { PartialRestoreResultPanel } from "./partial-restore-verdict.tsx";
+import { PartialRestoreResultPanel } from "./partial-restore-result-panel.tsx";
 import classes from "./partial-restores.module.css";
 
 const PlanApproval = lazy(() =>

@@ -4,12 +4,12 @@ import { Button, Textarea } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useSearchParams } from "next/navigation";
 import { useEffect, useRef, useState } from "react";
-import type { ActionResult } from "#app/_client/action-result.ts";
-import { useAction } from "#app/_client/use-action.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -18,7 +18,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { restoreReasonCharsMax, restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import type { PartialRestoreWithApproval } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-words.ts";
+import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-text.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */

@@ -4,7 +4,7 @@ import {
   decodeKeyName,
   formatPartialRestoreTitle,
   formatSelectionLabel,
-} from "../_lib/partial-restore-words.ts";
+} from "../_lib/partial-restore-text.ts";
 
 /** The selection and the result of a partial restore, for a cell of a list. */
 export function PartialRestoreSummary({ row }: { row: PartialRestore }) {

@@ -1,9 +1,9 @@
 "use client";
 
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ApprovalRail, type ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
 import type { ApprovalRequest, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
-import { describeApproval, describeDeletions } from "../_lib/partial-restore-words.ts";
+import { describeApproval, describeDeletions } from "../_lib/partial-restore-text.ts";
 import { approvePartialRestore, declinePartialRestore } from "../actions.ts";
 
 type Props = { row: PartialRestoreDetail; request: ApprovalRequest; id: string; viewerRole: ApprovalRole };

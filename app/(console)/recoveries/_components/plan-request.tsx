@@ -4,7 +4,7 @@ import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/res
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestoreDetail, PlanWarning } from "#core/restore/partial/contract.ts";
-import { describeApplying } from "../_lib/partial-restore-words.ts";
+import { describeApplying } from "../_lib/partial-restore-text.ts";
 import { findWarningDocs } from "../_lib/warning-docs.ts";
 import { EventText } from "./event-text.tsx";
 import classes from "./partial-restores.module.css";

@@ -3,8 +3,8 @@
 import { IconArrowForwardUp, IconCamera } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { buildDifferencesHref } from "#app/_client/restore-url.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
@@ -16,7 +16,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { isInEffect } from "../_lib/partial-restore-words.ts";
+import { isInEffect } from "../_lib/partial-restore-text.ts";
 import { latestSnapshotQuery } from "../queries.ts";
 
 /** What to check and do after a partial restore, and its undo. */

@@ -2,10 +2,10 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OneOffTokenField } from "#app/_ui/controls/own-token.tsx";
+import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";

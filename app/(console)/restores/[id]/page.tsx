@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { RestoreDetailView } from "../_components/restore-detail.tsx";
+import { RestoreDetailView } from "../_components/detail/restore-detail.tsx";
 import { preflightQuery, restoreDetailQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };

@@ -1,5 +1,5 @@
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import type { PreflightLineName } from "./preflight-words.ts";
+import type { PreflightLineName } from "./preflight-text.ts";
 
 /** Names of the checks for the record of a restore, which lists the accepted warnings. */
 const lineNames: Record<PreflightLineName, string> = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { RestoreSample } from "#core/restore/full/contract.ts";
 import { buildChecksChart } from "./checks-chart.ts";
-import { formatRestoreLog } from "./log-words.ts";
+import { formatRestoreLog } from "./log-text.ts";
 
 const times = createTimes("Europe/Berlin", Date.parse("2026-07-23T03:20:00Z"));
 

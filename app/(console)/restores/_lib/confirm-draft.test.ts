@@ -15,7 +15,7 @@ import {
   countChecksWithResult,
   formatPreflightCounts,
   suggestCheckAction,
-} from "./preflight-words.ts";
+} from "./preflight-text.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const line = (

@@ -11,7 +11,7 @@ import {
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
-import { isRestoreInProgress, isRestoreMonitored } from "#app/_client/restore-facts.ts";
+import { isRestoreInProgress, isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";

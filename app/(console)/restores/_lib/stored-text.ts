@@ -1,4 +1,4 @@
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** Only a sentence's subject, because a datacenter can have an ordinary word as its name, such as `primary`. */

@@ -1,4 +1,4 @@
-import { offParam, textParam } from "#app/_client/url-params.ts";
+import { offParam, textParam } from "#app/_client/url/url-params.ts";
 
 /**
  * `cluster` and `datacenter` name the target. Without a snapshot, one of the target's is still to be chosen. With

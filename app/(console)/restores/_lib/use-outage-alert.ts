@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
-import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { isRestoreMonitored } from "#app/_client/restore-facts.ts";
+import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
+import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 

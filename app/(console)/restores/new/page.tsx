@@ -1,13 +1,13 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { drillListQuery } from "#app/(console)/drills/index.ts";
-import { ChooseSnapshot } from "../_components/choose-snapshot.tsx";
-import { NewRestore } from "../_components/new-restore.tsx";
+import { ChooseSnapshot } from "../_components/review/choose-snapshot.tsx";
+import { NewRestore } from "../_components/review/new-restore.tsx";
 import { newRestoreParams } from "../_lib/url.ts";
 import { preflightQuery } from "../queries.ts";
 

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -8,7 +8,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { toRunBadge } from "../_lib/run-words.ts";
+import { toRunBadge } from "../_lib/run-text.ts";
 import { recentRunsQuery } from "../queries.ts";
 import css from "./watch.module.css";
 

@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { releaseSnapshots } from "../actions.ts";

@@ -1,4 +1,4 @@
-import type { SettingsPart } from "#app/_client/settings-url.ts";
+import type { SettingsPart } from "#app/_client/url/settings-url.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";

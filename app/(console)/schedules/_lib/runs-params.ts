@@ -1,4 +1,4 @@
-import { textParam } from "#app/_client/url-params.ts";
+import { textParam } from "#app/_client/url/url-params.ts";
 import type { RunListInput } from "#core/backup/schedules/contract.ts";
 
 /** The page of runs, optionally for one datacenter. */

@@ -1,5 +1,5 @@
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { toastIfAwaitingApproval } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { saveDrillSchedule, saveRetention, saveSchedule } from "../actions.ts";
 import type { SettingsDraft, ScheduleSettingsTarget } from "./settings-draft.ts";
 

@@ -1,5 +1,5 @@
-import { fetchSaved } from "#app/_client/fetch-saved.ts";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import type { Retention } from "#core/backup/retention/contract.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";

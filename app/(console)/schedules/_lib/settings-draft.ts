@@ -1,12 +1,12 @@
-import type { EveryField } from "#app/_client/every-field.ts";
-import type { SettingsPart } from "#app/_client/settings-url.ts";
-import type { TimetableQueryInput } from "#app/_client/timetable-query.ts";
+import type { EveryField } from "#app/_client/forms/every-field.ts";
+import type { SettingsPart } from "#app/_client/url/settings-url.ts";
+import type { TimetableQueryInput } from "#app/_client/shared-data/timetable-query.ts";
 import type { KeepRules, Retention, SaveRetentionInput } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule, SaveDrillScheduleInput } from "#core/restore/drills/contract.ts";
-import { hourlySnapshots, weeklyDrills } from "./usual-timetables.ts";
+import { hourlySnapshots, weeklyDrills } from "./default-schedules.ts";
 
 /** A datacenter, or with null all datacenters of a cluster. */
 export type ScheduleSettingsTarget = { clusterId: string; datacenter: string | null };

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { settingsParts } from "#app/_client/settings-url.ts";
+import { settingsParts } from "#app/_client/url/settings-url.ts";
 import {
   findSharedTimeZone,
   pickChangedParts,

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { buildContentsQueries, contentsParams } from "#app/(console)/_contents/index.ts";

@@ -1,8 +1,8 @@
 "use client";
 
-import { unwrapAsync } from "#app/_client/action-result.ts";
-import { isArchiveExpected } from "#app/_client/snapshot-facts.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -15,12 +15,12 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
-import { sumSelectionBytes } from "../_lib/selection-words.ts";
+import { sumSelectionBytes } from "../_lib/selection-text.ts";
 import { type SnapshotCopiesState, useSnapshotCopies } from "../_lib/use-copies.ts";
-import { useNeededSnapshots } from "../_lib/use-needs.ts";
+import { useNeededSnapshots } from "../_lib/use-needed-snapshots.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";
-import { NeededSnapshotNotes } from "./needed-notes.tsx";
+import { NeededSnapshotNotes } from "./needed-snapshot-notes.tsx";
 
 type Row = Pick<
   SnapshotRow,

@@ -1,4 +1,4 @@
-import { isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 type Row = Pick<SnapshotRow, "id" | "state" | "takenAt" | "clusterId" | "datacenter">;

@@ -1,4 +1,4 @@
-import { createEnumParam, fieldParam, flagParam, textParam } from "#app/_client/url-params.ts";
+import { createEnumParam, fieldParam, flagParam, textParam } from "#app/_client/url/url-params.ts";
 import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
 import type { SnapshotListInput } from "#core/backup/snapshots/contract.ts";
 import {
@@ -9,7 +9,7 @@ import {
   snapshotSources,
 } from "#core/backup/snapshots/names.ts";
 import { parseHistoryTimeRange } from "./range.ts";
-import { filterStates } from "./vocabulary.ts";
+import { filterStates } from "./modes-and-states.ts";
 
 /** The filters of the history. They are in the URL, so a link shows the same rows. */
 export const historyFilterParams = {

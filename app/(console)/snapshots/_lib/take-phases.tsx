@@ -1,5 +1,5 @@
 import { IconArchive, IconDownload, IconSend, IconShieldCheck } from "@tabler/icons-react";
-import { computeProgressFraction, isSnapshotInProgress } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
 import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration, formatRate } from "#app/_ui/text/format.ts";
@@ -8,7 +8,7 @@ import {
   describeSnapshotPhase,
   describeTransferredBytes,
   describeTransferTimeLeft,
-} from "./snapshot-words.ts";
+} from "./snapshot-text.ts";
 
 /** Waiting comes before the first step. */
 const order: readonly TakePhase[] = ["asking", "streaming", "verifying", "storing", "done"];

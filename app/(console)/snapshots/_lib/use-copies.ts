@@ -1,5 +1,5 @@
 import { useQueries } from "@tanstack/react-query";
-import { copiesQuery } from "#app/_client/copy-queries.ts";
+import { copiesQuery } from "#app/_client/shared-data/copy-queries.ts";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { toIdBatches } from "./id-batches.ts";
 

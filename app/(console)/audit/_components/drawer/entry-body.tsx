@@ -13,7 +13,7 @@ import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
-import { describeAuditClient } from "../../_lib/client-words.ts";
+import { describeAuditClient } from "../../_lib/client-text.ts";
 import { toActorInitials } from "../../_lib/initials.ts";
 import { AuditEntryReason, AuditEntrySentence, SentSecrets } from "../sentence.tsx";
 import { ChainPanel } from "./chain-panel.tsx";

@@ -10,8 +10,8 @@ import {
   useRef,
   useState,
 } from "react";
-import { useIsWideScreen } from "#app/_client/use-wide.ts";
-import { useVirtualRows } from "#app/_client/use-window.ts";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
+import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
 import type { EntryCheckboxState, DifferenceListEntry } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 import { TreeLine } from "./tree-line.tsx";

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { lazy, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { useIsWideScreen } from "#app/_client/use-wide.ts";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";

@@ -1,13 +1,13 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
 import type { Comparison, ValueDifference } from "#core/inspect/comparisons/contract.ts";
-import { type ValueColumnHeadings, describeLockChanges } from "../../_lib/value-words.ts";
+import { type ValueColumnHeadings, describeLockChanges } from "../../_lib/value-text.ts";
 import { revealDifference } from "../../actions.ts";
 import { valueDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";

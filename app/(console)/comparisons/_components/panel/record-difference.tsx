@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useMemo } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import type { ValueColumnHeadings } from "../../_lib/value-words.ts";
+import type { ValueColumnHeadings } from "../../_lib/value-text.ts";
 import { recordDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";
 

@@ -10,7 +10,7 @@ import { Popup } from "#app/_ui/popups/popup.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { changeTitles } from "../../_lib/difference-words.ts";
+import { changeTitles } from "../../_lib/difference-text.ts";
 import { sumDifferences } from "../../_lib/kinds.ts";
 import {
   type UpdateCompareParams,

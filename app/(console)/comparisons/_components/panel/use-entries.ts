@@ -2,12 +2,12 @@
 
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
 import { type DifferenceListEntry, toDifferenceEntries } from "../../_lib/entries.ts";
 import { toGroupSections, toDifferenceSections } from "../../_lib/sections.ts";
-import { formatMinute } from "../../_lib/side-words.ts";
+import { formatMinute } from "../../_lib/side-text.ts";
 import { folderRowsQuery } from "../../queries.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
 

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { datacenterParams } from "#app/_client/datacenter-url.ts";
+import { datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
 import { getRuntime } from "#app/_server/runtime.ts";

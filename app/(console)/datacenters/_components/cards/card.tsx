@@ -2,7 +2,7 @@
 
 import { IconChevronRight } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
@@ -20,9 +20,9 @@ import { AlertLine } from "../fleet/alert-line.tsx";
 import { isAlertCoveredByStatus, type OverviewAlertLine } from "../fleet/alert-lines.ts";
 import { PhraseText } from "../phrase-text.tsx";
 import { StatusActions } from "../status-actions.tsx";
-import { StatusGlyph } from "../verdict-head.tsx";
+import { StatusGlyph } from "../status-head.tsx";
 import css from "./cards.module.css";
-import { describeWeek, describeWeekBlock, findWorstOutcome } from "./week-words.ts";
+import { describeWeek, describeWeekBlock, findWorstOutcome } from "./week-text.ts";
 
 type Props = {
   /** Has the headline while `card` is loading. */

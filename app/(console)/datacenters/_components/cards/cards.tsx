@@ -1,9 +1,9 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { buildTimelineHref, datacenterParams } from "#app/_client/datacenter-url.ts";
-import { pickPanelError } from "#app/_client/staleness.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { buildTimelineHref, datacenterParams } from "#app/_client/url/datacenter-url.ts";
+import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
@@ -17,7 +17,7 @@ import { AlertGroups } from "../fleet/alert-groups.tsx";
 import { groupLinesByDatacenter, isSharedAlertGroup } from "../fleet/alert-lines.ts";
 import { KeyNote } from "../fleet/key-note.tsx";
 import { SilencedLink } from "../fleet/silenced-link.tsx";
-import { LazyTryIt } from "../late-try-it.tsx";
+import { LazyTryIt } from "../lazy-try-it.tsx";
 import { DatacenterOverviewCard } from "./card.tsx";
 import css from "./cards.module.css";
 

@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { formatAlertTitle } from "#app/_client/alert-queries.ts";
+import { formatAlertTitle } from "#app/_client/shared-data/alert-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { buildTimelineHref, type DatacenterUrl } from "#app/_client/datacenter-url.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { buildTimelineHref, type DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";

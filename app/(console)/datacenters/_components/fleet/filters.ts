@@ -1,5 +1,5 @@
-import { datacenterParams } from "#app/_client/datacenter-url.ts";
-import { createEnumParam, textParam } from "#app/_client/url-params.ts";
+import { datacenterParams } from "#app/_client/url/datacenter-url.ts";
+import { createEnumParam, textParam } from "#app/_client/url/url-params.ts";
 import type { FleetRow, DatacenterTone } from "#core/monitoring/datacenters/contract.ts";
 import { type SafeguardName, safeguardNames } from "#core/monitoring/protection/names.ts";
 

@@ -2,7 +2,7 @@
 
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useMemo } from "react";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { withQuery } from "#app/_client/with-query.ts";
+import { withQuery } from "#app/_client/url/with-query.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
@@ -15,7 +15,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
-import { usePlanPartialRestore } from "../../_lib/use-plan.ts";
+import { usePlanPartialRestore } from "../../_lib/use-plan-partial-restore.ts";
 import type { VersionRow } from "./version-rows.ts";
 import { VersionValue } from "./version-value.tsx";
 import css from "./versions.module.css";

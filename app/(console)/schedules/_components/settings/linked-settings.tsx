@@ -1,6 +1,6 @@
 "use client";
-import { settingsParams } from "#app/_client/settings-url.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
+import { settingsParams } from "#app/_client/url/settings-url.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { Note } from "#app/_ui/status/note.tsx";

@@ -1,6 +1,6 @@
 "use client";
 import type { ReactNode } from "react";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { findEffectiveEntry, type ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { RetentionEffectNote } from "#app/_ui/retention/effect-note.tsx";
-import { retentionRuleLabels } from "#app/_ui/retention/rule-words.ts";
+import { retentionRuleLabels } from "#app/_ui/retention/rule-text.ts";
 import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";

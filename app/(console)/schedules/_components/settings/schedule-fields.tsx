@@ -1,8 +1,8 @@
 "use client";
 import { Switch } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { type TimetableQueryInput, useTimetable } from "#app/_client/use-timetable.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { formatObjective } from "#app/_ui/text/format.ts";

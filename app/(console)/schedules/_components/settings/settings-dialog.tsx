@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";

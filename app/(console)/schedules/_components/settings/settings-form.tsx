@@ -1,9 +1,9 @@
 "use client";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { findConflict } from "#app/_client/outdated-form.ts";
-import { type SettingsPart, settingsParts } from "#app/_client/settings-url.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { findConflict } from "#app/_client/forms/outdated-form.ts";
+import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
@@ -20,7 +20,7 @@ import {
   withSharedTimeZone,
 } from "../../_lib/settings-draft.ts";
 import { useRetentionPreview } from "../../_lib/use-retention-preview.ts";
-import { useSettingsLockReason } from "../../_lib/use-why-locked.ts";
+import { useSettingsLockReason } from "../../_lib/use-settings-lock-reason.ts";
 import { DrillFields } from "./drill-fields.tsx";
 import { PartPanel } from "./part-panel.tsx";
 import { RetentionFields } from "./retention-fields.tsx";

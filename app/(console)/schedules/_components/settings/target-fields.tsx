@@ -1,9 +1,9 @@
 "use client";
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";

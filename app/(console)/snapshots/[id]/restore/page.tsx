@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { RestoreOptionsView } from "../../_components/restore-ways.tsx";
+import { RestoreOptionsView } from "../../_components/restore-options-view.tsx";
 
 export const metadata: Metadata = { title: "Restore from a snapshot" };
 

@@ -1,7 +1,7 @@
 "use client";
 
 import { useRef } from "react";
-import { useWidth } from "#app/_client/use-width.ts";
+import { useWidth } from "#app/_client/browser/use-width.ts";
 import { computeTimeTicks, createLinearScale, findMinMax } from "#app/_ui/text/chart-math.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { isDayStart } from "#app/_ui/text/time-range.ts";

@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Fragment } from "react";
-import { ApiError } from "#app/_client/api.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, getErrorMessage } from "#app/_ui/status/error-panel.tsx";
@@ -15,7 +15,7 @@ import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { activityQuery } from "../../queries.ts";
 import classes from "./activity.module.css";
-import { toActivityLine } from "./activity-words.ts";
+import { toActivityLine } from "./activity-text.ts";
 
 /** Every event of a snapshot from the audit log, newest first. */
 export function ActivityPanel({ id }: { id: string }) {

@@ -8,20 +8,20 @@ import {
   IconPinnedOff,
   IconTrash,
 } from "@tabler/icons-react";
-import { buildDifferencesHref } from "#app/_client/restore-url.ts";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import {
   explainNoArchive,
   explainNotRestorable,
   isSnapshotInProgress,
   isArchiveExpected,
-} from "#app/_client/snapshot-facts.ts";
-import { useAccessDecider } from "#app/_client/viewer.tsx";
+} from "#app/_client/shared-data/snapshot-state.ts";
+import { useAccessDecider } from "#app/_client/session/viewer.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { buildNewCopyHref } from "#core/restore/full/names.ts";
-import { usePin } from "../../_lib/use-snapshot-acts.tsx";
-import { useCopyRestoreBlocker } from "../../_lib/use-why-no-copy.ts";
+import { usePin } from "../../_lib/use-snapshot-actions.tsx";
+import { useCopyRestoreBlocker } from "../../_lib/use-copy-restore-blocker.ts";
 
 type Props = { row: SnapshotDetail; onNote: () => void; onDelete: () => void };
 

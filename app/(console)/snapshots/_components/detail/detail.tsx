@@ -4,14 +4,14 @@ import { Button } from "@mantine/core";
 import { IsRestoringProvider, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useState } from "react";
-import { isGoneError } from "#app/_client/api.ts";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { isGoneError } from "#app/_client/requests/api.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import {
   shouldHighlightStaleness,
   isSnapshotInProgress,
   isArchiveExpected,
-} from "#app/_client/snapshot-facts.ts";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+} from "#app/_client/shared-data/snapshot-state.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
@@ -26,10 +26,10 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isNearTransferLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
 import { DetailHead } from "./detail-head.tsx";
-import { SnapshotDetailSkeleton } from "./detail-waiting.tsx";
+import { SnapshotDetailSkeleton } from "./detail-skeleton.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
 import { SnapshotTabs } from "./snapshot-tabs.tsx";
-import { describeSnapshotStaleness } from "./staleness-words.ts";
+import { describeSnapshotStaleness } from "./staleness-text.ts";
 import { useDrillRequest } from "./use-drill-request.ts";
 
 const ProgressPanel = lazy(() =>
@@ -40,7 +40,7 @@ const FailurePanel = lazy(() =>
 );
 const RareNotes = lazy(() => import("./rare-notes.tsx").then((module) => ({ default: module.RareNotes })));
 const DeletedSnapshotView = lazy(() =>
-  import("./deleted.tsx").then((module) => ({ default: module.DeletedSnapshotView })),
+  import("./deleted-snapshot-view.tsx").then((module) => ({ default: module.DeletedSnapshotView })),
 );
 const DeleteDialog = lazy(() =>
   import("../delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog })),

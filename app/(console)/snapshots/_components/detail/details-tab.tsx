@@ -2,7 +2,7 @@
 
 import { IconCrown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { isArchiveExpected } from "#app/_client/snapshot-facts.ts";
+import { isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { FactList } from "#app/_ui/layout/facts.tsx";
@@ -23,7 +23,7 @@ import { ActivityPanel } from "./activity-panel.tsx";
 import { ChecksumsPanel } from "./checksums-panel.tsx";
 import classes from "./detail.module.css";
 import { SnapshotRequestPanel } from "./request-panel.tsx";
-import { describeSnapshotStaleness } from "./staleness-words.ts";
+import { describeSnapshotStaleness } from "./staleness-text.ts";
 import type { DrillRequest } from "./use-drill-request.ts";
 
 type Props = { row: SnapshotDetail; url: ContentsUrl; drill: DrillRequest };

@@ -7,8 +7,8 @@ import {
   isSnapshotInProgress,
   isArchiveExpected,
   isSnapshotRestorable,
-} from "#app/_client/snapshot-facts.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+} from "#app/_client/shared-data/snapshot-state.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
@@ -21,7 +21,7 @@ import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { formatStalenessBadge } from "../../_lib/contact-words.ts";
+import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import { getOriginalFileName } from "../../_lib/original-file-name.ts";
 import { snapshotCopiesQuery } from "../../queries.ts";

@@ -1,13 +1,13 @@
 "use client";
 
 import { IconPlayerStop } from "@tabler/icons-react";
-import { useAction } from "#app/_client/use-action.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
+import { describeSnapshotPhase } from "../../_lib/snapshot-text.ts";
 import { listSnapshotPhases } from "../../_lib/take-phases.tsx";
 import { cancelTake } from "../../actions.ts";
 import classes from "./detail.module.css";

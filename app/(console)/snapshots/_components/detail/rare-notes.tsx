@@ -2,9 +2,9 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -14,7 +14,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { fetchArchive } from "../../actions.ts";
-import { NearTimeLimitNote } from "../near-limit.tsx";
+import { NearTimeLimitNote } from "../near-time-limit-note.tsx";
 
 /** Notes that few snapshots have. Loaded on demand. */
 export function RareNotes({ row }: { row: SnapshotDetail }) {

@@ -1,8 +1,8 @@
 "use client";
 
 import { lazy, type ReactNode } from "react";
-import { explainNoArchive, isSnapshotRestorable } from "#app/_client/snapshot-facts.ts";
-import { withQuery } from "#app/_client/with-query.ts";
+import { explainNoArchive, isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
+import { withQuery } from "#app/_client/url/with-query.ts";
 import { LinkTabs } from "#app/_ui/controls/link-tabs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";

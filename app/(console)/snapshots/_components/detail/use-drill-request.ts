@@ -1,7 +1,7 @@
 "use client";
 
 import { useEffect, useEffectEvent, useState } from "react";
-import { useHydrated } from "#app/_client/use-hydrated.ts";
+import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 
 export type DrillRequest = { isAsked: boolean; requestDrill: () => void; clearRequest: () => void };

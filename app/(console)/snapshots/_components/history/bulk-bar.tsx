@@ -2,12 +2,12 @@
 
 import { Button } from "@mantine/core";
 import { IconDownload, IconGitCompare, IconPinned, IconTrash } from "@tabler/icons-react";
-import { isSnapshotInProgress, isArchiveExpected } from "#app/_client/snapshot-facts.ts";
+import { isSnapshotInProgress, isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { buildSnapshotComparisonHref, explainNotComparable } from "../../_lib/compare-link.ts";
-import { describeSelectedSnapshots } from "../../_lib/selection-words.ts";
+import { describeSelectedSnapshots } from "../../_lib/selection-text.ts";
 import classes from "./bulk-bar.module.css";
 import type { SnapshotRowHandlers } from "./row-menu.tsx";
 import type { SnapshotRowSelection } from "./use-selection.ts";

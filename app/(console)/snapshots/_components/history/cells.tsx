@@ -9,7 +9,7 @@ import {
   IconUser,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { shouldHighlightStaleness } from "#app/_client/snapshot-facts.ts";
+import { shouldHighlightStaleness } from "#app/_client/shared-data/snapshot-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -21,10 +21,10 @@ import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly, snapshotMeasures } from "#core/backup/snapshots/names.ts";
-import { formatStalenessBadge } from "../../_lib/contact-words.ts";
-import { snapshotModeLabels } from "../../_lib/vocabulary.ts";
+import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
+import { snapshotModeLabels } from "../../_lib/modes-and-states.ts";
 import { DrillMark } from "../drill-mark.tsx";
-import { UnloadableArchiveMark } from "../load-mark.tsx";
+import { UnloadableArchiveMark } from "../unloadable-archive-mark.tsx";
 import { RecordChangeCounts } from "../record-changes.tsx";
 import { RemoteArchiveMark } from "../remote-archive-mark.tsx";
 import type { HistoryColumnKey } from "./columns.ts";

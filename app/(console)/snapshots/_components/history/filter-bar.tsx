@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
@@ -14,7 +14,7 @@ import { snapshotSources } from "#core/backup/snapshots/names.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type HistoryFilters, hasHistoryFilter, emptyHistoryFilters } from "../../_lib/filters.ts";
 import { parseHistoryTimeRange, rangePresets } from "../../_lib/range.ts";
-import { filterStates } from "../../_lib/vocabulary.ts";
+import { filterStates } from "../../_lib/modes-and-states.ts";
 import type { ColumnChoices } from "./columns.ts";
 import { ColumnsMenu } from "./columns-menu.tsx";
 import classes from "./filters.module.css";

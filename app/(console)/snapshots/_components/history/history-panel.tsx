@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { lazy, type RefObject, Suspense, useEffect, useRef } from "react";
-import { isTyping } from "#app/_client/is-typing.ts";
+import { isTyping } from "#app/_client/browser/is-typing.ts";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { SnapshotPage, SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
@@ -12,7 +12,7 @@ import classes from "./history-panel.module.css";
 import { HistoryTable } from "./history-table.tsx";
 import { HistoryPager } from "./pager.tsx";
 import type { SnapshotRowHandlers } from "./row-menu.tsx";
-import { HistoryRowsSkeleton } from "./rows-waiting.tsx";
+import { HistoryRowsSkeleton } from "./rows-skeleton.tsx";
 import type { SnapshotRowSelection } from "./use-selection.ts";
 
 const BulkBar = lazy(() => import("./bulk-bar.tsx").then((module) => ({ default: module.BulkBar })));

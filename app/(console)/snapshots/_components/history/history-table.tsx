@@ -2,7 +2,7 @@
 
 import { IconPinned } from "@tabler/icons-react";
 import { useRef, useState } from "react";
-import { useWidth } from "#app/_client/use-width.ts";
+import { useWidth } from "#app/_client/browser/use-width.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";

@@ -4,12 +4,12 @@ import { IconCircleX } from "@tabler/icons-react";
 import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
-import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
-import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import { useLocalStorageValue } from "#app/_client/use-stored.ts";
-import { useUrlState } from "#app/_client/use-url-state.ts";
-import { useIsWideScreen } from "#app/_client/use-wide.ts";
-import { worstStatusesQuery } from "#app/_client/verdict-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
+import { worstStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
@@ -28,9 +28,9 @@ import {
   toSnapshotListInput,
 } from "../../_lib/filters.ts";
 import { parseHistoryTimeRange } from "../../_lib/range.ts";
-import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
+import { useDownload, usePin } from "../../_lib/use-snapshot-actions.tsx";
 import { trendsQuery } from "../../queries.ts";
-import { LazyChartsPanel } from "../charts/late-charts.tsx";
+import { LazyChartsPanel } from "../charts/lazy-charts-panel.tsx";
 import { TakeHost } from "../take/take-host.tsx";
 import { DropArea } from "../upload/drop-area.tsx";
 import { parseColumnChoices } from "./columns.ts";
@@ -39,7 +39,7 @@ import { HistoryHead, TakeBar } from "./history-head.tsx";
 import classes from "./history-panel.module.css";
 import { HistoryPanel } from "./history-panel.tsx";
 import type { SnapshotRowHandlers } from "./row-menu.tsx";
-import { HistoryRowsSkeleton } from "./rows-waiting.tsx";
+import { HistoryRowsSkeleton } from "./rows-skeleton.tsx";
 import { useSnapshotRowSelection } from "./use-selection.ts";
 
 const EmptyHistory = lazy(() =>

@@ -4,7 +4,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { renderHistoryCell } from "./cells.tsx";
 import type { HistoryColumn } from "./columns.ts";
 import classes from "./history-table.module.css";
-import { buildSpanningCell } from "./wide-cell.tsx";
+import { buildSpanningCell } from "./spanning-cell.tsx";
 
 /** A column of the history with its cells. @param isByDay headings above the rows name their days */
 export function toColumn(

@@ -1,8 +1,8 @@
 "use client";
 
 import { lazy, Suspense, useEffect } from "react";
-import { isTyping } from "#app/_client/is-typing.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { isTyping } from "#app/_client/browser/is-typing.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
 

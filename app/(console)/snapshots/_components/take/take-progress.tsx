@@ -5,8 +5,8 @@ import { IconFolderOpen, IconPlayerStop, IconRefresh } from "@tabler/icons-react
 import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useEffect } from "react";
-import { isSnapshotInProgress } from "#app/_client/snapshot-facts.ts";
-import { useAction } from "#app/_client/use-action.ts";
+import { isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { FactList } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -20,12 +20,12 @@ import { useTicking } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatConsulHeader } from "../../_lib/headers.ts";
-import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
+import { describeSnapshotPhase } from "../../_lib/snapshot-text.ts";
 import { listSnapshotPhases } from "../../_lib/take-phases.tsx";
 import { closeTakeDialog, reopenTakeDialog } from "../../_lib/take-store.ts";
 import { cancelTake } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
-import { NearTimeLimitNote } from "../near-limit.tsx";
+import { NearTimeLimitNote } from "../near-time-limit-note.tsx";
 import classes from "./take.module.css";
 
 type Row = SnapshotDetail | undefined;

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
-import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 

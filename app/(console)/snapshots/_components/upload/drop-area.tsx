@@ -2,7 +2,7 @@
 
 import { IconUpload } from "@tabler/icons-react";
 import { lazy, Suspense, useEffect, useState } from "react";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { addFiles, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";

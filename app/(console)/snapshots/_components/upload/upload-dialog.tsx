@@ -4,7 +4,7 @@ import { Button, FileButton, Modal, TextInput } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { OptionalMark } from "#app/_ui/controls/optional.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";

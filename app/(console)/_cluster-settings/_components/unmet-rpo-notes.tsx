@@ -1,0 +1,39 @@
+"use client";
+import { useQuery } from "@tanstack/react-query";
+import { lazy } from "react";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { describeUnmetRpo } from "../_lib/unmet-rpo.ts";
+
+const UnmetRpoNote = lazy(() =>
+  import("./unmet-rpo-note.tsx").then((module) => ({ default: module.UnmetRpoNote })),
+);
+
+/** Further clusters are shown once these are fixed. */
+const notesMax = 3;
+
+/** The clusters whose schedules can't meet their RPO. @param dc limits it to this datacenter. */
+export function UnmetRpoNotes({ dc }: { dc?: Datacenter }) {
+  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const shownDatacenters = datacenters.filter(
+    (datacenter) => dc === undefined || toScopeKey(datacenter) === toScopeKey(dc),
+  );
+  const groups = groupBy(
+    shownDatacenters,
+    (datacenter) => `${datacenter.clusterId} ${datacenter.objectiveMinutes}`,
+  );
+  const notes = [...groups].flatMap(([key, groupDatacenters]) => {
+    const [first] = groupDatacenters;
+    const unmet = first && describeUnmetRpo(groupDatacenters, first.objectiveMinutes);
+    return unmet
+      ? [
+          <LazyContent key={key}>
+            <UnmetRpoNote id={first.clusterId} name={first.clusterName} unmet={unmet} />
+          </LazyContent>,
+        ]
+      : [];
+  });
+  return notes.slice(0, notesMax);
+}

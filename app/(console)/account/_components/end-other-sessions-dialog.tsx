@@ -1,0 +1,28 @@
+"use client";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import { endOtherSessions } from "../actions.ts";
+
+type Props = { others: number; opened: boolean; onClose: () => void };
+
+export function EndOtherSessionsDialog({ others, ...common }: Props) {
+  const end = useAction(endOtherSessions, common.onClose);
+  const words = pluralize(others, "other session");
+  return (
+    <ActionDialog
+      {...common}
+      danger
+      title={`End ${words}`}
+      act={end}
+      verb={`End ${words}`}
+      failed="Could not end the sessions."
+      onAct={() => end.mutate({})}
+    >
+      <p>
+        Signs you out everywhere except in this browser. If someone else knows your password, change it too.
+      </p>
+      <p className="t2">Your API tokens keep working.</p>
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,100 @@
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
+import { states } from "#app/_ui/status/states.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
+import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
+import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
+
+type Words = {
+  name: string;
+  /** Where to find the required values. */
+  help: string;
+};
+
+export const channelKindTexts = {
+  email: { name: "Email", help: "Sent through your SMTP server. Separate multiple addresses with commas." },
+  slack: { name: "Slack", help: "URL of a Slack incoming webhook." },
+  teams: {
+    name: "Microsoft Teams",
+    help: "URL of a Teams workflow created from the template “Post to a channel when a webhook request is received”.",
+  },
+  pagerduty: { name: "PagerDuty", help: "Integration key of a PagerDuty service (Events API v2)." },
+  ntfy: { name: "ntfy", help: "Topic URL, e.g. https://ntfy.sh/my-backups." },
+  webhook: { name: "Webhook", help: "JSON POST request, signed according to Standard Webhooks." },
+  heartbeat: {
+    name: "Heartbeat",
+    help: "Snapkeep pings this URL every minute while every datacenter meets its RPO. When the pings stop, your monitoring service (Healthchecks, Uptime Kuma) alerts you, even if Snapkeep itself is down.",
+  },
+  consul: {
+    name: "Consul service",
+    help: "Registers the same service and health checks as the Consul Enterprise snapshot agent, so existing alerts on them keep working. Behind a load balancer, enter the address of one agent, and a token for it.",
+  },
+} as const satisfies Record<ChannelKind, Words>;
+
+type Field = { label: string; secret?: true; optional?: true; placeholder?: string };
+export const channelFieldTexts: Record<string, Field> = {
+  host: { label: "SMTP server", placeholder: "smtp.example.com" },
+  port: { label: "Port", placeholder: "587" },
+  encryption: { label: "Encryption" },
+  username: { label: "Username", optional: true },
+  password: { label: "Password", secret: true, optional: true },
+  from: { label: "From", placeholder: "snapkeep@example.com" },
+  to: { label: "To", placeholder: "ops@example.com" },
+  url: { label: "URL", placeholder: "https://" },
+  routingKey: { label: "Integration key", secret: true },
+  token: { label: "Access token", secret: true, optional: true },
+  service: { label: "Service", placeholder: "consul-snapshot", optional: true },
+  address: { label: "Address of one Consul agent", placeholder: "http://10.0.3.11:8500", optional: true },
+  secret: { label: "Signing secret", secret: true },
+  summaries: { label: "Summary of each new snapshot" },
+  caFile: {
+    label: "CA file on the Snapkeep host",
+    optional: true,
+    placeholder: "/etc/ssl/certs/company.pem",
+  },
+};
+
+type DeliveryState = DeliveryPage["rows"][number]["state"];
+const deliveryStates = {
+  waiting: ["running", "Waiting"],
+  sent: ["done", "Sent"],
+  failed: ["failed", "Failed"],
+} as const satisfies Record<DeliveryState, readonly [StateName, string]>;
+
+/** @param text a problem of the delivery. If a sent message has one, it didn't reach all recipients. */
+export function toDeliveryBadge({ state, text }: { state: DeliveryState; text: string | null }): BadgeSpec {
+  const [usual, word] = deliveryStates[state];
+  const name = state === "sent" && text !== null ? "warning" : usual;
+  return { name, word, tone: states[name].tone };
+}
+
+/** Heartbeat channels get no alerts, but a message every minute while all is well. */
+export const isHeartbeatChannelKind = (kind: ChannelKind): boolean =>
+  kind === "heartbeat" || kind === "consul";
+
+/** Whether a channel is notified of a condition at its highest severity. */
+export const isChannelNotified = (
+  { leastSeverity, only }: Pick<ChannelView, "leastSeverity" | "only">,
+  { name, severity }: Pick<ChannelList["conditions"][number], "name" | "severity">,
+): boolean =>
+  severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isConditionChosen(only, name);
+
+/** A short description of a channel's alerts. */
+export function describeChannelAlerts({
+  kind,
+  leastSeverity,
+  only,
+  clusterId,
+  datacenter,
+}: ChannelView): string {
+  const scopeText = datacenter === null ? "" : ` for ${formatDatacenterLabel({ clusterId, datacenter })}`;
+  if (kind === "heartbeat") return `pinged every minute while the RPO is met${scopeText}`;
+  if (kind === "consul") return `updated every minute${scopeText}`;
+  const severityText = {
+    critical: "critical alerts",
+    warning: "critical alerts and warnings",
+    notice: "all alerts",
+  }[leastSeverity];
+  return `${severityText}${scopeText}${only.length === 0 ? "" : `, limited to ${pluralize(only.length, "alert type")}`}`;
+}

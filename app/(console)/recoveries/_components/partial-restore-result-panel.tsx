@@ -1,0 +1,89 @@
+import { Button } from "@mantine/core";
+import type { ReactNode } from "react";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
+import type { PartialRestore, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
+import {
+  explainPartialRestore,
+  findMissingSelection,
+  formatPartialRestoreTitle,
+  isPartialRestoreInProgress,
+  toPartialRestoreBadge,
+} from "../_lib/partial-restore-text.ts";
+import { findWarningDocs } from "../_lib/warning-docs.ts";
+import { AddFolders } from "./add-folders.tsx";
+import { EventText } from "./event-text.tsx";
+import classes from "./partial-restores.module.css";
+import { TokensPanel } from "./tokens-panel.tsx";
+
+/** Says first what the plan does or did, and what it skips. */
+export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
+  const isLacking = row.state === "planned" && findMissingSelection(row) !== null;
+  const badge = toPartialRestoreBadge(isLacking ? "partial" : row.state);
+  const percent = row.progress === null ? null : row.progress * 100;
+  const undo = row.state === "undone" ? row.undos.at(-1) : undefined;
+  // An open request lists the warnings itself, and its plan must stay as it was requested.
+  const isRequested = row.request !== null && row.request.id !== null;
+  return (
+    <ResultPanel
+      label={row.state === "planned" ? "Plan" : "Result"}
+      list={list}
+      state={badge}
+      title={formatPartialRestoreTitle(row)}
+      meaning={
+        undo === undefined ? (
+          (row.waitingText ?? explainPartialRestore(row))
+        ) : (
+          <EventText verb="Undone" event={undo} />
+        )
+      }
+      errorText={hasCountsInTitle(row) ? null : row.outcomeText}
+      actions={<BackToDatacenter row={row} />}
+    >
+      {isPartialRestoreInProgress(row) && (
+        <ProgressBar percent={percent} label={formatPartialRestoreTitle(row)} />
+      )}
+      {!isRequested && row.warnings.length > 0 && (
+        <ul className={classes.warnings} aria-label="Warnings">
+          {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (
+            <li key={name}>
+              <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
+                {detail} {todo} <ManualLink href={findWarningDocs(name)} about={title} />
+                {row.canApply && folders.length > 0 && <AddFolders row={row} />}
+              </Note>
+            </li>
+          ))}
+        </ul>
+      )}
+      {row.notes.length > 0 && (
+        <ul className={classes.notes} aria-label="Not included in the plan">
+          {row.notes.map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
+      )}
+      {!isRequested && row.canApply && <TokensPanel row={row} />}
+    </ResultPanel>
+  );
+}
+
+/** The datacenter's page says whether anything is still missing. */
+function BackToDatacenter({ row }: { row: PartialRestore }) {
+  const { clusterId, datacenter, state } = row;
+  if (clusterId === null || state === "planned" || isPartialRestoreInProgress(row)) return null;
+  return (
+    <Button variant="primary" component={Link} href={buildDatacenterHref({ clusterId, datacenter })}>
+      Back to {formatDatacenterLabel(row)}
+    </Button>
+  );
+}
+
+/** In these states, the title already contains the counts. */
+function hasCountsInTitle({ state }: PartialRestore): boolean {
+  return state === "planned" || state === "applied" || state === "undone";
+}

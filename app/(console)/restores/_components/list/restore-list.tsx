@@ -1,0 +1,100 @@
+"use client";
+
+import { IconRestore } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { restoresQuery } from "#app/_client/shared-data/restore-queries.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
+import { EmptyJobList } from "#app/_ui/lists/empty-job-list.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/snapshot-filter-note.tsx";
+import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import { useListParams } from "#app/_ui/lists/use-list-params.ts";
+import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
+import { pluralize } from "#core/kernel/text/format-text.ts";
+import { mergePages } from "../../_lib/merge-pages.ts";
+import {
+  getRestoreCreationTime,
+  isPartialRestoreRow,
+  type ListedRestore,
+  restoreColumns,
+} from "./restore-columns.tsx";
+import { WaitingRequestAction } from "./restore-cells.tsx";
+
+const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
+
+/** All full and partial restores, newest first. */
+export function RestoreList() {
+  const { cursor, snapshot, input, toCursor } = useListParams();
+  const full = useQuery(restoresQuery(input));
+  const partial = useQuery(partialRestoreListQuery(input));
+  return (
+    <>
+      <PageHead
+        title="Restores"
+        actions={
+          <GuardedButton permission="restore.run" leftSection={<IconRestore aria-hidden />} href="/snapshots">
+            Choose a snapshot…
+          </GuardedButton>
+        }
+      />
+      <RestoreTabs tab="restores" />
+      {snapshot !== null && <SnapshotFilterNote what="restores" snapshotId={snapshot} href="/restores" />}
+      <ListFrame list={full} {...failure}>
+        {(fullPage) => (
+          <ListFrame list={partial} {...failure}>
+            {(partialPage) => <Page lists={[fullPage, partialPage]} cursor={cursor} onCursor={toCursor} />}
+          </ListFrame>
+        )}
+      </ListFrame>
+    </>
+  );
+}
+
+type PageProps = {
+  lists: readonly { rows: readonly ListedRestore[]; nextCursor: string | null }[];
+  cursor: string | null;
+  onCursor: (cursor: string | null) => void;
+};
+
+const isWaiting = (row: ListedRestore): boolean =>
+  (isPartialRestoreRow(row) ? row.requestState : row.state) === "waiting";
+
+function Page({ lists, cursor, onCursor }: PageProps) {
+  const page = mergePages(lists, getRestoreCreationTime);
+  const waitingCount = page.rows.filter(isWaiting).length;
+  return (
+    <>
+      {waitingCount > 0 && (
+        <Note
+          tone="warn"
+          title={`${pluralize(waitingCount, "restore is", "restores are")} waiting for approval.`}
+        >
+          Nothing is sent to Consul until someone else approves.
+        </Note>
+      )}
+      <PagedTable
+        label="Restores"
+        page={page}
+        cursor={cursor}
+        onCursor={onCursor}
+        columns={restoreColumns}
+        density="tall"
+        actions={
+          page.rows.some(({ state }) => state === "waiting")
+            ? (row) => !isPartialRestoreRow(row) && <WaitingRequestAction row={row} />
+            : undefined
+        }
+        look={(row) => ({ tone: isWaiting(row) ? "waiting" : undefined })}
+        empty={
+          <EmptyJobList title="No restores yet">
+            To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a
+            cluster, run a drill.
+          </EmptyJobList>
+        }
+      />
+    </>
+  );
+}

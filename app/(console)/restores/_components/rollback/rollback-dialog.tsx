@@ -1,0 +1,221 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { useTimeout } from "@mantine/hooks";
+import { useRouter } from "next/navigation";
+import { useState } from "react";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import type { PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
+import {
+  type RestoreConfirmationDraft,
+  describeMissingRestoreInput,
+  emptyConfirmationDraft,
+  toRollbackInput,
+} from "../../_lib/confirm-draft.ts";
+import { estimateSafetySnapshotBytes, hasTokenBlocker, needsUserDecision } from "../../_lib/preflight-text.ts";
+import { returnToSafety } from "../../actions.ts";
+import { RestoreConfirmationFields, SafetySnapshotField } from "../review/restore-confirmation-fields.tsx";
+import { ImpactPanel } from "../impact/impact-panel.tsx";
+import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
+import { useRestoreReview } from "../review/use-review.ts";
+import { useTokenCluster } from "../tokens/use-token-cluster.ts";
+
+type Props = {
+  row: RestoreDetail;
+  snapshotId: string;
+  takenAt: string;
+  /** The reason of an earlier attempt. */
+  reason?: string;
+  opened: boolean;
+  onClose: () => void;
+};
+
+export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...common }: Props) {
+  const times = useTimes();
+  const router = useRouter();
+  const [draft, setDraft] = useState({ ...emptyConfirmationDraft, reason });
+  const rollBack = useAction(returnToSafety, ({ id }) => {
+    common.onClose();
+    router.push(`/restores/${id}`);
+  });
+  const check = useRollbackCheck(snapshotId);
+  const checkAgain = () => check.run(draft.token.trim());
+  const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
+  const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
+  const name = formatDatacenterLabel(row);
+  const point = formatRestorePoint(takenAt, times);
+  return (
+    <ActionDialog
+      {...common}
+      danger
+      title={`Roll back ${name} to the safety snapshot`}
+      size={720}
+      act={rollBack}
+      verb={`Roll back ${name} to ${point}`}
+      failed="Could not start the rollback."
+      blocked={
+        blockers[0]?.title ?? describeMissingRestoreInput(draft, name) ?? explainPreflightWait(check, draft)
+      }
+      onAct={() => rollBack.mutate(toRollbackInput(row.id, draft))}
+    >
+      <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
+        You lose everything written since then, including the data from this restore.
+        <div role="status">
+          <b>{summarizeRollbackImpact(check)}</b>
+        </div>
+      </Note>
+      {lacksToken && <RejectedTokenNote row={row} />}
+      {blockers
+        .filter((line) => !(lacksToken && line.name === "token"))
+        .map((line) => (
+          <Note
+            key={line.name}
+            tone="bad"
+            title={`${line.title}.`}
+            action={
+              <Button size="xs" onClick={checkAgain}>
+                Run again
+              </Button>
+            }
+          >
+            {ensureFullStop(line.detail)} <b>{line.todo}</b>
+          </Note>
+        ))}
+      <SafetySnapshotField
+        draft={draft}
+        onChange={setDraft}
+        name={name}
+        lastBytes={estimateSafetySnapshotBytes(check.preflight)}
+        lastMs={null}
+        without={row.withoutSafety}
+      />
+      <RestoreConfirmationFields
+        draft={draft}
+        onChange={setDraft}
+        name={name}
+        blocked={false}
+        needsToken={lacksToken || hasTokenBlocker(check.preflight)}
+        checkAgain={checkAgain}
+      />
+      {check.preflight?.lines.some((line) => line.name === "token" && line.result === "warning") && (
+        <TokenAfterRollback row={row} isSavedToken={draft.token.trim() === ""} />
+      )}
+      {blockers.length === 0 && <Impact {...check} name={name} />}
+      {rollBack.isError && check.preflight?.target.needsApproval && (
+        <Link className="link" href={buildNewRestoreHref({ ...row, snapshotId })}>
+          Request a restore of the safety snapshot…
+        </Link>
+      )}
+    </ActionDialog>
+  );
+}
+
+/** @param isSavedToken the token that stops working is the cluster's, and not one that was entered for the rollback */
+function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSavedToken: boolean }) {
+  const { whyNot } = useTokenCluster(row.clusterId);
+  if (whyNot === null)
+    return (
+      <p className="fs12 t3">
+        After the rollback, Snapkeep switches back to its previous ACL token, where needed.
+      </p>
+    );
+  if (!isSavedToken) return null;
+  return (
+    <Note tone="warn" title="This rollback can't switch Snapkeep's ACL token back.">
+      Snapshots of {formatDatacenterLabel(row)} may fail until the token is replaced. {whyNot}
+    </Note>
+  );
+}
+
+/**
+ * A rollback can be urgent, so a preflight that fails or hangs doesn't block it. Without a safety snapshot, it does wait:
+ * then only the preflight finds a leader that the rollback would crash.
+ */
+const explainPreflightWait = (
+  { isRunning, isOverdue }: RollbackCheck,
+  { safety }: RestoreConfirmationDraft,
+): string | null => (isRunning && !(isOverdue && safety) ? "Wait until the impact has been checked" : null);
+
+/** One line above the fields, so that they don't move when the result arrives. */
+function summarizeRollbackImpact({ preflight, problem }: RollbackCheck): string {
+  const total = preflight?.impact?.total;
+  if (total === undefined) return problem === null ? "Checking the impact…" : "The impact is unknown.";
+  const effects = Object.entries({
+    removes: total.disappears,
+    reverts: total.reverts,
+    restores: total.comesBack,
+  })
+    .filter(([, count]) => count > 0)
+    .map(([verb, count]) => `${verb} ${pluralize(count, "record")}`);
+  return `The rollback ${effects.length === 0 ? "changes no records" : formatAndList(effects)}.`;
+}
+
+function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) {
+  if (problem !== null)
+    return (
+      <Note tone="warn" title="Could not compare with the live data.">
+        {problem}
+      </Note>
+    );
+  // The note at the top already says that later writes are lost.
+  const warnings = preflight?.lines.filter((line) => needsUserDecision(line) && line.name !== "age") ?? [];
+  return (
+    <>
+      {warnings.map(({ name, title, detail, todo }) => (
+        <Note key={name} tone="warn" title={`${title}.`}>
+          {detail} <b>{todo}</b>
+        </Note>
+      ))}
+      <ImpactPanel
+        preflight={preflight}
+        name={name}
+        takenAt={preflight?.snapshot.takenAt ?? null}
+        isStarting
+      />
+    </>
+  );
+}
+
+type RollbackCheck = {
+  preflight: PreflightView | undefined;
+  /** Why the impact is unknown. null: it is known, or still being checked. */
+  problem: string | null;
+  isRunning: boolean;
+  /** The preflight has been running for longer than a rollback should wait. */
+  isOverdue: boolean;
+  run: (token: string) => void;
+};
+
+const waitMs = 30_000;
+
+/** Runs a preflight of the safety snapshot. */
+function useRollbackCheck(snapshotId: string): RollbackCheck {
+  const [preflightId, setPreflightId] = useState<string | null>(null);
+  const [isOverdue, setOverdue] = useState(false);
+  const timer = useTimeout(() => setOverdue(true), waitMs, { autoInvoke: true });
+  const review = useRestoreReview({ snapshotId, preflightId, onPreflight: (_, id) => setPreflightId(id) });
+  // The result of the previous run may be for another token.
+  const preflight = review.starting || review.startError !== null ? undefined : review.preflight;
+  const hasEnded = preflight !== undefined && preflight.state !== "running";
+  const failure =
+    hasEnded && preflight.impact === null
+      ? (preflight.failureText ?? preflight.lines.find(({ name }) => name === "impact")?.detail ?? "")
+      : (review.error ?? review.startError)?.message;
+  const problem = failure ?? (review.can.allowed ? null : "");
+  function run(token: string): void {
+    setOverdue(false);
+    timer.clear();
+    timer.start();
+    review.run(undefined, token);
+  }
+  return { preflight, problem, isRunning: problem === null && !hasEnded, isOverdue, run };
+}

@@ -1,0 +1,83 @@
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
+import type { SettingsPart } from "#app/_client/url/settings-url.ts";
+import { saveRpoFollowsSchedule } from "#app/(console)/_cluster-settings/index.ts";
+import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
+import { takeSnapshot } from "#app/(console)/snapshots/index.ts";
+import { usualRules } from "#core/backup/retention/names.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { retentionPreviewQuery, retentionsQuery } from "../queries.ts";
+import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
+import { saveSettings } from "./save-settings.ts";
+import { defaultBackupPlan } from "./default-schedules.ts";
+
+export type BackupPlanState = ReturnType<typeof useBackupPlan>;
+
+/** The preselected plan for a new cluster. @param onApplied gets its first datacenter. */
+export function useBackupPlan(cluster: ClusterView, onApplied: (first: Datacenter | undefined) => void) {
+  const health = useQuery({ ...datacentersQuery, refetchInterval: 1_000 });
+  const datacenters = (health.data?.datacenters ?? []).filter(({ clusterId }) => clusterId === cluster.id);
+  const names = datacenters.map(({ datacenter }) => datacenter);
+  const { offers, error } = usePlanOffers(cluster, names);
+  const [switched, setSwitched] = useState<Partial<Record<SettingsPart, boolean>>>({});
+  const isChosen = (part: SettingsPart) =>
+    offers?.[part].state !== "unavailable" && (switched[part] ?? offers?.[part].state === "preselected");
+  const finish = useMutation({
+    mutationFn: () => applyPlan(cluster, names, isChosen),
+    onSuccess: () => onApplied(datacenters[0]),
+  });
+  const choose = (part: SettingsPart, isOn: boolean) => setSwitched({ ...switched, [part]: isOn });
+  const isReady = offers !== null && !health.isPending;
+  return { cluster, datacenters, offers, error, isReady, isChosen, choose, finish };
+}
+
+/** Saves the chosen parts, and starts the first snapshot of each datacenter. It can be repeated after an error. */
+async function applyPlan(
+  cluster: ClusterView,
+  datacenters: readonly string[],
+  isChosen: (part: SettingsPart) => boolean,
+): Promise<void> {
+  const clusterId = cluster.id;
+  if (isChosen("schedule") && !cluster.objectiveFollows && findChosenRpoMinutes(cluster) === null)
+    await unwrapAsync(saveRpoFollowsSchedule(cluster));
+  const parts = {
+    ...(isChosen("schedule") && { schedule: defaultBackupPlan.schedule }),
+    ...(isChosen("retention") && { retention: defaultBackupPlan.retention }),
+    ...(isChosen("drill") && { drill: defaultBackupPlan.drill }),
+  };
+  await saveSettings({ clusterId, datacenter: null }, parts, datacenters);
+  for (const datacenter of datacenters) await unwrapAsync(takeSnapshot({ clusterId, datacenter }));
+}
+
+/** The minimum age would hide what the rules delete tomorrow, such as most snapshots that were imported today. */
+const previewedRules = { ...usualRules, leastDays: 0, timeZone: "UTC" };
+
+/** Loads what the plan depends on. `offers` is null until all of it is known. */
+function usePlanOffers(cluster: ClusterView, datacenters: readonly string[]) {
+  const schedules = useQuery(schedulesQuery);
+  const rules = useQuery(retentionsQuery);
+  const drills = useQuery(drillSchedulesQuery);
+  const ability = useQuery(drillAbilityQuery);
+  const preview = useQuery(
+    retentionPreviewQuery({ clusterId: cluster.id, datacenter: null }, previewedRules),
+  );
+  const error = schedules.error ?? rules.error ?? drills.error ?? ability.error ?? preview.error;
+  if (!(schedules.data && rules.data && drills.data && ability.data && preview.data))
+    return { offers: null, error };
+  const isOwn = ({ clusterId }: { clusterId: string }) => clusterId === cluster.id;
+  const offers = buildPlanOffers({
+    isSaved: {
+      schedule: schedules.data.schedules.some(isOwn),
+      retention: rules.data.retentions.some(isOwn),
+      drill: drills.data.schedules.some(isOwn),
+    },
+    effect: preview.data.now,
+    drillProblem: datacenters.length === 0 ? "Drills need a datacenter." : ability.data.problem,
+    objectiveMinutes: findChosenRpoMinutes(cluster),
+  });
+  return { offers, error };
+}

@@ -1,4 +1,0 @@
-import type { CopyListInput, CopyPage } from "#core/backup/destinations/contract.ts";
-import { apiListQuery } from "./api-query.ts";
-
-export const copiesQuery = (input: CopyListInput) => apiListQuery<CopyPage>("copies", "/copies", { input });
