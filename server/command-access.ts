@@ -1,7 +1,7 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { toReachableAddress, writeCommandAccess } from "#core/kernel/settings/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { toReachableAddress, writeCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { formatOwnAddress, type Runtime } from "#core/runtime/index.ts";
 
 /** Tells commands on this host how to reach the server. It also starts if a full disk prevents that. */

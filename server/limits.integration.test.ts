@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { type LimitedResource, concurrencyLimits } from "#core/kernel/operations/limits.ts";
+import { concurrencyLimits, type LimitedResource } from "#core/kernel/operations/limits.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";

@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { newRequestId } from "#core/kernel/ids.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
-import { forwardedHeader, readForwardedAddress, type InstanceSigner } from "./forwarded.ts";
+import { forwardedHeader, type InstanceSigner, readForwardedAddress } from "./forwarded.ts";
 
 /** Headers with which the server passes data to Next. Values from clients are replaced. */
 export const requestIdHeader = "x-request-id";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { expect, it } from "vitest";
-import { forwardedHeader, buildForwardedHeader } from "./forwarded.ts";
+import { buildForwardedHeader, forwardedHeader } from "./forwarded.ts";
 import { assertSameOrigin } from "./origin.ts";
 import { clientAddressHeader, identifyRequest } from "./request-context.ts";
 import { createHopCounter } from "./trusted-proxies.ts";

@@ -1,7 +1,7 @@
 import { fstatSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
 import { buildSetupLink } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 

@@ -20,7 +20,7 @@ import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { changesPath } from "./changes.ts";
-import { forwardedHeader, buildForwardedHeader } from "./forwarded.ts";
+import { buildForwardedHeader, forwardedHeader } from "./forwarded.ts";
 import { createConfiguredServer, createListener, type PageHandler } from "./http-server.ts";
 import { clientAddressHeader } from "./request-context.ts";
 import { createStandby, type Standby } from "./standby.ts";

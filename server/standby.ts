@@ -5,16 +5,16 @@ import { newRequestId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import type { ActiveInstanceStatus } from "#core/runtime/index.ts";
-import { forwardedHeader, type InstanceSigner, buildForwardedHeader } from "./forwarded.ts";
-import { answerHealth } from "./health.ts";
 import {
   createPeer,
-  notActiveStatus,
   type ForwardOutcome,
-  type PeerInstance,
   forwardRequest,
+  notActiveStatus,
+  type PeerInstance,
   probePeerFault,
 } from "./forward-request.ts";
+import { buildForwardedHeader, forwardedHeader, type InstanceSigner } from "./forwarded.ts";
+import { answerHealth } from "./health.ts";
 import { sendProblem } from "./problem.ts";
 import { resolveClientAddress } from "./request-context.ts";
 import { createHopCounter, type ProxySettings } from "./trusted-proxies.ts";

@@ -12,11 +12,11 @@ import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/stor
 import { storedFormerLossReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { parseKindChanges, parsePathChanges } from "#core/inspect/changes/rows.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
-import { parseStoredMessage } from "#core/monitoring/alerts/notifications/resolved-messages.ts";
+import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-message.ts";
 import { parseChosenAlerts } from "#core/monitoring/alerts/notifications/pending-messages.ts";
 import { parseLatestMessages } from "#core/monitoring/alerts/notifications/receipts.ts";
+import { parseStoredMessage } from "#core/monitoring/alerts/notifications/resolved-messages.ts";
 import { storedSilences } from "#core/monitoring/alerts/silences/silence.ts";
-import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-message.ts";
 import { wentBackProof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/users/grants.ts";
 import { parseClusterTextList } from "#core/platform/clusters/view.ts";
@@ -25,7 +25,7 @@ import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-text.t
 import { summarizeRemovedRecords } from "#core/restore/full/run/removed.ts";
 import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
 import { storedResult } from "#core/restore/partial/plan-files/results.ts";
-import { parseStoredPlanFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
+import { parseSelections, parseStoredPlanFacts, toFactsJson } from "#core/restore/partial/rows.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const filesIn = (folder: string, ending: string): string[] =>

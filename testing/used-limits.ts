@@ -1,4 +1,8 @@
-import { type ConcurrencyLimiter, type LimitedResource, concurrencyLimits } from "#core/kernel/operations/limits.ts";
+import {
+  type ConcurrencyLimiter,
+  concurrencyLimits,
+  type LimitedResource,
+} from "#core/kernel/operations/limits.ts";
 
 /** The limits that have a slot in use. */
 export function usedLimits(counter: ConcurrencyLimiter): LimitedResource[] {

@@ -1,11 +1,11 @@
 import { QueryClient } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import { type CoverageByPermission, ViewerProvider } from "#app/_client/session/viewer.tsx";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import type { KnownClusters } from "#app/_client/shared-data/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/shared-data/restore-queries.ts";
 import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { worstStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
-import { type CoverageByPermission, ViewerProvider } from "#app/_client/session/viewer.tsx";
 import { loadQuery } from "#app/_server/load-query.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";

@@ -1,14 +1,14 @@
 import type { Metadata } from "next";
-import { type DatacenterUrl, datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { latestSnapshotsQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { datacenterStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
+import { type DatacenterUrl, datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { readRequestTimeZone } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { Overview } from "./datacenters/_components/overview.tsx";
-import { fitsOverviewCards } from "./datacenters/_lib/overview-cards.ts";
 import { findSoleDatacenter } from "./datacenters/_lib/only-datacenter.ts";
+import { fitsOverviewCards } from "./datacenters/_lib/overview-cards.ts";
 import { loadDatacenterQueries } from "./datacenters/page-queries.ts";
 import { cardsQuery } from "./datacenters/queries.ts";
 import { approvalsQuery } from "./schedules/index.ts";

@@ -1,9 +1,12 @@
 import "server-only";
 import { setTimeout as sleep } from "node:timers/promises";
 import { QueryClient } from "@tanstack/react-query";
-import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import type { ApiQueryKey } from "#app/_client/requests/api-query.ts";
-import type { FollowedActionResponse, StreamedQueryResults } from "#app/_client/server-actions/use-streamed-results.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import type {
+  FollowedActionResponse,
+  StreamedQueryResults,
+} from "#app/_client/server-actions/use-streamed-results.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { createServerAction } from "./action.ts";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";

@@ -1,7 +1,7 @@
 import "server-only";
 import { timeHeader } from "#app/_client/requests/server-clock.ts";
-import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { type HttpProblem, toHttpProblem } from "#core/kernel/operations/http-problem.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 

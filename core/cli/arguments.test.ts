@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { parseArguments, parseChoiceFlag, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
+import { parseRecordTypeFlag } from "./contents/record-types.ts";
 import { isSelectedDifference, parseDiffOptions } from "./diff/options.ts";
 import { UsageError } from "./exit.ts";
-import { parseRecordTypeFlag } from "./contents/record-types.ts";
 
 const flags = {
   format: { type: "string" },

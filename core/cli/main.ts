@@ -2,10 +2,10 @@
 // The command `snapkeep`. It is bundled into the single file dist/snapkeep.mjs. In a checkout, scripts/snapkeep.mjs
 // starts it.
 import { exitCodes } from "./exit.ts";
-import { createOutput } from "./terminal/output.ts";
-import { createTerminalProgress } from "./terminal/progress.ts";
 import { runCommandLine } from "./run.ts";
 import { applyServiceSettings } from "./service/settings.ts";
+import { createOutput } from "./terminal/output.ts";
+import { createTerminalProgress } from "./terminal/progress.ts";
 
 const progress = createTerminalProgress(process.stderr);
 // No cleanup is necessary: commands only read, a drill's Consul ends with the process, and a restore prints its own

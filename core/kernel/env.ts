@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
+import { readSecretFile } from "./files/secret-file.ts";
 import { takeProxyVariables } from "./network/proxy-variables.ts";
 import { ignoredInRehearsal, rehearsalFileName } from "./settings/rehearsal.ts";
-import { readSecretFile } from "./files/secret-file.ts";
 import { isOddPath, normalizeSettingValue } from "./settings/setting-text.ts";
 
 const text = z.string().trim().optional();

@@ -5,12 +5,12 @@ import { logDatabaseRestore, readDatabaseRestoreNote } from "#core/backup/self/i
 import { createSeenTime, type Lease } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { saveArchivesFolderPath } from "#core/kernel/settings/archives-folder.ts";
-import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
-import { prepareFetch } from "#core/kernel/network/dispatcher.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { prepareFetch } from "#core/kernel/network/dispatcher.ts";
 import { version } from "#core/kernel/release.ts";
+import { saveArchivesFolderPath } from "#core/kernel/settings/archives-folder.ts";
+import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
 import { watchUnreadableValues } from "#core/monitoring/alerts/index.ts";
 import { checkDataFolderPermissions, prepareDataFolder } from "./database/data-folder.ts";
 import { openServerDatabase } from "./database/open-server-database.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { restorableKinds, type PartialRestoreSelection } from "#core/restore/partial/contract.ts";
+import { type PartialRestoreSelection, restorableKinds } from "#core/restore/partial/contract.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

@@ -2,12 +2,12 @@ import type { Database } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import {
   type AuditColumns,
+  type ChainLink,
   computeChainHash,
   createSeals,
   hashedColumns,
-  type ChainLink,
-  toCanonicalText,
   toCanonicalFields,
+  toCanonicalText,
 } from "#core/platform/audit/chain/canonical.ts";
 import { firstPreviousHash } from "#core/platform/audit/contract.ts";
 import { toStoredTime } from "#core/platform/audit/reading/rows.ts";

@@ -3,9 +3,9 @@ import type {
   ChannelSettings,
   ClusterSettings,
   DestinationSettings,
+  ProtectionSettings,
   RetentionSettings,
   ScheduleSettings,
-  ProtectionSettings,
 } from "#core/monitoring/protection/protection.ts";
 
 const stored = { updatedAt: "2027-01-01T00:00:00.000Z", clusterId: "c", datacenter: null, enabled: true };

@@ -1,9 +1,10 @@
 // The program of a tested server process: the runtime and the HTTP server without Next. The test that started it sends
 // its commands, and it ends with that test.
-import { systemClock } from "#core/kernel/time/clock.ts";
+
 import { readEnv } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { becomeActive, buildRuntime } from "#core/runtime/index.ts";
 import { migrationsFolder } from "../fresh-records.ts";
 import { testRequest } from "../runtime.ts";

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { datedArchive } from "../data/dated-archive.ts";
 import { uploadArchive } from "../upload-archive.ts";
 import type { Disk } from "./consul.ts";

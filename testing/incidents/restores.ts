@@ -1,6 +1,6 @@
 // The user reads every warning, and knows the right values. No restore may make a record older without a warning.
 import { withoutTokens } from "#app/_client/without-tokens.ts";
-import { type RestoreImpact, preflightNames } from "#core/restore/full/contract.ts";
+import { preflightNames, type RestoreImpact } from "#core/restore/full/contract.ts";
 import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { waitFor } from "../wait-for.ts";
 import { accessorOf, nameIn, type Records, tokens, typeOf } from "./records.ts";

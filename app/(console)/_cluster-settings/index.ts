@@ -4,11 +4,11 @@ export { UnmetRpoNotes } from "./_components/unmet-rpo-notes.tsx";
 export {
   type ClusterDraft,
   createEmptyClusterDraft,
+  draftToClusterInput,
   type SecretDraft,
   toClusterDraft,
-  draftToClusterInput,
-  toSavedClusterTestInput,
   toConnectionTestInput,
+  toSavedClusterTestInput,
 } from "./_lib/cluster-draft.ts";
 export { fetchCluster } from "./_lib/fetch-cluster.ts";
 export { saveRpoFollowsSchedule } from "./_lib/rpo-follows-schedule.ts";

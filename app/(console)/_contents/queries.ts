@@ -3,10 +3,10 @@ import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import type {
   ChildrenInput,
   ChildrenPage,
+  ContentsRecordsPage,
   ContentsSummary,
   KeyValue,
   RecordsInput,
-  ContentsRecordsPage,
   SearchInput,
   SearchPage,
 } from "#core/inspect/contents/contract.ts";

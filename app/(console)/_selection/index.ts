@@ -2,8 +2,8 @@
 export { ItemRestoreButtons } from "./_components/later.tsx";
 export { SelectionTray } from "./_components/selection-tray.tsx";
 export {
-  type SelectableItem,
   parsePrefixPattern,
+  type SelectableItem,
   toSelectableFolder,
   toSelectableKey,
   toSelectedRecord,

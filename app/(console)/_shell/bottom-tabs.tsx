@@ -5,7 +5,7 @@ import { lazy, Suspense, useState } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { AlertCount } from "./alert-count.tsx";
-import { navigationAreas, isInArea, settingsAreas } from "./areas.ts";
+import { isInArea, navigationAreas, settingsAreas } from "./areas.ts";
 import css from "./shell.module.css";
 
 const MoreSheet = lazy(() => import("./more-sheet.tsx").then((module) => ({ default: module.MoreSheet })));

@@ -12,9 +12,9 @@ import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { signOutAndReload } from "#app/sign-in/index.ts";
 import { navigationAreas, settingsAreas } from "./areas.ts";
+import { colorSchemeOptions } from "./color-schemes.ts";
 import { DatacentersInTrouble } from "./datacenters-in-trouble.tsx";
 import css from "./more-sheet.module.css";
-import { colorSchemeOptions } from "./color-schemes.ts";
 import { VersionNote } from "./version.tsx";
 
 type Props = { opened: boolean; onClose: () => void };

@@ -1,13 +1,13 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
-import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { AlertCount } from "./alert-count.tsx";
-import { type NavigationArea, navigationAreas, isInArea, settingsAreas } from "./areas.ts";
+import { isInArea, type NavigationArea, navigationAreas, settingsAreas } from "./areas.ts";
 import { DatacentersInTrouble } from "./datacenters-in-trouble.tsx";
 import css from "./shell.module.css";
 import { UserMenu } from "./user-menu.tsx";

@@ -7,10 +7,10 @@ import { isTyping } from "#app/_client/browser/is-typing.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
-import { navigationAreas, findAreaByPath } from "./areas.ts";
+import { findAreaByPath, navigationAreas } from "./areas.ts";
 import { TopBarClock } from "./clock.tsx";
-import { GlobalSearchField, useGlobalSearch } from "./search/search-field.tsx";
 import { RunningJobs } from "./running-jobs.tsx";
+import { GlobalSearchField, useGlobalSearch } from "./search/search-field.tsx";
 import css from "./shell.module.css";
 import { openShortcuts } from "./shortcut-store.ts";
 

@@ -3,7 +3,7 @@ import { redirect } from "next/navigation";
 import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { listParams } from "#app/_client/url/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { approvalsQuery } from "../schedules/index.ts";
 import { AlertsView } from "./_components/alerts-view.tsx";
 import { channelsQuery, silencesQuery } from "./queries.ts";

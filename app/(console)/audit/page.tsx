@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { AuditView } from "./_components/audit-view.tsx";
-import { toAuditListInput, auditUrlParams } from "./_lib/filters.ts";
+import { auditUrlParams, toAuditListInput } from "./_lib/filters.ts";
 import { auditEntryQuery, auditFacetsQuery, auditListQuery, chainQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Audit log" };

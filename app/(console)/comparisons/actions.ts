@@ -4,8 +4,8 @@ import { createServerAction } from "#app/_server/action.ts";
 import { createFollowedAction } from "#app/_server/followed-action.ts";
 import { readPageUrl } from "#app/_server/read-url.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { buildComparisonResultQueries } from "./_lib/result-queries.ts";
 import { compareParams } from "./_lib/params.ts";
+import { buildComparisonResultQueries } from "./_lib/result-queries.ts";
 import { comparisonQuery } from "./queries.ts";
 
 export const startComparison = createFollowedAction("comparisons.start", {

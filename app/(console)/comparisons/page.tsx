@@ -1,12 +1,12 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { legacyUrlParams, resolveLegacyHref } from "#app/_client/url/datacenter-url.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { legacyUrlParams, resolveLegacyHref } from "#app/_client/url/datacenter-url.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { ComparisonPageView } from "./_components/compare.tsx";
-import { buildComparisonResultQueries } from "./_lib/result-queries.ts";
 import { type CompareParams, compareParams, liveSideParam } from "./_lib/params.ts";
+import { buildComparisonResultQueries } from "./_lib/result-queries.ts";
 import { comparisonQuery, otherSideSnapshotsQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Compare" };

@@ -1,12 +1,12 @@
 import { apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
 import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import type { Comparison, ComparedRecord, ValueDifference } from "#core/inspect/comparisons/contract.ts";
+import type { ComparedRecord, Comparison, ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type {
   DifferenceFocus,
   DifferenceList,
-  FolderRows,
   DifferenceOutline,
+  FolderRows,
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
 

@@ -1,6 +1,6 @@
 import "server-only";
-import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
+import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { prefetchFirstPage, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readRequestTimeZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";

@@ -1,8 +1,8 @@
 import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
 import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
-import { type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter-url.ts";
 import { buildDatacenterApiPath } from "#app/_client/shared-data/status-queries.ts";
+import { type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter-url.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type {
   CardList,

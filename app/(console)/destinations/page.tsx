@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { listParams } from "#app/_client/url/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { approvalsQuery } from "../schedules/index.ts";
 import { DestinationsView } from "./_components/destinations-view.tsx";
 import { coverageQuery, destinationsQuery } from "./queries.ts";

@@ -1,8 +1,8 @@
 import { apiListQuery, apiQuery } from "#app/_client/requests/api-query.ts";
 import type {
   AssessedCoverage,
-  DestinationList,
   CopyRulesPreviewInput,
+  DestinationList,
 } from "#core/backup/destinations/contract.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 

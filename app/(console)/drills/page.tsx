@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { listParams, toPagedListInput } from "#app/_client/url/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { DrillsView } from "./_components/drills-view.tsx";
 import { drillListQuery } from "./queries.ts";
 

@@ -2,12 +2,12 @@ import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/req
 import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
 import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import type {
-  PlanItemValues,
   LatestSnapshotCheck,
   PartialRestoreDetail,
   PartialRestoreItemsPage,
   PartialRestoreListInput,
   PartialRestorePage,
+  PlanItemValues,
 } from "#core/restore/partial/contract.ts";
 import { isPartialRestoreInProgress } from "./_lib/partial-restore-text.ts";
 

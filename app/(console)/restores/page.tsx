@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
-import { listParams, toPagedListInput } from "#app/_client/url/list-params.ts";
 import { restoresQuery } from "#app/_client/shared-data/restore-queries.ts";
+import { listParams, toPagedListInput } from "#app/_client/url/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { RestoreList } from "./_components/list/restore-list.tsx";
 

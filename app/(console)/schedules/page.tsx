@@ -3,7 +3,7 @@ import { redirect } from "next/navigation";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { textParam } from "#app/_client/url/url-params.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
 import {

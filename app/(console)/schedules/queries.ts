@@ -2,10 +2,10 @@ import { apiListQuery, apiQuery } from "#app/_client/requests/api-query.ts";
 import type {
   KeepRules,
   KeptList,
-  RetentionOutlookView,
-  RetentionPreviewInput,
   RetentionList,
+  RetentionOutlookView,
   RetentionPreview,
+  RetentionPreviewInput,
 } from "#core/backup/retention/contract.ts";
 import type {
   RecentRuns,

@@ -3,7 +3,7 @@ import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { SnapshotHistoryView } from "./_components/history/history.tsx";
 import { historyFilterParams, toSnapshotListInput } from "./_lib/filters.ts";
 import { trendsQuery } from "./queries.ts";

@@ -1,5 +1,5 @@
-import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { isRecord } from "#core/kernel/collections/is-record.ts";
+import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
 
 /** A form's values: those it started with, those it has now, and those that are saved now. */

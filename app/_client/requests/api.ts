@@ -1,7 +1,7 @@
 import type { PublicError } from "#core/kernel/errors.ts";
 import { backgroundHeader } from "#core/platform/access/names.ts";
-import { syncWithServerTime, timeHeader } from "./server-clock.ts";
 import { handleSessionEnd, sessionEnded } from "../session/session-end.ts";
+import { syncWithServerTime, timeHeader } from "./server-clock.ts";
 
 /** An error from the server: its message for users, and the ID of the request in the log. */
 export class ApiError extends Error {

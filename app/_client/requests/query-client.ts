@@ -1,10 +1,10 @@
 import { type MutationOptions, QueryClient } from "@tanstack/react-query";
+import { sendAfterPendingActions } from "../server-actions/sending.ts";
+import { withConfirmation } from "../session/confirmation.ts";
+import { withQuery } from "../url/with-query.ts";
 import { ApiError, getJson } from "./api.ts";
 import type { ApiQueryKey } from "./api-query.ts";
 import { choosePollInterval } from "./change-stream.ts";
-import { withConfirmation } from "../session/confirmation.ts";
-import { sendAfterPendingActions } from "../server-actions/sending.ts";
-import { withQuery } from "../url/with-query.ts";
 
 const freshMs = 2_000;
 

@@ -1,6 +1,6 @@
 import type {
-  SnapshotListInput,
   SnapshotDetail,
+  SnapshotListInput,
   SnapshotPage,
   SnapshotRow,
   SnapshotStatus,

@@ -1,5 +1,5 @@
 import type { SnapshotRow, SnapshotState } from "#core/backup/snapshots/contract.ts";
-import { isMissing, statesWithArchive, lastContactQuietMs } from "#core/backup/snapshots/names.ts";
+import { isMissing, lastContactQuietMs, statesWithArchive } from "#core/backup/snapshots/names.ts";
 
 /** The row changes soon, so the page polls every second. */
 export function isSnapshotInProgress(row: { state: SnapshotState }): boolean {

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { type FormEvent, useId, useState } from "react";
 import form from "../popups/popup-form.module.css";
 import { useTimes } from "../text/time.tsx";
-import { type TimeRange, formatUrlTimeRange } from "../text/time-range.ts";
+import { formatUrlTimeRange, type TimeRange } from "../text/time-range.ts";
 import { parseTypedRange, toRangeTexts } from "../text/typed-range.ts";
 
 type Props = { range: TimeRange | null; onPick: (value: string) => void };

@@ -2,7 +2,7 @@
 import { ActionIcon } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
 import { type ReactNode, useId, useRef } from "react";
-import { type PopupPlacement, Popup } from "./popup.tsx";
+import { Popup, type PopupPlacement } from "./popup.tsx";
 
 type Props = {
   /** The accessible name: "Actions for dc1 02:32:04". */

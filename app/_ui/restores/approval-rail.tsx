@@ -8,7 +8,7 @@ import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useCopy } from "../controls/copy-button.tsx";
 import { DialogSlot } from "../dialogs/dialog-slot.tsx";
 import { useDialog } from "../dialogs/use-dialog.ts";
-import { type LabeledValue, FactList } from "../layout/facts.tsx";
+import { FactList, type LabeledValue } from "../layout/facts.tsx";
 import { Panel, PanelHeader } from "../layout/panel.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { Time, useNow } from "../text/time.tsx";

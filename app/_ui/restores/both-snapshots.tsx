@@ -4,8 +4,8 @@ import { Button } from "@mantine/core";
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
 import { Link } from "../controls/link.tsx";
 import { useTimes } from "../text/time.tsx";
-import { formatRestorePoint } from "./restore-text.ts";
 import { AlternativeItem, AlternativeList } from "./alternatives.tsx";
+import { formatRestorePoint } from "./restore-text.ts";
 
 type Props = { choice: SnapshotChoice; buildSnapshotHref: (snapshotId: string) => string };
 

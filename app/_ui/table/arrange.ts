@@ -1,5 +1,5 @@
 import { compareNames } from "#core/kernel/text/compare-names.ts";
-import { type TableColumn, type TableSortDirection, getColumnId } from "./column.ts";
+import { getColumnId, type TableColumn, type TableSortDirection } from "./column.ts";
 
 export type Sort<Row> = { column: TableColumn<Row>; direction: TableSortDirection };
 

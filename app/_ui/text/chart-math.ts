@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
-import { toUtcMoments, type TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
+import { type TimeZoneConverter, toUtcMoments } from "#core/kernel/time/time-zone.ts";
 
 /** A value at a moment; charts draw from these. */
 export type Point = { atMs: number; value: number };

@@ -1,5 +1,5 @@
-import { formatInUnits, formatRpo, unknownText } from "#core/kernel/text/time-text.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
+import { formatInUnits, formatRpo, unknownText } from "#core/kernel/text/time-text.ts";
 
 export { formatRpo as formatObjective, unknownText };
 

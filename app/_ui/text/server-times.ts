@@ -1,7 +1,7 @@
 // The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
 import { monthAbbreviations, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
-import { type Times, shortWeekdayNames } from "./times.ts";
+import { shortWeekdayNames, type Times } from "./times.ts";
 
 const date = String.raw`(\d\d?) (${monthAbbreviations.join("|")}) (?:(\d{4}) )?`;
 const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;

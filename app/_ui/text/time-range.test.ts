@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import {
   describeTimeRange,
+  formatUrlTimeRange,
   listRecentCalendarSpans,
   parseUrlTimeRange,
-  formatUrlTimeRange,
 } from "./time-range.ts";
 import { createTimes } from "./times.ts";
 import { parseTypedRange, toRangeTexts } from "./typed-range.ts";

@@ -1,8 +1,8 @@
 "use client";
 import { createContext, type ReactNode, useContext, useMemo, useState, useSyncExternalStore } from "react";
 import { syncWithServerTime, toServerMs } from "#app/_client/requests/server-clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { TimeInput } from "#core/kernel/text/time-text.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { formatAge, formatDuration } from "./format.ts";
 import { computeAgeMs, createTimes, type Times } from "./times.ts";
 import { useZoneChoice } from "./zone-choice.ts";

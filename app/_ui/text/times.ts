@@ -1,4 +1,3 @@
-import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   formatUtcDate,
   formatUtcMinute,
@@ -9,6 +8,7 @@ import {
   toUtcDayKey,
   unknownText,
 } from "#core/kernel/text/time-text.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createTimeZoneConverter, toUtcMoments } from "#core/kernel/time/time-zone.ts";
 
 export const shortWeekdayNames = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;

@@ -1,8 +1,8 @@
-import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { monthAbbreviations, toUtcDayKey } from "#core/kernel/text/time-text.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { findStartOfLocalDay, toUtcMoments } from "#core/kernel/time/time-zone.ts";
 import { normalizeForSearch } from "../table/arrange.ts";
-import { type Times, shortWeekdayNames } from "./times.ts";
+import { shortWeekdayNames, type Times } from "./times.ts";
 
 export type TypedTime =
   | { kind: "day"; atMs: number; endMs: number }

@@ -2,7 +2,7 @@
 import { Select, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { WholeNumberInput } from "../controls/whole-number.tsx";
-import { type Repeat, type RepeatTime, pluralWeekdayNames } from "./repeats.ts";
+import { pluralWeekdayNames, type Repeat, type RepeatTime } from "./repeats.ts";
 import css from "./timetable.module.css";
 
 type Props = { value: RepeatTime; onChange: (change: Partial<RepeatTime>) => void };

@@ -3,7 +3,7 @@ import { formatBytes, formatNumber } from "../text/format.ts";
 import { chooseValueForm, maskMark, maskPattern, type ReadableValue, toDisplayText } from "./display-text.ts";
 import { describeLineEnds, dropCarriageReturns, findLineEnds, type LineEnds } from "./line-ends.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
-import { isSameValue, type DisplayedKeyValue, type ValuePair } from "./value-pair.ts";
+import { type DisplayedKeyValue, isSameValue, type ValuePair } from "./value-pair.ts";
 import { fromBase64, indentJson } from "./value-view-text.ts";
 
 type Comparison = {

@@ -2,7 +2,7 @@
 // surrogates, which no decoded value contains, so a value can't imitate them.
 import type { KeyValue } from "#core/inspect/contents/contract.ts";
 import { maskText } from "#core/inspect/contents/names.ts";
-import { fromBase64, decodeUtf8Lossy, type ValueForm } from "./value-view-text.ts";
+import { decodeUtf8Lossy, fromBase64, type ValueForm } from "./value-view-text.ts";
 
 export type ReadableValue = Exclude<KeyValue["value"], { state: "closed" }>;
 

@@ -5,7 +5,7 @@ import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import classes from "./field-changes.module.css";
 import { toLeaves } from "./field-leaves.ts";
-import { RecordFieldText, isShortFieldValue } from "./field-value.tsx";
+import { isShortFieldValue, RecordFieldText } from "./field-value.tsx";
 import { markInvisibleCharacters } from "./invisible-characters.ts";
 
 type Props = {

@@ -1,5 +1,5 @@
 import { Tag } from "../status/state-badge.tsx";
-import { markOuterSpaces, markInvisibleCharacters } from "./invisible-characters.ts";
+import { markInvisibleCharacters, markOuterSpaces } from "./invisible-characters.ts";
 import { VisibleText } from "./visible-text.tsx";
 
 const titleCharsMax = 1_000;

@@ -6,7 +6,7 @@ import type { RevealedValue } from "#core/inspect/contents/contract.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { saveFile } from "../controls/save-file.ts";
 import { formatBytes } from "../text/format.ts";
-import { fromBase64, indentJson, toSafeFileName, decodeUtf8Lossy } from "./value-view-text.ts";
+import { decodeUtf8Lossy, fromBase64, indentJson, toSafeFileName } from "./value-view-text.ts";
 
 type Props = { name: string; value: RevealedValue; isIndented: boolean };
 

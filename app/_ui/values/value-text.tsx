@@ -2,7 +2,7 @@ import { IconLock } from "@tabler/icons-react";
 import { Fragment } from "react";
 import { maskText } from "#core/inspect/contents/names.ts";
 import { invalidBytesPattern, maskMark, maskPattern, toCopiedText } from "./display-text.ts";
-import { markInvisibleCharactersInLine, invisibleInLinePattern } from "./invisible-characters.ts";
+import { invisibleInLinePattern, markInvisibleCharactersInLine } from "./invisible-characters.ts";
 import css from "./visible-text.module.css";
 import { VisibleText } from "./visible-text.tsx";
 

@@ -1,7 +1,7 @@
 "use client";
 import { type ReactNode, useMemo, useRef } from "react";
-import { useWidth } from "#app/_client/browser/use-width.ts";
 import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
+import { useWidth } from "#app/_client/browser/use-width.ts";
 import { shownValueBytesMax } from "#core/inspect/contents/names.ts";
 import { formatBytes } from "../text/format.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";

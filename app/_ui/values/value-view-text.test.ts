@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { markInvisibleCharacters, markInvisibleCharactersInLine } from "./invisible-characters.ts";
-import { formatHexLine, fromBase64, indentJson, toSafeFileName, decodeUtf8Lossy } from "./value-view-text.ts";
+import { decodeUtf8Lossy, formatHexLine, fromBase64, indentJson, toSafeFileName } from "./value-view-text.ts";
 
 describe("JSON", () => {
   it("is indented", () => {

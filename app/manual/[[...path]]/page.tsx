@@ -3,7 +3,7 @@ import { notFound, redirect } from "next/navigation";
 import { cache } from "react";
 import { fieldParam } from "#app/_client/url/url-params.ts";
 import { getManualRoot } from "#app/_server/manual-root.ts";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { ManualFrame } from "../_components/manual-frame.tsx";
 import { openManual } from "../_lib/manual.ts";

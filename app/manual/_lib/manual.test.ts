@@ -3,7 +3,11 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { errorTable } from "#core/kernel/errors.ts";
-import { buildManualTopicHref, buildManualCheckHref, isErrorExplainedInManual } from "#core/kernel/text/manual-links.ts";
+import {
+  buildManualCheckHref,
+  buildManualTopicHref,
+  isErrorExplainedInManual,
+} from "#core/kernel/text/manual-links.ts";
 import { alertConditions } from "#core/monitoring/alerts/conditions/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";

@@ -2,9 +2,9 @@
 import { Button, PasswordInput, Switch, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useRef } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { ApiError } from "#app/_client/requests/api.ts";
 import { pickFieldErrors, pickFormError } from "#app/_client/forms/field-errors.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SetupInput } from "#core/platform/access/contract.ts";

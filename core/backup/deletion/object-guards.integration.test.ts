@@ -3,8 +3,8 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import type { Driver, RemovableDriver } from "#core/engine/storage/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   content,
   type DeletionFixture,

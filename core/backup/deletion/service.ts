@@ -7,15 +7,15 @@ import type {
   RemovableStore,
   StoredObject,
 } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { createOneDayCache } from "./one-day-cache.ts";
 import { type CopyCondition, hashStream, readBackCopy } from "./read-back.ts";
 import {
-  type DeletionCopyRow,
+  type CopyReadSettings,
   type CopyToDelete,
   createDeletionStore,
-  type CopyReadSettings,
+  type DeletionCopyRow,
 } from "./store.ts";
 
 /** The prefix of objects that *Test* writes to a destination and removes again. */

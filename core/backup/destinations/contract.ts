@@ -7,8 +7,8 @@ import {
   databaseUses,
   destinationHoldReasons,
   listedCopyStates,
-  sharedLossKinds,
   restoreNeeds,
+  sharedLossKinds,
 } from "./names.ts";
 
 export * from "./names.ts";

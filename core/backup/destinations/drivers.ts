@@ -9,10 +9,10 @@ import {
   openDriver,
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
-import { tryDecryptSecret, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { type DestinationKeys, lostKeys, parseDestinationKeys, toDriverKeys } from "./encryption/keys.ts";
 import type { DestinationRecord } from "./store.ts";
 

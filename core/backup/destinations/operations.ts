@@ -9,18 +9,18 @@ import { toStartedBy } from "#core/platform/jobs/index.ts";
 import { destinationAuditFields } from "./audit-fields.ts";
 import {
   assessedCoverage,
-  snapshotFromCopy,
   chooseDatabaseInput,
   confirmKitInput,
   copyListInput,
   copyOlderInput,
   copyPage,
   copyRef,
+  copyRulesPreviewInput,
   destinationList,
   destinationRef,
-  copyRulesPreviewInput,
   recoveryKit,
   saveDestinationInput,
+  snapshotFromCopy,
   tryDestinationInput,
 } from "./contract.ts";
 import type { DestinationService } from "./service.ts";

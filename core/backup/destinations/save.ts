@@ -6,10 +6,10 @@ import {
   formatDestinationLocation,
   keepSavedAddressingStyle,
 } from "#core/engine/storage/contract.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";

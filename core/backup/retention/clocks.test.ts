@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { noRules } from "./names.ts";
-import { withSnapshotClocks } from "./snapshot-clocks.ts";
 import { planRetention, type RetentionRules } from "./plan.ts";
+import { withSnapshotClocks } from "./snapshot-clocks.ts";
 
 const begin = Date.parse("2027-01-04T12:20:00Z");
 

@@ -1,7 +1,7 @@
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { ruleNames } from "./names.ts";
-import { type RetentionCandidate, type PeriodicRule, type RetentionRules, toPeriodNumber } from "./plan.ts";
+import { type PeriodicRule, type RetentionCandidate, type RetentionRules, toPeriodNumber } from "./plan.ts";
 
 const units: Record<PeriodicRule, string> = {
   hourly: "hour",

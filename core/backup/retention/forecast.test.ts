@@ -3,7 +3,7 @@ import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { explainRetentionDeletion } from "./deletion-reason.ts";
 import { forecastDeletions } from "./forecast.ts";
 import { noRules } from "./names.ts";
-import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
+import { planRetention, type RetentionCandidate, type RetentionRules } from "./plan.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 

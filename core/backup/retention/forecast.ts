@@ -1,5 +1,5 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
+import { planRetention, type RetentionCandidate, type RetentionRules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */
 export type PredictedDeletion = { id: string; at: number };

@@ -1,7 +1,7 @@
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { OldDatabase } from "./old-database.ts";
 
 /** How long a snapshot is protected while it waits for its first copy. */

@@ -4,13 +4,13 @@ export { createKeptOperations } from "./kept-operations.ts";
 export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";
-export { type ClockReadings, withSnapshotClocks } from "./snapshot-clocks.ts";
 export {
-  type RetentionCandidate,
   findGuaranteedKeepTime,
   planRetention,
+  type RetentionCandidate,
   type RetentionRules,
 } from "./plan.ts";
 export { createRetentionService, type RetentionService } from "./service.ts";
+export { type ClockReadings, withSnapshotClocks } from "./snapshot-clocks.ts";
 export { createRetentionStore } from "./store.ts";
 export { createSweep } from "./sweep.ts";

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { OldDatabaseView } from "./contract.ts";
 import type { RetentionStore } from "./store.ts";
 

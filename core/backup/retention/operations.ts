@@ -9,11 +9,11 @@ import { everywhere } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
-  retentionOutlookView,
   outlookInput,
+  retentionList,
+  retentionOutlookView,
   retentionPreview,
   retentionPreviewInput,
-  retentionList,
   retentionRef,
   ruleNames,
   saveRetentionInput,

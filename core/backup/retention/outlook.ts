@@ -3,7 +3,7 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import type { RetentionOutlookView, outlookInput } from "./contract.ts";
+import type { outlookInput, RetentionOutlookView } from "./contract.ts";
 import { explainRetentionDeletion } from "./deletion-reason.ts";
 import { forecastDeletions } from "./forecast.ts";
 import { describeRetentionHolds, type HoldDeps, loadSnapshotHolds } from "./holds.ts";

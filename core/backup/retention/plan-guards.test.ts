@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
-import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
 import {
-  type RetentionCandidate,
   findGuaranteedKeepTime,
   planRetention,
+  type RetentionCandidate,
   type RetentionRules,
 } from "./plan.ts";
+import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
 
 /** A Saturday. */
 const now = Date.parse("2026-12-19T12:30Z");

@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { noRules } from "./names.ts";
 import {
-  type RetentionCandidate,
   findGuaranteedKeepTime,
   planRetention,
+  type RetentionCandidate,
   type RetentionRules,
 } from "./plan.ts";
 

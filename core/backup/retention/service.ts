@@ -1,7 +1,11 @@
 import type { z } from "zod";
 import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
+import { newRetentionId } from "#core/kernel/ids.ts";
 import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import {
   assertCronSchedule,
@@ -11,30 +15,26 @@ import {
   listRunTimesUntil,
 } from "#core/kernel/time/cron.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
-import { newRetentionId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { assertKeepsSomething } from "./assert-rules.ts";
 import type {
-  retentionPreviewInput,
   Retention,
   RetentionList,
   RetentionPreview,
+  retentionPreviewInput,
   saveRetentionInput,
   WhyKept,
 } from "./contract.ts";
 import { forecastDeletions } from "./forecast.ts";
 import type { SharedHoldDeps } from "./holds.ts";
-import { graceMs } from "./names.ts";
-import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
-import { planRetention, type KeepReason, type RetentionRules } from "./plan.ts";
-import { simulateInThread } from "./simulate-in-thread.ts";
-import type { RetentionRecord, RetentionStore, RetentionRunRecord } from "./store.ts";
 import { explainWhyKept } from "./keep-reason-text.ts";
+import { graceMs } from "./names.ts";
+import { type KeepReason, planRetention, type RetentionRules } from "./plan.ts";
+import { simulateInThread } from "./simulate-in-thread.ts";
+import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
+import type { RetentionRecord, RetentionRunRecord, RetentionStore } from "./store.ts";
 
 export type RetentionServiceDeps = {
   store: RetentionStore;

@@ -1,8 +1,8 @@
-import { listRunsOfPastYear, type CronSchedule } from "#core/kernel/time/cron.ts";
+import { type CronSchedule, listRunsOfPastYear } from "#core/kernel/time/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
-import { type RetentionCandidate, planRetention, type RetentionRules } from "./plan.ts";
+import { planRetention, type RetentionCandidate, type RetentionRules } from "./plan.ts";
 
 const quarterMs = 15 * minuteMs;
 

@@ -1,14 +1,14 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { getExpiryCutoff } from "#core/kernel/time/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newRetentionRunId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
-import { noteFailure } from "#core/kernel/workers/round-state.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import { getExpiryCutoff } from "#core/kernel/time/clock.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
-import { describeRetentionHolds, type RetentionHold, type HoldDeps, loadSnapshotHolds } from "./holds.ts";
+import { describeRetentionHolds, type HoldDeps, loadSnapshotHolds, type RetentionHold } from "./holds.ts";
 import type { RetentionDatacenter, RetentionService } from "./service.ts";
 import type { RetentionRecord, RetentionStore } from "./store.ts";
 

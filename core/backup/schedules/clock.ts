@@ -1,9 +1,9 @@
+import { newRequestId } from "#core/kernel/ids.ts";
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import { getExpiryCutoff } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { newRequestId } from "#core/kernel/ids.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
-import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { endInterruptedRun, performScheduledRun, type ScheduleRunDeps } from "./run.ts";
 import type { DatacenterWithSchedule, ScheduleService } from "./service.ts";
 import {
@@ -14,7 +14,7 @@ import {
   type MissedSlots,
   type ScheduleSlot,
 } from "./slots.ts";
-import type { NewScheduleRun, ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
+import type { NewScheduleRun, ScheduleRunRecord, ScheduleStore, SnapshotScheduleRecord } from "./store.ts";
 
 const checkEveryMs = 250;
 /** A new datacenter is added to the plan within this time. A changed schedule is added at once. */

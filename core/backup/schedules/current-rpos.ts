@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
 import { computeLongestGapMinutes, computeRpoMinutes } from "./rpo.ts";
 import { createRpoHistory, type RpoRecord } from "./rpo-history.ts";
 import { computeNextStart } from "./slots.ts";
-import type { SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
+import type { ScheduleStore, SnapshotScheduleRecord } from "./store.ts";
 
 const settingKey = "schedules.objectives";
 const currentRpo = z.object({

@@ -2,14 +2,14 @@ import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
-import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createScheduleClock } from "./clock.ts";
-import { createScheduleStore, type SnapshotScheduleRecord, type ScheduleStore } from "./store.ts";
+import { createScheduleStore, type ScheduleStore, type SnapshotScheduleRecord } from "./store.ts";
 
 const stepMs = hourMs;
 const days = 35;

@@ -6,13 +6,13 @@ import { pickScope } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
-  schedulePreview,
-  schedulePreviewInput,
   recentRuns,
   removeScheduleInput,
   runListInput,
   saveScheduleWithRulesInput,
   scheduleList,
+  schedulePreview,
+  schedulePreviewInput,
   scheduleRunPage,
 } from "./contract.ts";
 import type { ScheduleService } from "./service.ts";

@@ -1,4 +1,4 @@
-import { measureYearlyRuns, type CronSchedule } from "#core/kernel/time/cron.ts";
+import { type CronSchedule, measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { MonitoringSettings } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";

@@ -1,12 +1,12 @@
 import type { SnapshotDetail, TakeInput } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { retryUntilDone } from "#core/platform/jobs/index.ts";
-import type { ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
+import type { ScheduleRunRecord, ScheduleStore, SnapshotScheduleRecord } from "./store.ts";
 
 /** The pauses before each retry. The first covers a restart of Consul, and the last leaves time for a repair. */
 const waitsMs = [60_000, 5 * 60_000, 15 * 60_000];

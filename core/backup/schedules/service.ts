@@ -1,32 +1,32 @@
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
+import { memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
+import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
+import { newScheduleId } from "#core/kernel/ids.ts";
 import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import {
   assertCronSchedule,
   assertUnambiguousZone,
+  type CronSchedule,
   describeCron,
   listNextRunTimes,
   listRunTimesUntil,
-  type CronSchedule,
 } from "#core/kernel/time/cron.ts";
-import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
-import { newScheduleId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
-import { memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import {
-  type SchedulePreview,
   type RecentRuns,
   type runListInput,
   type Schedule,
   type ScheduledDatacenter,
   type ScheduleList,
+  type SchedulePreview,
   type ScheduleRun,
   type ScheduleRunPage,
   type saveScheduleInput,
@@ -35,7 +35,7 @@ import {
 import { badRunStates } from "./names.ts";
 import { computeLongestGapMinutes } from "./rpo.ts";
 import { computeNextStart, computeStaggerMs } from "./slots.ts";
-import type { ScheduleRunRecord, SnapshotScheduleRecord, ScheduleStore } from "./store.ts";
+import type { ScheduleRunRecord, ScheduleStore, SnapshotScheduleRecord } from "./store.ts";
 
 export type ScheduleServiceDeps = {
   store: ScheduleStore;

@@ -1,8 +1,8 @@
 import type { Prisma, Schedule, ScheduleRun } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { RunState } from "./names.ts";
 import type { ScheduleSlot } from "./slots.ts";

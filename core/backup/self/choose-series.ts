@@ -1,8 +1,9 @@
 import { readMarker } from "#core/backup/destinations/index.ts";
 import { createEncryptingDriver } from "#core/engine/storage/index.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { databaseName } from "./backup-file-names.ts";
 import {
   type BackupCriteria,
   describeOtherOwners,
@@ -11,7 +12,7 @@ import {
   selectCandidateSeries,
 } from "./candidates.ts";
 import type { NewFiles } from "./create-data-folder.ts";
-import { databaseName } from "./backup-file-names.ts";
+import type { DestinationContents } from "./deleted-objects.ts";
 import { BadSignatureError, type SeriesReading } from "./read-part.ts";
 import {
   describeRestoreError,
@@ -22,8 +23,7 @@ import {
   restoreSeriesFiles,
 } from "./read-series.ts";
 import { sortSeriesForRestore } from "./restore-order.ts";
-import { changesName, groupIntoSeries, type BackupSeries, shortenInstallationId } from "./series.ts";
-import type { DestinationContents } from "./deleted-objects.ts";
+import { type BackupSeries, changesName, groupIntoSeries, shortenInstallationId } from "./series.ts";
 
 /** What the user says about the backup to restore. */
 export type SeriesChoice = {

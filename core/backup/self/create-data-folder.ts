@@ -2,13 +2,13 @@ import { createHash } from "node:crypto";
 import { createReadStream, type Dirent } from "node:fs";
 import { appendFile, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { lockInstance, toFileOpenError, postgresqlMarkName, readDatabaseUrl } from "#core/engine/db/index.ts";
-import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
+import { lockInstance, postgresqlMarkName, readDatabaseUrl, toFileOpenError } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
-import { rehearsalFileName } from "#core/kernel/settings/rehearsal.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
+import { rehearsalFileName } from "#core/kernel/settings/rehearsal.ts";
 import { anchorsName, archivesName, databaseName } from "./backup-file-names.ts";
 import {
   journalName,

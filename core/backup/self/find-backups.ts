@@ -2,8 +2,8 @@ import { type DriverConfig, formatDestinationLocation } from "#core/engine/stora
 import { openDriver, resolveBucketRegion } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
-import { groupIntoSeries } from "./series.ts";
 import { listWithDeletedObjects } from "./deleted-objects.ts";
+import { groupIntoSeries } from "./series.ts";
 
 /**
  * Opens the first of these locations that has a backup, even an unusable one: the next location can belong to another

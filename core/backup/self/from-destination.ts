@@ -6,10 +6,10 @@ import type { Env } from "#core/kernel/env.ts";
 import { readNonConsulProxies } from "#core/kernel/network/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { databaseName, keyFileName } from "./backup-file-names.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
-import { databaseName, keyFileName } from "./backup-file-names.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
 import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
 

@@ -1,5 +1,5 @@
-export { type DestinationRestore, restoreFromDestination } from "./from-destination.ts";
 export { anchorsName, databaseName } from "./backup-file-names.ts";
+export { type DestinationRestore, restoreFromDestination } from "./from-destination.ts";
 export { toSqliteSidecarPaths } from "./leftovers.ts";
 export { moveAside } from "./move-aside.ts";
 export { restoreBackup } from "./restore.ts";

@@ -2,7 +2,7 @@ import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { rehearsalFileName } from "#core/kernel/settings/rehearsal.ts";
-import { archivesName, databaseName, backupFolders, keyFileName } from "./backup-file-names.ts";
+import { archivesName, backupFolders, databaseName, keyFileName } from "./backup-file-names.ts";
 import { changesName } from "./series.ts";
 
 /** The suffix of unverified files. A restore deletes no file without it. */

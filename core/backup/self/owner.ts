@@ -5,7 +5,7 @@ import type { DatabaseChoice } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type SeriesOwner, type BackupSeries, shortenInstallationId } from "./series.ts";
+import { type BackupSeries, type SeriesOwner, shortenInstallationId } from "./series.ts";
 
 const settingKey = "backup.owner";
 /** Stands for this installation under a version whose series had no owner. */

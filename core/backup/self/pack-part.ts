@@ -7,9 +7,9 @@ import { addAnchors } from "./add-anchors.ts";
 import { databaseName, keyFileName } from "./backup-file-names.ts";
 import {
   aboutName,
+  type BackupFile,
   blockBytes,
   changesName,
-  type BackupFile,
   type PartDescription,
   signatureName,
 } from "./series.ts";

@@ -6,25 +6,25 @@ import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
 import { markerName } from "#core/backup/destinations/ownership/marker.ts";
 import { createFolderDriver } from "#core/engine/storage/folder-driver.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { repack } from "#testing/data/backup-parts.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
+import { checksumsFileName, databaseName, keyFileName } from "./backup-file-names.ts";
 import { chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
-import { databaseName, keyFileName, checksumsFileName } from "./backup-file-names.ts";
 import { restoreSeriesDatabase, restoreSeriesFiles } from "./read-series.ts";
 import { restoreBackup } from "./restore.ts";
 import {
   aboutName,
   changesName,
-  groupIntoSeries,
   createSeriesId,
+  groupIntoSeries,
   type PartDescription,
   signatureName,
   signBackupPart,

@@ -5,16 +5,16 @@ import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import type { NewFiles } from "./create-data-folder.ts";
 import { anchorsName, databaseName, keyFileName } from "./backup-file-names.ts";
+import type { NewFiles } from "./create-data-folder.ts";
 import {
   aboutName,
+  type BackupPart,
+  type BackupSeries,
   blockBytes,
   changesName,
-  type BackupPart,
   type PartDescription,
   partDescription,
-  type BackupSeries,
   signatureName,
   signBackupPart,
 } from "./series.ts";

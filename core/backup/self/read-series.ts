@@ -6,7 +6,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./backup-file-names.ts";
 import { isSentToDestinations } from "./backup-files.ts";
-import { applyPart, type SeriesReading, type ReadPart } from "./read-part.ts";
+import { applyPart, type ReadPart, type SeriesReading } from "./read-part.ts";
 import { blockBytes, changesName, type PartDescription, toFileObjectName } from "./series.ts";
 
 type AppliedParts = ReadPart & { count: number; fault: string | null };

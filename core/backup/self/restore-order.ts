@@ -1,6 +1,6 @@
 import type { Driver } from "#core/engine/storage/index.ts";
 import { readPartDescription } from "./read-part.ts";
-import { findLastRestorablePart, type BackupSeries } from "./series.ts";
+import { type BackupSeries, findLastRestorablePart } from "./series.ts";
 
 /**
  * The series for a restore, newest first. Both kinds of time can be wrong: a name has that of the Snapkeep host's clock,

@@ -1,10 +1,16 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import { writeSettingToCopy, toFileOpenError } from "#core/engine/db/index.ts";
+import { toFileOpenError, writeSettingToCopy } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import {
+  archivesName,
+  checksumsFileName,
+  databaseName,
+  isAllowedBackupName,
+  keyFileName,
+} from "./backup-file-names.ts";
 import { createDataFolder } from "./create-data-folder.ts";
-import { archivesName, databaseName, isAllowedBackupName, keyFileName, checksumsFileName } from "./backup-file-names.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
 import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
 import { readTarEntries } from "./tar-entries.ts";

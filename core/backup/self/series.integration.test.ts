@@ -2,9 +2,9 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterEach, describe, expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { repack, unpack, writeEarlierSeries } from "#testing/data/backup-parts.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { copyDataFolder } from "#testing/fixtures/copy-fixture.ts";

@@ -4,15 +4,15 @@ import type { CopyStore, createDrivers, DestinationRecord } from "#core/backup/d
 import { destinationPatienceMs, isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
-import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
-import { createDestinationBackupWriter, type InDestinationDeps } from "./update-destination.ts";
 import { readOrCreateSeriesOwner } from "./owner.ts";
 import type { createBackupStates } from "./state.ts";
+import { createDestinationBackupWriter, type InDestinationDeps } from "./update-destination.ts";
 
 const checkEveryMs = 15_000;
 /** A destination gets a part at most this often. */

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { ListedObject } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { isOwnSeries } from "./owner.ts";
-import { selectUnwantedObjects, type ExpectedBackupContents } from "./unwanted.ts";
+import { type ExpectedBackupContents, selectUnwantedObjects } from "./unwanted.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
 const sum = "0123456789abcdef";

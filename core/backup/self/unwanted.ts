@@ -3,10 +3,10 @@ import { encryptedSuffix, type ListedObject } from "#core/engine/storage/index.t
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { containsConsulValues, isAuditFileName, isSentToDestinations } from "./backup-files.ts";
 import {
-  filesPrefix,
-  groupIntoSeries,
   type BackupFile,
   type BackupSeries,
+  filesPrefix,
+  groupIntoSeries,
   selectOutdatedSeries,
 } from "./series.ts";
 

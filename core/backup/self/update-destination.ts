@@ -8,11 +8,11 @@ import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { createBackupFileLister, containsConsulValues } from "./backup-files.ts";
+import { containsConsulValues, createBackupFileLister } from "./backup-files.ts";
 import { isLastPartKnown, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
-import { formatSeriesOwner, createSeriesId, toFileObjectName } from "./series.ts";
-import { selectUnwantedObjects, type ExpectedBackupContents } from "./unwanted.ts";
+import { createSeriesId, formatSeriesOwner, toFileObjectName } from "./series.ts";
+import { type ExpectedBackupContents, selectUnwantedObjects } from "./unwanted.ts";
 import {
   isSeriesComplete,
   isSeriesFull,

@@ -3,13 +3,13 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
-import { readEnv } from "#core/kernel/env.ts";
 import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { readEnv } from "#core/kernel/env.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { content, type DestinationChange, daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { readOrCreateSeriesOwner } from "./owner.ts";
-import { filesPrefix, createSeriesId, toPartObjectName } from "./series.ts";
+import { createSeriesId, filesPrefix, toPartObjectName } from "./series.ts";
 import { createBackupStates } from "./state.ts";
 import { createDestinationBackups } from "./to-destinations.ts";
 

@@ -5,25 +5,25 @@ import {
   copyDatabase,
   hasMatchingKeyFile,
   lockInstance,
-  toFileOpenError,
   readDatabaseCopyFacts,
   readDatabaseUrl,
+  toFileOpenError,
   toKeyFilePath,
 } from "#core/engine/db/index.ts";
-import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
+import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
 import { addAnchors } from "./add-anchors.ts";
 import {
   anchorsName,
   archivesName,
-  databaseName,
   backupFolders,
+  checksumsFileName,
+  databaseName,
   keyFileName,
   listCompleteFiles,
-  checksumsFileName,
 } from "./backup-file-names.ts";
 import { createTarFile, type TarFile } from "./tar-file.ts";
 

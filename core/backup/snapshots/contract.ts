@@ -8,10 +8,10 @@ import {
   measureNames,
   noteCharsMax,
   snapshotModes,
+  snapshotPhases,
   snapshotSorts,
   snapshotSources,
   snapshotStates,
-  snapshotPhases,
 } from "./names.ts";
 
 export * from "./names.ts";

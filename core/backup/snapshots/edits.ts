@@ -1,8 +1,8 @@
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { AppError } from "#core/kernel/errors.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
 import { statesWithArchive } from "./contract.ts";
 import type { StoredRecordChanges } from "./history/rows.ts";

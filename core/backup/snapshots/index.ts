@@ -13,5 +13,5 @@ export type { OnOutline } from "./storing/store-archive.ts";
 export type { TemporaryToKeep } from "./taking/temporary.ts";
 export { formatSnapshotAuditLabel, loadDatacenterTarget, loadSnapshotTarget } from "./targets.ts";
 export type { AdoptedSnapshot } from "./uploading/adopt.ts";
-export { createImporter, type ImportResult, type ImportOptions } from "./uploading/import.ts";
+export { createImporter, type ImportOptions, type ImportResult } from "./uploading/import.ts";
 export { createUploadLengthError, uploadContext } from "./uploading/upload.ts";

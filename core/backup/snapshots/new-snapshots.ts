@@ -3,10 +3,10 @@ import type { z } from "zod";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -17,7 +17,7 @@ import {
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
-import { statesWithArchive, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
+import { type SnapshotSource, type SnapshotState, statesWithArchive, type takeInput } from "./contract.ts";
 import { createDelivery, type Delivery } from "./downloading/delivery.ts";
 import { type SnapshotStore, toPinEndColumns } from "./store.ts";
 import type { SnapshotOutcomes } from "./storing/outcomes.ts";

@@ -3,11 +3,11 @@ import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
-  snapshotListInput,
   noteInput,
   pinInput,
   saveSnapshotInput,
   snapshotDetail,
+  snapshotListInput,
   snapshotPage,
   snapshotRef,
   snapshotStatus,

@@ -1,17 +1,17 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
 import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
-import { statesWithArchive, type SnapshotState } from "./contract.ts";
+import { type SnapshotState, statesWithArchive } from "./contract.ts";
 import { createIndexStore } from "./queries/index-store.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
 import { createKeptSnapshotStore } from "./queries/retention-store.ts";
-import { buildNotReplacedSql, withArchiveFilter, newestSnapshotsFirst } from "./queries/row-filters.ts";
+import { buildNotReplacedSql, newestSnapshotsFirst, withArchiveFilter } from "./queries/row-filters.ts";
 import { createSummaryStore } from "./queries/summary-store.ts";
 import { createTrendStore } from "./queries/trend-store.ts";
 

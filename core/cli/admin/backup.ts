@@ -4,14 +4,14 @@ import path from "node:path";
 import { toKeyFilePath } from "#core/engine/db/index.ts";
 import { addressingStyles, type DriverConfig } from "#core/engine/storage/contract.ts";
 import { type AddressOptions, parseDestinationAddress } from "#core/engine/storage/index.ts";
-import {
-  readCommandEnv,
-  resolveArchivesFolder,
-  applySavedArchivesFolder,
-} from "#core/kernel/settings/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import {
+  applySavedArchivesFolder,
+  readCommandEnv,
+  resolveArchivesFolder,
+} from "#core/kernel/settings/archives-folder.ts";
 import { formatByteSize, formatShortList, pluralize, quoteForShell } from "#core/kernel/text/format-text.ts";
 import {
   type BackupOptions,
@@ -21,14 +21,14 @@ import {
   restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseChoiceFlag, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { backupCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { readRecoveryKeys } from "../sources/recovery-key.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { parseBackupChoice } from "./backup-choice.ts";
 import { withDatabase } from "./with-database.ts";
 

@@ -1,14 +1,14 @@
 import type { DatacenterLosses, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
-import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { changesCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { writeTable } from "../terminal/table.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { writeTable } from "../terminal/table.ts";
 import { withDatabase } from "./with-database.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */

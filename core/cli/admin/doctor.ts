@@ -1,10 +1,10 @@
 import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { checkInstallation } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { doctorCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { findMigrationsFolder } from "./with-database.ts";
 

@@ -1,15 +1,15 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { detectFileKind } from "#core/engine/archive/index.ts";
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/files/text-file.ts";
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
-import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { importCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
+import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../sources/archive-file.ts";
 import { listFilesOldestFirst } from "../sources/files-in-folder.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { type FileImport, importFile } from "./import-file.ts";

@@ -1,12 +1,12 @@
-import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { rotateKey } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { keyCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { describeKeyRotation, extractDatabaseMessage } from "./key-text.ts";
 import { findMigrationsFolder } from "./with-database.ts";

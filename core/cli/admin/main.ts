@@ -2,10 +2,10 @@
 // The commands that use Snapkeep's database: users, API tokens, the audit log. They are a separate program because of
 // the database's native code. The other commands are a single file that runs anywhere.
 import { exitCodes } from "../exit.ts";
-import { createOutput } from "../terminal/output.ts";
-import { createTerminalProgress } from "../terminal/progress.ts";
 import { runCommandLine } from "../run.ts";
 import { applyServiceSettings } from "../service/settings.ts";
+import { createOutput } from "../terminal/output.ts";
+import { createTerminalProgress } from "../terminal/progress.ts";
 import { adminCommands } from "./commands.ts";
 
 const progress = createTerminalProgress(process.stderr);

@@ -3,11 +3,11 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { moveDatabaseToPostgresql } from "#core/runtime/index.ts";
-import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { recordsCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { findMigrationsFolder } from "./with-database.ts";
 

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type LocalRuntime, openLocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";

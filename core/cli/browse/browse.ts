@@ -1,10 +1,10 @@
-import { parseKeyId, type ParsedKeyId } from "#core/engine/archive/contents-index/index.ts";
-import { toUnreadableFileError } from "../sources/archive-file.ts";
+import { type ParsedKeyId, parseKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { browseCommand } from "../commands/files.ts";
+import { parseRecordTypeFlag } from "../contents/record-types.ts";
 import { type ExitCode, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { parseRecordTypeFlag } from "../contents/record-types.ts";
+import { toUnreadableFileError } from "../sources/archive-file.ts";
 import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
 
 /** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */

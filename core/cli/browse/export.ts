@@ -1,11 +1,11 @@
 import { describeMixedPartitions, exportKeys } from "#core/engine/archive/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import type { ArchiveFile } from "../sources/archive-file.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import { printArchiveFindings } from "../terminal/findings-text.ts";
-import { createBufferedOutput } from "../terminal/buffered-output.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
+import { createBufferedOutput } from "../terminal/buffered-output.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
 
 const namesMax = 20;
 

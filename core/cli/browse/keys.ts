@@ -1,26 +1,26 @@
 import type {
   ContentsIndex,
+  IndexedKvEntry,
   KvChild,
   KvChildrenPage,
-  IndexedKvEntry,
 } from "#core/engine/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import {
   formatNamespace,
-  isOutsideDefaultNamespace,
   isNamespacedKeyId,
+  isOutsideDefaultNamespace,
 } from "#core/inspect/contents/names.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
-import type { ArchiveFile } from "../sources/archive-file.ts";
 import { openOrBuildIndex } from "../contents/contents-index.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { printArchiveFindings } from "../terminal/findings-text.ts";
 import type { CommandIo } from "../io.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { createJsonList } from "../terminal/json-list.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { createTable } from "../terminal/table.ts";
-import { escapeForTerminal } from "../terminal/escape.ts";
 
 type Format = "pretty" | "json";
 

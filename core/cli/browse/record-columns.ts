@@ -7,9 +7,9 @@ import {
   toPlainJson,
 } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
 import type { TerminalRow } from "../terminal/table.ts";
-import { escapeForTerminal } from "../terminal/escape.ts";
 
 /** A record with redacted secrets, unless they were revealed. */
 export type ShownRecord = {

@@ -2,16 +2,16 @@ import type { RecordKind } from "#core/engine/archive/contract.ts";
 import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/engine/archive/index.ts";
 import { redactRecord } from "#core/engine/archive/redaction/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import type { ArchiveFile } from "../sources/archive-file.ts";
 import { openStoredIndex } from "../contents/contents-index.ts";
-import { type ExitCode, exitCodes } from "../exit.ts";
-import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { createRunFingerprinter } from "../contents/fingerprinter.ts";
-import { createBufferedOutput } from "../terminal/buffered-output.ts";
+import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
+import { createBufferedOutput } from "../terminal/buffered-output.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { createJsonList } from "../terminal/json-list.ts";
-import { type ShownRecord, toColumnHeadings, toRecordCells } from "./record-columns.ts";
 import { createTable } from "../terminal/table.ts";
+import { type ShownRecord, toColumnHeadings, toRecordCells } from "./record-columns.ts";
 
 export type RecordListOptions = {
   readonly kind: RecordKind;

@@ -1,16 +1,16 @@
 import {
   isSameNamespace,
-  toNamespacedKeyId,
   type ParsedKeyId,
+  toNamespacedKeyId,
 } from "#core/engine/archive/contents-index/index.ts";
 import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
-import type { ArchiveFile } from "../sources/archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { printArchiveFindings } from "../terminal/findings-text.ts";
 import type { CommandIo } from "../io.ts";
-import { formatBinaryBytes } from "../terminal/numbers.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
+import { formatBinaryBytes } from "../terminal/numbers.ts";
 
 type KeyMatch = {
   readonly partition: string;

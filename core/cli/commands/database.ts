@@ -4,9 +4,9 @@ import {
   defineChoiceFlag,
   defineFormatFlags,
   defineTextOrJsonFlags,
+  defineToggleFlag,
   defineValueFlag,
   exitCodesText,
-  defineToggleFlag,
 } from "./definition.ts";
 
 // The commands that work on Snapkeep's database, also while the server runs.

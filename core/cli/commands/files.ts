@@ -1,10 +1,10 @@
 import {
   type CommandDefinition,
   defineFormatFlags,
+  defineToggleFlag,
   defineValueFlag,
   exitCodesText,
   fileText,
-  defineToggleFlag,
 } from "./definition.ts";
 import { folderFlags, latestFlags, sourceFlags } from "./sources.ts";
 

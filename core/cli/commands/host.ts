@@ -3,9 +3,9 @@ import {
   type CommandDefinition,
   defineChoiceFlag,
   defineTextOrJsonFlags,
+  defineToggleFlag,
   defineValueFlag,
   exitCodesText,
-  defineToggleFlag,
 } from "./definition.ts";
 
 // The commands that run and maintain an installation.

@@ -1,3 +1,13 @@
+import {
+  auditCommand,
+  changesCommand,
+  destinationCommand,
+  evidenceCommand,
+  importCommand,
+  releaseCommand,
+  tokenCommand,
+  userCommand,
+} from "./database.ts";
 import type { CommandAction, CommandDefinition } from "./definition.ts";
 import {
   browseCommand,
@@ -17,16 +27,6 @@ import {
   serveCommand,
   serviceCommand,
 } from "./host.ts";
-import {
-  auditCommand,
-  changesCommand,
-  destinationCommand,
-  evidenceCommand,
-  importCommand,
-  releaseCommand,
-  tokenCommand,
-  userCommand,
-} from "./database.ts";
 import { downloadCommand, listCommand, takeCommand } from "./server.ts";
 
 type Commands = { readonly [name: string]: CommandDefinition };

@@ -2,8 +2,8 @@ import { snapshotStates } from "#core/backup/snapshots/names.ts";
 import {
   type CommandDefinition,
   defineTextOrJsonFlags,
-  defineValueFlag,
   defineToggleFlag,
+  defineValueFlag,
 } from "./definition.ts";
 import { latestFlags, serverFlags } from "./sources.ts";
 

@@ -4,15 +4,15 @@ import {
   compareArchives,
   type Difference,
 } from "#core/engine/archive/compare/index.ts";
-import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
-import { createDiffPrinter, type DiffPrinter } from "./printer.ts";
-import { type DiffCommandOptions, isSelectedDifference, parseDiffOptions } from "./options.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { printArchiveFindings } from "../terminal/findings-text.ts";
-import { createBufferedOutput } from "../terminal/buffered-output.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
+import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
 import { findArchive } from "../sources/find-archive.ts";
+import { createBufferedOutput } from "../terminal/buffered-output.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
+import { type DiffCommandOptions, isSelectedDifference, parseDiffOptions } from "./options.ts";
+import { createDiffPrinter, type DiffPrinter } from "./printer.ts";
 
 type Archives = readonly [ArchiveFile, ArchiveFile];
 

@@ -1,8 +1,8 @@
 import type { Difference, DifferenceChange, KvSide, RecordSide } from "#core/engine/archive/compare/index.ts";
-import type { DifferenceValues } from "./values.ts";
-import { toJsonValues, formatDifferenceValues } from "./values-text.ts";
-import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { formatBinaryBytes } from "../terminal/numbers.ts";
+import type { DifferenceValues } from "./values.ts";
+import { formatDifferenceValues, toJsonValues } from "./values-text.ts";
 
 /** A difference, with its values if they were requested. */
 export type FullDifference = { readonly difference: Difference; readonly values: DifferenceValues | null };

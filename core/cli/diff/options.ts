@@ -2,8 +2,8 @@ import type { Difference } from "#core/engine/archive/compare/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { diffCommand } from "../commands/files.ts";
-import { UsageError } from "../exit.ts";
 import { parseRecordTypeFlag } from "../contents/record-types.ts";
+import { UsageError } from "../exit.ts";
 import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
 
 /** The arguments of `snapkeep diff`. */

@@ -1,11 +1,11 @@
 import type { CompareResult, KindCounts } from "#core/engine/archive/compare/index.ts";
 import type { VerifyReport } from "#core/engine/archive/contract.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
-import { type FullDifference, toJsonDifference, formatDifference } from "./difference-text.ts";
-import type { DiffCommandOptions } from "./options.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { createJsonList } from "../terminal/json-list.ts";
 import { type TerminalRow, writeTable } from "../terminal/table.ts";
-import { escapeForTerminal } from "../terminal/escape.ts";
+import { type FullDifference, formatDifference, toJsonDifference } from "./difference-text.ts";
+import type { DiffCommandOptions } from "./options.ts";
 
 type Write = (text: string) => Promise<void> | undefined;
 

@@ -1,6 +1,6 @@
 import { createArchiveVerifier, type RecordFields } from "#core/engine/archive/index.ts";
-import type { ArchiveFile } from "../sources/archive-file.ts";
 import { UsageError } from "../exit.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
 
 /** The record at an offset of state.bin. */
 export type RecordAtOffset =

@@ -1,16 +1,16 @@
 import { createHash } from "node:crypto";
 import {
-  type Difference,
-  classifyValueBytes,
-  diffTexts,
   type ArchiveFieldDifference,
+  classifyValueBytes,
+  type Difference,
+  diffTexts,
   type TextDiffResult,
 } from "#core/engine/archive/compare/index.ts";
 import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
-import type { DifferenceValues, DiffValue } from "./values.ts";
-import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { escapeForTerminal, escapeKeepingTabs } from "../terminal/escape.ts";
+import { formatBinaryBytes } from "../terminal/numbers.ts";
+import type { DifferenceValues, DiffValue } from "./values.ts";
 
 const indent = "    ";
 const fieldCharsMax = 400;

@@ -1,7 +1,7 @@
 import {
+  type ArchiveFieldDifference,
   type Difference,
   diffRecordFields,
-  type ArchiveFieldDifference,
 } from "#core/engine/archive/compare/index.ts";
 import {
   type Fingerprinter,

@@ -1,7 +1,7 @@
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { TempConsulReport, TempConsulResult } from "#core/restore/temp-consul/index.ts";
-import { writeTable } from "../terminal/table.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { writeTable } from "../terminal/table.ts";
 
 /** The result of `snapkeep drill`, also its JSON. */
 export type DrillCommandResult = TempConsulResult & {

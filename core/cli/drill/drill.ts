@@ -13,6 +13,10 @@ import {
   stripVersionSuffix,
   type TempConsulPhase,
 } from "#core/restore/temp-consul/index.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { drillCommand as command } from "../commands/files.ts";
+import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
 import {
   type ArchiveFile,
   asBuffers,
@@ -20,12 +24,8 @@ import {
   readEnvOrThrowUsage,
   toUnreadableFileError,
 } from "../sources/archive-file.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { drillCommand as command } from "../commands/files.ts";
-import { type DrillCommandResult, writeDrill } from "./drill-text.ts";
-import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
 import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
+import { type DrillCommandResult, writeDrill } from "./drill-text.ts";
 
 /** The exit code of a shell for SIGTERM. */
 const sigtermExitCode = 143;

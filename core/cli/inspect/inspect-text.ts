@@ -6,10 +6,10 @@ import {
   type VerifyReport,
 } from "#core/engine/archive/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { writeLoadProblem } from "./load-text.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { type TerminalRow, writeTable } from "../terminal/table.ts";
-import { escapeForTerminal } from "../terminal/escape.ts";
+import { writeLoadProblem } from "./load-text.ts";
 
 /** The common parts of the reports for an archive and a bare state.bin. */
 export type Inspected = {

@@ -6,14 +6,14 @@ import {
   inspectState,
   toConsulInspectJson,
 } from "#core/engine/archive/index.ts";
-import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { inspectCommand } from "../commands/files.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
+import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { type Inspected, writeInspection } from "./inspect-text.ts";
-import type { CommandIo } from "../io.ts";
-import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
 
 /** `snapkeep inspect FILE`. For a damaged archive, it shows the data before the fault and a warning. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

@@ -1,15 +1,15 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { toUnreadableFileError } from "../sources/archive-file.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { verifyCommand } from "../commands/files.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
-import { writeFindings } from "../terminal/findings-text.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { describeLoadProblem, writeLoadProblem } from "./load-text.ts";
-import { formatBinaryBytes } from "../terminal/numbers.ts";
+import { toUnreadableFileError } from "../sources/archive-file.ts";
 import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { writeFindings } from "../terminal/findings-text.ts";
+import { formatBinaryBytes } from "../terminal/numbers.ts";
+import { describeLoadProblem, writeLoadProblem } from "./load-text.ts";
 
 /** `snapkeep verify FILE…`. An unreadable file doesn't stop the others. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {

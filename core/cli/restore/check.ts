@@ -1,16 +1,20 @@
 import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
-import { systemClock } from "#core/kernel/time/clock.ts";
-import { areDisjointServerIds, extractServerIds, type RaftServerIds } from "#core/kernel/consul/consul-servers.ts";
+import {
+  areDisjointServerIds,
+  extractServerIds,
+  type RaftServerIds,
+} from "#core/kernel/consul/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import {
+  type FailedRestoreComparison,
+  type RestoreComparisonSide,
   type RestoreVerification,
   type RestoreVerificationInput,
   verifyRestoredData,
-  type RestoreComparisonSide,
-  type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
 import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
 import { openFileStream, withScratchFile } from "./scratch-file.ts";

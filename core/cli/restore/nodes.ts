@@ -1,16 +1,16 @@
 import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import {
   type ArchivedNodeFacts,
   buildNodeRepairPlan,
   createArchivedFactsCollector,
+  type DatacenterAccess,
   findReplacedNodes,
-  type StaleNodeRepairPlan,
   type ReplacedNode,
   repairStaleNodes,
-  type DatacenterAccess,
+  type StaleNodeRepairPlan,
 } from "#core/restore/new-servers/index.ts";
 import { findWorstNodeProblem, unsyncedText } from "#core/restore/new-servers/names.ts";
 import type { NextStep } from "#core/restore/verdict/index.ts";

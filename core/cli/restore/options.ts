@@ -2,10 +2,10 @@ import { readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { formatOrList } from "#core/kernel/text/format-text.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
-import { hasTerminal } from "../terminal/ask.ts";
 import { restoreCommand } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
 import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
+import { hasTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 
 export type RestoreCommandOptions = {

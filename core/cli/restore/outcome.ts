@@ -4,20 +4,20 @@ import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import {
   buildDeletedTokenSteps,
   buildWorkloadSteps,
-  type PreflightCheckResult,
   decidePeeringAndCaSteps,
+  type PreflightCheckResult,
   type RemovedCounts,
   type WorkloadImpact,
 } from "#core/restore/full/preflight/index.ts";
 import {
   describeFailedComparison,
   describeRestoreProof,
-  type RestoreVerification,
+  type FailedRestoreComparison,
   type NextStep,
   type RestoreProof,
   type RestoreVerdict,
+  type RestoreVerification,
   toNextSteps,
-  type FailedRestoreComparison,
 } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";

@@ -1,6 +1,6 @@
-import type { ArchiveFile } from "../sources/archive-file.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import type { ArchiveFile } from "../sources/archive-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { checkNodes, describeNodeRepair, readNodesBefore } from "./nodes.ts";
 import type { RestoreCommandOptions } from "./options.ts";

@@ -6,23 +6,28 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
-import { type ArchiveFile, asBuffers, assertFileIsAbsent, toUnreadableFileError } from "../sources/archive-file.ts";
-import { askOnTerminal } from "../terminal/ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { formatBinaryBytes } from "../terminal/numbers.ts";
+import {
+  type ArchiveFile,
+  asBuffers,
+  assertFileIsAbsent,
+  toUnreadableFileError,
+} from "../sources/archive-file.ts";
 import { findArchive } from "../sources/find-archive.ts";
+import { askOnTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { printArchiveFindings } from "../terminal/findings-text.ts";
+import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { checkRestore } from "./check.ts";
 import { checkNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
 import { type RestoreCommandOptions, readRestoreOptions } from "./options.ts";
 import {
   describeNextSteps,
   exitCodeByOutcome,
+  type RestoreCommandResult,
   summarizeComparison,
   summarizeRefusal,
-  type RestoreCommandResult,
 } from "./outcome.ts";
 import { type CommandPreflight, readLateImpactFromFile, runCommandPreflight } from "./preflight.ts";
 import { countRemovedSinceSafetyFile } from "./removed.ts";
@@ -30,7 +35,7 @@ import { runRepairOnly } from "./repair-only.ts";
 import { type SafetyFile, takeSafetyFile, toSafetySnapshotPath } from "./safety.ts";
 import { assertTargetServersUnchanged, readTargetServerIds } from "./same-servers.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
-import { assertAccepted, selectPreflightWarnings, formatRestoreWarning } from "./warnings.ts";
+import { assertAccepted, formatRestoreWarning, selectPreflightWarnings } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
 
 const sigtermExitCode = 143;

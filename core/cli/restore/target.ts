@@ -13,11 +13,11 @@ import {
 } from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { UsageError } from "../exit.ts";
+import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 
 /** The default of Consul's own command line. */
 const defaultAddress = "http://127.0.0.1:8500";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { checkReplicatedRecords, checkServerHealth } from "#core/restore/full/preflight/index.ts";
-import { assertAccepted, selectPreflightWarnings, formatRestoreWarning } from "./warnings.ts";
+import { assertAccepted, formatRestoreWarning, selectPreflightWarnings } from "./warnings.ts";
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
 const warnings = selectPreflightWarnings([

@@ -1,7 +1,7 @@
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import type { PreflightCheckView, PreflightCheckName } from "#core/restore/full/contract.ts";
-import { type PreflightCheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
+import type { PreflightCheckName, PreflightCheckView } from "#core/restore/full/contract.ts";
+import { formatWarningWithName, type PreflightCheckResult } from "#core/restore/full/preflight/index.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 

@@ -1,10 +1,10 @@
 import path from "node:path";
-import { appendUserToToken, readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network/network-faults.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
-import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/proxies.ts";
 import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
+import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network/network-faults.ts";
+import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/proxies.ts";
+import { appendUserToToken, readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { stripQuotes } from "#core/kernel/text/pasted-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";

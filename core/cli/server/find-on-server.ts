@@ -6,10 +6,10 @@ import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { describeUnwritableFile } from "../sources/new-file.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { formatSnapshotChoice } from "../sources/choice-text.ts";
+import { describeUnwritableFile } from "../sources/new-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { chooseDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
 import { connectToServer, downloadFromServer, type ServerFlags } from "./connect.ts";
 

@@ -13,9 +13,9 @@ import {
 import { listCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { type TerminalRow, writeTable } from "../terminal/table.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { type ServerApi, connectToServer } from "./connect.ts";
+import { type TerminalRow, writeTable } from "../terminal/table.ts";
+import { connectToServer, type ServerApi } from "./connect.ts";
 
 const pageRowsMax = 200;
 const headings = ["ID", "Taken, UTC", "Cluster", "Datacenter", "State", { right: "Size" }, "Note"];

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { takeCommand } from "../commands/server.ts";
@@ -10,7 +10,7 @@ import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { chooseDatacenter } from "./choose-datacenter.ts";
-import { type ServerApi, connectToServer } from "./connect.ts";
+import { connectToServer, type ServerApi } from "./connect.ts";
 
 const pauseMsMax = 1_000;
 /** Long enough for a restart of the server, which then knows the result. */

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
-import { applySavedArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { type Env, listUnknownVariables, readEnv } from "#core/kernel/env.ts";
+import { applySavedArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { isPathSetting } from "#core/kernel/settings/setting-text.ts";
 import { UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";

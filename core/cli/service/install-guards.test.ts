@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { parseEnvironmentFile, toEnvironmentFile } from "./environment-file.ts";
-import { environmentFile, type ServiceHost, planInstall, serviceUser, stateFolder } from "./plan.ts";
+import { environmentFile, planInstall, type ServiceHost, serviceUser, stateFolder } from "./plan.ts";
 import { isForOtherData, selectServiceVariables } from "./settings.ts";
 import { parseUnit, type SystemdUnit, unitFile } from "./systemd.ts";
 import { buildUnitText } from "./unit-text.ts";

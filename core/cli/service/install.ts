@@ -15,7 +15,7 @@ import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import type { Variables } from "./environment-file.ts";
 import { readHost } from "./host.ts";
-import { type ServiceHost, type InstallPlan, planInstall, type InstallStep, stateFolder } from "./plan.ts";
+import { type InstallPlan, type InstallStep, planInstall, type ServiceHost, stateFolder } from "./plan.ts";
 import { waitForStart } from "./started.ts";
 import { hasSystemd, runProgram } from "./systemd.ts";
 import { isHiddenFromService, isInsideFolder } from "./unit-text.ts";

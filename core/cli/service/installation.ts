@@ -1,6 +1,6 @@
 import path from "node:path";
-import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { readSettingsFile } from "#core/runtime/index.ts";
 import { withDatabase } from "../admin/with-database.ts";
 import { hasInstallation } from "./settings.ts";

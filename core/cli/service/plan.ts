@@ -3,13 +3,13 @@ import { toEnvironmentFile, type Variables } from "./environment-file.ts";
 import type { ServiceFolders } from "./installation.ts";
 import { type SystemdUnit, unitFile, unitName } from "./systemd.ts";
 import {
+  buildUnitText,
   fitsInUnit,
   formatWritablePathLines,
   isHiddenFromService,
-  isUnedited,
   isInsideFolder,
+  isUnedited,
   type ServiceProgram,
-  buildUnitText,
 } from "./unit-text.ts";
 
 // These three are also in the samples of deploy/systemd.

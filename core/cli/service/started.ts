@@ -1,7 +1,7 @@
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
 import { buildSetupLink } from "#core/platform/access/names.ts";
 import { formatOwnAddress } from "#core/runtime/index.ts";
 import { hasUsers } from "./installation.ts";

@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { pathOfProgram } from "#testing/programs/find-program.mjs";
-import { formatWritablePathLines, buildUnitText } from "./unit-text.ts";
+import { buildUnitText, formatWritablePathLines } from "./unit-text.ts";
 
 const sample = readFileSync(new URL("../../../deploy/systemd/snapkeep.service", import.meta.url), "utf8");
 

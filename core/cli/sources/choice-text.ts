@@ -1,6 +1,6 @@
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 
 /** Why the latest snapshot may be the wrong one, what to do, and a line for each of the two. */
 export function formatSnapshotChoice({ reason, latest, complete }: SnapshotChoice, advice: string): string {

@@ -1,4 +1,8 @@
 import path from "node:path";
+import type { sourceFlags } from "../commands/sources.ts";
+import { UsageError } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import {
   type ArchiveFile,
   isExistingPath,
@@ -6,10 +10,6 @@ import {
   openStdin,
   readEnvOrThrowUsage,
 } from "./archive-file.ts";
-import type { sourceFlags } from "../commands/sources.ts";
-import { UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
-import { escapeForTerminal } from "../terminal/escape.ts";
 import { readRecoveryKeys, wrapWithDecryption } from "./recovery-key.ts";
 
 export type SourceFlags = { readonly [Name in keyof typeof sourceFlags]?: string | undefined };

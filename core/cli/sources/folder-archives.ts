@@ -1,17 +1,17 @@
 import path from "node:path";
 import { parseCopyName } from "#core/backup/destinations/index.ts";
 import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
+import { UsageError } from "../exit.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import {
   type ArchiveFile,
   openArchiveFile,
   readLocalFileStart,
   toUnreadableFileError,
 } from "./archive-file.ts";
-import { UsageError } from "../exit.ts";
-import { type CommandIo, printToStderr } from "../io.ts";
-import { escapeForTerminal } from "../terminal/escape.ts";
 import { type FolderFile, listFilesOldestFirst } from "./files-in-folder.ts";
-import { isEncrypted, describeMissingRecoveryKey, wrapWithDecryption } from "./recovery-key.ts";
+import { describeMissingRecoveryKey, isEncrypted, wrapWithDecryption } from "./recovery-key.ts";
 
 /** What the name or the start of a file says about its snapshot. */
 export type FolderArchive = {

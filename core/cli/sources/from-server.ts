@@ -2,12 +2,12 @@ import { randomUUID } from "node:crypto";
 import { unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { type ArchiveFile, readBytes } from "./archive-file.ts";
 import { RequestFailed } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { openNewFile } from "./new-file.ts";
 import type { ServerFlags } from "../server/connect.ts";
 import { describeDamagedDownload, findOnServer } from "../server/find-on-server.ts";
+import { type ArchiveFile, readBytes } from "./archive-file.ts";
+import { openNewFile } from "./new-file.ts";
 
 /**
  * Downloads a snapshot once, however often the command reads it. The file has the cluster's secrets, so it loses its name

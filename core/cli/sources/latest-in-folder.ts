@@ -1,24 +1,24 @@
 import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
-import { lostRecordsMin, isLargeFall } from "#core/inspect/changes/index.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { isLargeFall, lostRecordsMin } from "#core/inspect/changes/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import {
-  type RestoreCandidate,
   chooseSnapshot,
   describeSnapshotChoice,
   missedForMs,
+  type RestoreCandidate,
 } from "#core/restore/full/choice/index.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
-import type { ArchiveFile } from "./archive-file.ts";
-import { UsageError } from "../exit.ts";
 import { createRunFingerprinter } from "../contents/fingerprinter.ts";
-import { type CommandIo, printToStderr } from "../io.ts";
+import { UsageError } from "../exit.ts";
 import { describeLoadProblem } from "../inspect/load-text.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
+import type { ArchiveFile } from "./archive-file.ts";
 import { formatSnapshotChoice } from "./choice-text.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
 

@@ -1,10 +1,10 @@
 import { decrypt } from "#core/engine/storage/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readSecretFile } from "#core/kernel/files/secret-file.ts";
-import { type ArchiveFile, asBuffers } from "./archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import { type ArchiveFile, asBuffers } from "./archive-file.ts";
 
 const ageStart = "age-encryption.org/";
 

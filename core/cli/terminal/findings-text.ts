@@ -2,8 +2,8 @@ import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/co
 import { describeFindingAdvice } from "#core/engine/archive/index.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
-import { type TerminalRow, writeTable } from "./table.ts";
 import { escapeForTerminal } from "./escape.ts";
+import { type TerminalRow, writeTable } from "./table.ts";
 
 /** A report, of an archive or of a bare state.bin. */
 type Report = { readonly ok: boolean; readonly findings: readonly ArchiveFinding[] };

@@ -1,5 +1,5 @@
-import { formatBinaryBytes } from "./numbers.ts";
 import { escapeForTerminal } from "./escape.ts";
+import { formatBinaryBytes } from "./numbers.ts";
 
 // A small progress bar on stderr. Existing libraries support several bars and would have to be loaded at every start.
 

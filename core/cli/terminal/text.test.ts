@@ -4,12 +4,12 @@ import { toPlainJson } from "#core/engine/archive/index.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import { PipeClosed } from "../exit.ts";
 import { createBufferedOutput } from "./buffered-output.ts";
+import { escapeForTerminal, escapeKeepingTabs } from "./escape.ts";
 import { createJsonList } from "./json-list.ts";
 import { formatBinaryBytes } from "./numbers.ts";
 import { createOutput } from "./output.ts";
 import { createTerminalProgress } from "./progress.ts";
 import { createTable, writeTable } from "./table.ts";
-import { escapeForTerminal, escapeKeepingTabs } from "./escape.ts";
 
 function collector() {
   const texts: string[] = [];

@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import type { StalenessHeaders, HeaderPair } from "./responses/headers.ts";
+import type { HeaderPair, StalenessHeaders } from "./responses/headers.ts";
 import type { RateLimitPatience } from "./retries/rate-limit.ts";
 
 export type ConsulJsonResponse = StalenessHeaders & {

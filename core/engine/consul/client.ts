@@ -2,14 +2,21 @@ import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { explainRefusal } from "./acl/acl-replication.ts";
-import type { ConsulAddress } from "./connection/address.ts";
+import type { ConsulChangeRequest, ConsulJsonResponse, ItemsOptions, QueryOptions } from "./client-types.ts";
 import {
-  createAddressOrder,
-  createNoAddressError,
-  isConnectionFailure,
-  parseDatacenterParameter,
-  readFromFirst,
-} from "./retries/address-order.ts";
+  type AddressQuery,
+  readRaftStatus,
+  restartedText,
+  statusTimeoutMs,
+} from "./cluster/server-status.ts";
+import type { ConsulAddress } from "./connection/address.ts";
+import type { ConsulConnection } from "./connection/connection.ts";
+import { createSender, type RawConsulResponse, toConsulRequestError } from "./connection/sender.ts";
+import { toConsulResponseError } from "./errors/errors.ts";
+import type { ConsulTextResponse } from "./errors/gateway-responses.ts";
+import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./responses/headers.ts";
+import { extractHtmlTitle } from "./responses/html-title.ts";
+import { splitJsonItems } from "./responses/json-items.ts";
 import {
   acceptGzip,
   bodyBufferBytes,
@@ -18,18 +25,16 @@ import {
   readJsonBody,
   readTextBody,
 } from "./responses/response-bodies.ts";
-import type { ConsulChangeRequest, ConsulJsonResponse, ItemsOptions, QueryOptions } from "./client-types.ts";
-import type { ConsulConnection } from "./connection/connection.ts";
-import { toConsulResponseError } from "./errors/errors.ts";
-import type { ConsulTextResponse } from "./errors/gateway-responses.ts";
-import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./responses/headers.ts";
-import { splitJsonItems } from "./responses/json-items.ts";
+import {
+  createAddressOrder,
+  createNoAddressError,
+  isConnectionFailure,
+  parseDatacenterParameter,
+  readFromFirst,
+} from "./retries/address-order.ts";
 import { isLostStream, repeatAfterLostStream } from "./retries/lost-stream.ts";
-import { isReadOnlyRequest } from "./retries/read-only-requests.ts";
 import { type RateLimitPatience, waitOutRateLimit } from "./retries/rate-limit.ts";
-import { type RawConsulResponse, createSender, toConsulRequestError } from "./connection/sender.ts";
-import { type AddressQuery, readRaftStatus, restartedText, statusTimeoutMs } from "./cluster/server-status.ts";
-import { extractHtmlTitle } from "./responses/html-title.ts";
+import { isReadOnlyRequest } from "./retries/read-only-requests.ts";
 import { createSnapshotEndpoint } from "./snapshots/snapshot-endpoint.ts";
 
 /** Answers of a fixed size and single items of a list are far below this. */

@@ -1,8 +1,4 @@
 export { describeNetworkFault, isNeverConnected } from "#core/kernel/network/network-faults.ts";
-export { parseConsulAddress } from "./connection/address.ts";
-export { mayDifferByAddress, parseDatacenterParameter, pickMoreUsefulError } from "./retries/address-order.ts";
-export { estimateMaxApplyMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./snapshots/after-restore.ts";
-export { fetchRespondingAgents } from "./cluster/agents.ts";
 export {
   type AuthMethod,
   authMethod,
@@ -18,56 +14,82 @@ export {
   createUnknownAgentWarning,
   describeWriteNotArrived,
 } from "./acl/auth-route.ts";
-export { type ConsulClient, createConsulClient } from "./client.ts";
-export type { ConsulSnapshotResponse } from "./client-types.ts";
-export { assertEnteredAddressAllowed, type ConsulConnection } from "./connection/connection.ts";
-export { tokenHelp } from "./errors/consul-refusals.ts";
-export { hasConsulErrorText, parseUnknownFields, stripForwardingPrefix } from "./errors/consul-texts.ts";
-export { assertCompletePem, readCaFromFile, readCaFromFolder, readPem } from "./connection/credential-files.ts";
-export { toConsulResponseError, toConsulConnectionError, isBareStatus, tooLargeHelp } from "./errors/errors.ts";
+export { type AclPermission, assertMayTakeSnapshots, readAclPermissions } from "./acl/permissions.ts";
 export {
-  parseConsulResponse,
-  readAgentSelf,
-  readHasPermission,
-  readAutopilot,
-  readAgentClock,
-  readClusterId,
-  readDatacenters,
-  readLeader,
-  readTokenSelf,
-} from "./cluster/facts.ts";
-export type { HeaderPair } from "./responses/headers.ts";
-export { splitJsonItems } from "./responses/json-items.ts";
-export { readJsonStrings } from "./responses/json-strings.ts";
-export {
-  type CheckCounts,
-  readHealthCheckCounts,
-  readAgentNodes,
-  readChecksIndex,
-  readConsulList,
-} from "./cluster/lists.ts";
-export { type GossipMember, readGossipMembers } from "./cluster/members.ts";
-export { isRefusedBeforeWork } from "./retries/work-not-started.ts";
-export { isReadOnlyRequest } from "./retries/read-only-requests.ts";
-export {
-  describeFirstTokenHelp,
   type ConsulPrimary,
+  describeFirstTokenHelp,
   type ReportedPrimary,
   readPrimary,
   readReportedPrimary,
   readWriteTarget,
   type WriteTarget,
 } from "./acl/primary.ts";
-export { isRateLimited, RateLimitError, waitOutRateLimit } from "./retries/rate-limit.ts";
 export { type ListedResource, readFullyReadableResources } from "./acl/readable-resources.ts";
-export { redactConsulResponse } from "./responses/redact-response.ts";
-export { followConnectionFromEnv, type RenewedConnection, omitValuesFromFiles } from "./connection/renewal.ts";
-export { assertMayTakeSnapshots, type AclPermission, readAclPermissions } from "./acl/permissions.ts";
-export { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "./snapshots/send-archive.ts";
+export { type ConsulClient, createConsulClient } from "./client.ts";
+export type { ConsulSnapshotResponse } from "./client-types.ts";
+export { fetchRespondingAgents } from "./cluster/agents.ts";
+export {
+  parseConsulResponse,
+  readAgentClock,
+  readAgentSelf,
+  readAutopilot,
+  readClusterId,
+  readDatacenters,
+  readHasPermission,
+  readLeader,
+  readTokenSelf,
+} from "./cluster/facts.ts";
+export {
+  type CheckCounts,
+  readAgentNodes,
+  readChecksIndex,
+  readConsulList,
+  readHealthCheckCounts,
+} from "./cluster/lists.ts";
+export { type GossipMember, readGossipMembers } from "./cluster/members.ts";
 export { readServerBuild } from "./cluster/server-build.ts";
 export { readServerStatus, type ServerStatus, statusTimeoutMs } from "./cluster/server-status.ts";
-export { createTransfer, explainSnapshotNotStarted } from "./snapshots/snapshot-transfer.ts";
 export { type ListRequest, openStaleList } from "./cluster/stale-list.ts";
+export { parseConsulAddress } from "./connection/address.ts";
+export { assertEnteredAddressAllowed, type ConsulConnection } from "./connection/connection.ts";
+export {
+  assertCompletePem,
+  readCaFromFile,
+  readCaFromFolder,
+  readPem,
+} from "./connection/credential-files.ts";
+export {
+  followConnectionFromEnv,
+  omitValuesFromFiles,
+  type RenewedConnection,
+} from "./connection/renewal.ts";
+export { tokenHelp } from "./errors/consul-refusals.ts";
+export { hasConsulErrorText, parseUnknownFields, stripForwardingPrefix } from "./errors/consul-texts.ts";
+export {
+  isBareStatus,
+  toConsulConnectionError,
+  toConsulResponseError,
+  tooLargeHelp,
+} from "./errors/errors.ts";
+export type { HeaderPair } from "./responses/headers.ts";
+export { splitJsonItems } from "./responses/json-items.ts";
+export { readJsonStrings } from "./responses/json-strings.ts";
+export { redactConsulResponse } from "./responses/redact-response.ts";
+export {
+  mayDifferByAddress,
+  parseDatacenterParameter,
+  pickMoreUsefulError,
+} from "./retries/address-order.ts";
+export { isRateLimited, RateLimitError, waitOutRateLimit } from "./retries/rate-limit.ts";
+export { isReadOnlyRequest } from "./retries/read-only-requests.ts";
+export { isRefusedBeforeWork } from "./retries/work-not-started.ts";
+export {
+  deniedAfterRestoreMs,
+  estimateMaxApplyMs,
+  replicatedAfterRestoreMs,
+} from "./snapshots/after-restore.ts";
+export { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "./snapshots/send-archive.ts";
+export { createTransfer, explainSnapshotNotStarted } from "./snapshots/snapshot-transfer.ts";
 export { parseGoDuration } from "./snapshots/transfer-limits.ts";
 export { createVaultWarning, isVaultActive } from "./snapshots/vault.ts";
 export { findWriteRestriction } from "./snapshots/write-restriction.ts";

@@ -5,7 +5,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { flushToDiskSync } from "#core/kernel/files/sync-folder.ts";
 import { collapseToOneLine } from "./check.ts";
-import { isSqliteDamaged, toFileOpenError, toCauseMessage } from "./file-errors.ts";
+import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 /**

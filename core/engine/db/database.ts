@@ -1,15 +1,15 @@
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
-import type { OperationContext } from "#core/kernel/operations/operation.ts";
 import { makePrivateIfOwn } from "#core/kernel/files/owner.ts";
+import type { OperationContext } from "#core/kernel/operations/operation.ts";
 import { type Prisma, PrismaClient } from "./generated/client.ts";
-import { addStatementCache } from "./statement-cache.ts";
 import { applyMigrations, assertMigrated } from "./migrations.ts";
 import { busyTimeoutMs } from "./retry-while-locked.ts";
-import { createTransactionGate, gateStatements, gateTransactions } from "./transaction-gate.ts";
 import type { SqlDialect } from "./sql-dialect.ts";
 import { sqliteDialect } from "./sqlite-dialect.ts";
+import { addStatementCache } from "./statement-cache.ts";
+import { createTransactionGate, gateStatements, gateTransactions } from "./transaction-gate.ts";
 
 /** The client or one of its open transactions. */
 export type Tx = Prisma.TransactionClient;

@@ -1,34 +1,34 @@
-export { createEventLoopBreaks } from "./event-loop-breaks.ts";
 export { checkDatabase, describeDamagedDatabase, explainDamage } from "./check.ts";
 export {
   copyDatabase,
   examineDatabaseCopy,
-  writeSettingToCopy,
   readDatabaseCopyFacts,
   readSnapshotIdsFromCopy,
+  writeSettingToCopy,
 } from "./copy.ts";
 export {
-  type OperationRunContext,
   type Database,
+  type OperationRunContext,
   openDatabase,
   type TableName,
   type Tx,
 } from "./database.ts";
 export { postgresqlMarkName, readDatabaseUrl, saveDatabaseUrl } from "./database-url.ts";
+export { createEventLoopBreaks } from "./event-loop-breaks.ts";
+export { toDatabaseFullError, toFileOpenError } from "./file-errors.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
 export { readInPages } from "./in-pages.ts";
 export { lockInstance } from "./instance-lock.ts";
 export {
+  finishKeyFileRotation,
   hasMatchingKeyFile,
   listOldKeyFiles,
-  readKeyFileMark,
   prepareKeyFile,
-  finishKeyFileRotation,
+  readKeyFileMark,
   toKeyFilePath,
 } from "./key-file.ts";
 export { computeKeyMark, computeMarkFromKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
-export { toFileOpenError, toDatabaseFullError } from "./file-errors.ts";
 export { defineOperation } from "./operation.ts";
 export type { PostgresqlSource } from "./postgresql/connect.ts";
 export { type PostgresqlContents, readPostgresqlContents } from "./postgresql/contents.ts";
@@ -36,7 +36,7 @@ export { postgresqlDialect } from "./postgresql/dialect.ts";
 export { examinePostgresql } from "./postgresql/examine.ts";
 export { hashedNull } from "./postgresql/hashed-null.ts";
 export { readPostgresqlIdentity } from "./postgresql/identity.ts";
-export { holdLease, type ActiveInstanceStatus } from "./postgresql/lease.ts";
+export { type ActiveInstanceStatus, holdLease } from "./postgresql/lease.ts";
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
 export { assertCanTakeOverPostgresql, openPostgresql } from "./postgresql/open.ts";

@@ -5,8 +5,8 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { flushToDiskSync } from "#core/kernel/files/sync-folder.ts";
-import { computeMarkFromKey } from "./key-mark.ts";
 import { toFileOpenError } from "./file-errors.ts";
+import { computeMarkFromKey } from "./key-mark.ts";
 
 export const toKeyFilePath = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 

@@ -4,7 +4,7 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { copyOpenDatabase } from "./copy.ts";
-import { isSqliteDamaged, toFileOpenError, toCauseMessage } from "./file-errors.ts";
+import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 type Migration = { name: string; sql: string; checksum: string };

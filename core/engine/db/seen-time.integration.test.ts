@@ -1,7 +1,7 @@
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type Database, openDatabase } from "./database.ts";

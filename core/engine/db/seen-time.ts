@@ -1,6 +1,6 @@
-import type { Clock, SeenClock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Clock, SeenClock } from "#core/kernel/time/clock.ts";
 import type { Database } from "./database.ts";
 import { readSetting, writeSetting } from "./settings.ts";
 

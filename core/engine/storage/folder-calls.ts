@@ -3,8 +3,8 @@
 
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 
 /** With two, a folder can be read while it flushes a large copy. */
 export const callsPerFolder = 2;

@@ -1,8 +1,8 @@
 export { decrypt } from "./age.ts";
 export type {
+  ArchiveByteRange,
   ArchiveStore,
   ArchiveWriter,
-  ArchiveByteRange,
   Driver,
   GrowingFile,
   HiddenObject,

@@ -2,8 +2,8 @@ import { isOverlappingVault } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FolderCheck } from "./contract.ts";
-import { type IndexAccess, openSnapshotIndex } from "./snapshots-before-deletions.ts";
 import { toWatchedPrefixes } from "./names.ts";
+import { type IndexAccess, openSnapshotIndex } from "./snapshots-before-deletions.ts";
 import type { ChangeStore } from "./store.ts";
 
 /**

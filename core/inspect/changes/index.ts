@@ -7,14 +7,15 @@ export { type IndexDeps, openIndexWithRetry } from "./losses/inventory.ts";
 export {
   getLargestLossParts,
   isLargeLoss,
-  isShownInStatus,
   isNoticeOrSmaller,
-  lossKeptMs,
+  isShownInStatus,
   lossInStatusMs as lossNewsMs,
+  lossKeptMs,
   type StoredLoss,
 } from "./losses/loss.ts";
+export { describeLostCounts, describeMissingRecords } from "./losses/loss-text.ts";
 export { parseCountedFolder, toCountName } from "./losses/lost-counts.ts";
-export { createMarkOperations, buildMarkIntendedOperation } from "./losses/mark-operations.ts";
+export { buildMarkIntendedOperation, createMarkOperations } from "./losses/mark-operations.ts";
 export { createLossOperations } from "./losses/operations.ts";
 export { readLinkedAclIds } from "./losses/record-names.ts";
 export { createLossReports, type LargeLoss, type LossReports, type LossState } from "./losses/reports.ts";
@@ -22,17 +23,16 @@ export { createLossService, type LossService } from "./losses/service.ts";
 export { createLossStore } from "./losses/store.ts";
 export { upgradeLosses } from "./losses/upgrade.ts";
 export { type ShownLoss, toRestorableSnapshot, toSnapshotMoment } from "./losses/views.ts";
-export { describeLostCounts, describeMissingRecords } from "./losses/loss-text.ts";
 export { createChangeOperations } from "./operations.ts";
 export { parseKindChanges, toSnapshotChange } from "./rows.ts";
 export { createRecurringChangeFilter, recurringWindowMs, type UnusualChanges } from "./rule/amounts.ts";
 export {
-  type TimedCounts,
-  type LowerCountExplanation,
-  lostRecordsMin,
   findLargeCountFalls,
   hasUsualCount,
   isLargeFall,
+  type LowerCountExplanation,
+  lostRecordsMin,
+  type TimedCounts,
   withoutExplained,
 } from "./rule/counts.ts";
 export { hasReturnedRecords, type LossOutline } from "./search/returned.ts";

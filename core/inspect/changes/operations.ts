@@ -8,8 +8,8 @@ import {
   findKeysInput,
   folderCheck,
   folderCheckInput,
-  foundKeys,
   folderSuggestions,
+  foundKeys,
   suggestFoldersInput,
 } from "./contract.ts";
 import type { ChangeService } from "./service.ts";

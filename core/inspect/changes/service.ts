@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
-import type { IndexAccess } from "./snapshots-before-deletions.ts";
 import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toSnapshotChange } from "./rows.ts";
+import type { IndexAccess } from "./snapshots-before-deletions.ts";
 import { createStillMissingKeyFinder } from "./still-missing.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";

@@ -1,4 +1,4 @@
-import type { SnapshotBeforeRemoval, KeyPath } from "#core/engine/archive/changes/index.ts";
+import type { KeyPath, SnapshotBeforeRemoval } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";

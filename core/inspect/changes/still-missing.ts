@@ -1,4 +1,4 @@
-import { type MissingKeySearch, findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
+import { findLastSnapshotsWithKeys, type MissingKeySearch } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { createAnswers } from "./answer-cache.ts";
 import type { StillMissingKeys } from "./contract.ts";

@@ -4,10 +4,10 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FolderSuggestions } from "./contract.ts";
-import { type IndexAccess, openSnapshotIndex } from "./snapshots-before-deletions.ts";
 import { listChildFolders } from "./folders.ts";
 import { parsePathChanges } from "./rows.ts";
 import { lostRecordsMin } from "./rule/counts.ts";
+import { type IndexAccess, openSnapshotIndex } from "./snapshots-before-deletions.ts";
 import type { ChangeStore } from "./store.ts";
 
 type Suggestion = FolderSuggestions["folders"][number];

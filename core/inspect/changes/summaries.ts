@@ -8,13 +8,13 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { isMislabelled } from "#core/restore/origin/index.ts";
 import { toWatchedPrefixes } from "./names.ts";

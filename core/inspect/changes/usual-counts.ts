@@ -1,19 +1,19 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { countRecords, type LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
 import { isLargeLoss, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
-  type LowerCountExplanation,
   findReferenceCounts,
   getUsualPeriod,
+  hasUsualCount,
   hasUsualCounts,
   isCertainlyFull,
-  hasUsualCount,
   type LostCount,
+  type LowerCountExplanation,
   scalingCountNames,
 } from "./rule/counts.ts";
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ComparisonSide } from "./contract.ts";
-import { createComparisonRegister, type ComparisonEntry } from "./register.ts";
+import { type ComparisonEntry, createComparisonRegister } from "./register.ts";
 
 const side = { snapshotId: "s" } as ComparisonSide;
 const log = createLogger("silent");

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from "node:util";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { type AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Comparison, ComparisonSide, StartComparisonInput } from "./contract.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */

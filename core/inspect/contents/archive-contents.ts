@@ -1,8 +1,8 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
-  ignoreDamagedIndex,
   type IndexedKvEntry,
+  ignoreDamagedIndex,
   openContentsIndex,
   parseKeyId,
   shortenLongKey,

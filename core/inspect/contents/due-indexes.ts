@@ -1,9 +1,9 @@
 import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { type ErrorCode, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 
 /** Each needs a thread. With two, a large datacenter doesn't hold up the others. */

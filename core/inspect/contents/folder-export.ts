@@ -1,8 +1,8 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { describeMixedPartitions, exportKeys, findKvImportFault } from "#core/engine/archive/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import { createDamagedArchiveError } from "./archive-contents.ts";
 

@@ -1,11 +1,12 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
 import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import {
   childrenInput,
   childrenPage,
+  contentsRecordsPage,
   contentsSummary,
   exportFolderInput,
   historyInput,
@@ -13,7 +14,6 @@ import {
   keyHistory,
   keyValue,
   recordsInput,
-  contentsRecordsPage,
   revealedRecord,
   revealedValue,
   revealRecordInput,

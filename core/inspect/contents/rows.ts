@@ -2,9 +2,9 @@ import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import type {
   ContentsIndex,
+  IndexedKvEntry,
   IndexedRecord,
   KvChild,
-  IndexedKvEntry,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/archive/index.ts";
 import { findCredentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
@@ -14,8 +14,8 @@ import { createConfirmationRequiredError } from "#core/platform/access/index.ts"
 import {
   type ContentsSummary,
   formatNamespace,
-  isOutsideDefaultNamespace,
   isNamespacedKeyId,
+  isOutsideDefaultNamespace,
   type KeyChild,
   type KeyEntry,
   type KeyValue,

@@ -5,20 +5,20 @@ import {
   ContentsQueryError,
   decodeKeyId,
   getLongKeyStart,
+  type IndexedKvEntry,
   ignoreDamagedIndex,
   isLongKey,
   isSameNamespace,
   type KvChild,
-  type IndexedKvEntry,
   parseKeyId,
   shortenLongKey,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type RecordFields, type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
 import { redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import {
   openOrCreateContentsIndex,
   openStoredContentsIndex,
@@ -27,12 +27,12 @@ import {
 } from "./archive-contents.ts";
 import type {
   ChildrenPage,
+  ContentsRecordsPage,
   ContentsSummary,
   childrenInput,
   historyInput,
   KeyHistory,
   KeyValue,
-  ContentsRecordsPage,
   RevealedRecord,
   RevealedValue,
   recordsInput,
@@ -46,12 +46,12 @@ import { historySnapshotsMax, readKeyHistory } from "./key-history.ts";
 import { formatNamespace } from "./names.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
 import {
+  toContentsRecordRow,
+  toContentsSummary,
   toKeyChild,
   toKeyEntry,
   toKeyValue,
-  toContentsRecordRow,
   toRevealedValue,
-  toContentsSummary,
 } from "./rows.ts";
 
 /** A search pauses after this time, so that its caller can show the first results. */

@@ -1,6 +1,6 @@
 import { AppError } from "../errors.ts";
-import { readTextFile } from "./text-file.ts";
 import { stripQuotes } from "../text/pasted-text.ts";
+import { readTextFile } from "./text-file.ts";
 
 type Options = {
   /** Refuses a file with other text around the token, which Consul would only report as an unknown token. */

@@ -1,8 +1,8 @@
 import http from "node:http";
 import https from "node:https";
 import type { Socket } from "node:net";
-import { extractBasicAuthHeader } from "./basic-auth.ts";
 import { isAppError } from "../errors.ts";
+import { extractBasicAuthHeader } from "./basic-auth.ts";
 import { createProxyError, describeNetworkFault } from "./network-faults.ts";
 import { createProxyChoice, type Proxies } from "./proxies.ts";
 import { lookUpHostRefusal, parseIpLiteral, type TargetPolicy } from "./target-policy.ts";

@@ -1,7 +1,7 @@
 import { createSecureContext, type SecureContext } from "node:tls";
 import { readHostCas } from "./host-cas.ts";
 import { findInnermostFault } from "./network-faults.ts";
-import { otherCaCode, diagnoseTlsFault } from "./tls-faults.ts";
+import { diagnoseTlsFault, otherCaCode } from "./tls-faults.ts";
 
 /** In PEM. With `ca`, only its CAs are trusted. `cert` and `key` are the client's. An empty text means none. */
 type Certificates = Partial<Record<"ca" | "cert" | "key", string | undefined>>;

@@ -1,5 +1,5 @@
-import { type AuditChanges, changedSecretText } from "./audit-changes.ts";
 import { isRecord } from "../collections/is-record.ts";
+import { type AuditChanges, changedSecretText } from "./audit-changes.ts";
 
 type Edit = { field: string; label: string; before: string | null; after: string };
 

@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import type { AuditChanges } from "./audit-changes.ts";
 import { AppError } from "../errors.ts";
+import type { AuditChanges } from "./audit-changes.ts";
 import type { LimitedResource } from "./limits.ts";
 import type { Grant, Permission } from "./permission.ts";
 import type { Scope } from "./scope.ts";

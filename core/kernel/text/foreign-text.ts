@@ -1,6 +1,6 @@
 import { unescape as decoded } from "node:querystring";
-import { cleanText } from "./clean-text.ts";
 import { AppError, type AppErrorInit } from "../errors.ts";
+import { cleanText } from "./clean-text.ts";
 
 const redactedText = "[redacted]";
 /** Shorter secrets are only removed as whole words, because many other words contain them. */

@@ -1,7 +1,7 @@
 import { Cron } from "croner";
 import cronstrue from "cronstrue";
-import { dayMs } from "./durations.ts";
 import { AppError } from "../errors.ts";
+import { dayMs } from "./durations.ts";
 
 /** A schedule: five cron fields, read in a time zone. */
 export type CronSchedule = { cron: string; timeZone: string };

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createLogger } from "../logger.ts";
+import { createRounds } from "../rounds.ts";
 import { systemClock } from "../time/clock.ts";
 import { dayMs, hourMs, minuteMs } from "../time/durations.ts";
-import { createLogger } from "../logger.ts";
 import { noteFailure, noteProgress } from "./round-state.ts";
-import { createRounds } from "../rounds.ts";
 import { createSupervisor } from "./supervisor.ts";
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,6 +1,6 @@
+import type { Logger } from "../logger.ts";
 import type { Clock } from "../time/clock.ts";
 import { minuteMs } from "../time/durations.ts";
-import type { Logger } from "../logger.ts";
 import { type RunRound, supervision } from "./round-state.ts";
 import type { WorkerName } from "./worker-names.ts";
 

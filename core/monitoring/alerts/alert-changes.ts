@@ -1,12 +1,12 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { newAlertId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ConditionContext, AlertOutcome } from "./conditions/condition.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import type { AlertOutcome, ConditionContext } from "./conditions/condition.ts";
 import type { ActiveCondition, FoundConditions } from "./conditions/find-conditions.ts";
 import { toCauseKey } from "./names.ts";
-import { judgeAlertOutcome } from "./outcomes/outcomes.ts";
 import type { CheckedAlerts, SendableAlert } from "./notifications/pending-messages.ts";
+import { judgeAlertOutcome } from "./outcomes/outcomes.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 type Deps = { store: AlertStore; log: Logger };

@@ -1,23 +1,27 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import type { Logger } from "#core/kernel/logger.ts";
-import { noteFailure } from "#core/kernel/workers/round-state.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
-import type { ConditionContext } from "./conditions/condition.ts";
-import type { DeliveryQueue } from "./notifications/deliveries.ts";
-import { findConditions } from "./conditions/find-conditions.ts";
-import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { judgeOpenAlerts, saveAlertChanges } from "./alert-changes.ts";
-import { type CheckedAlerts, type SendableAlert, selectPendingMessages } from "./notifications/pending-messages.ts";
-import { readReceipts, withLatestMessage } from "./notifications/receipts.ts";
-import { createSilenceFinder, getSilenceState } from "./silences/silence.ts";
+import type { ConditionContext } from "./conditions/condition.ts";
+import { findConditions } from "./conditions/find-conditions.ts";
 import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
-import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./conditions/system-status.ts";
+import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
 import { buildAlertMessage } from "./notifications/alert-message.ts";
+import type { DeliveryQueue } from "./notifications/deliveries.ts";
+import {
+  type CheckedAlerts,
+  type SendableAlert,
+  selectPendingMessages,
+} from "./notifications/pending-messages.ts";
+import { readReceipts, withLatestMessage } from "./notifications/receipts.ts";
 import { listUndeliveredLossAlerts } from "./notifications/undelivered-losses.ts";
+import { createSilenceFinder, getSilenceState } from "./silences/silence.ts";
+import type { AlertStore, ChannelRecord } from "./store.ts";
 
 const checkEveryMs = 60_000;
 /** Changes come in groups. During the backups of a hundred datacenters, the checks may only use a tenth of the time. */

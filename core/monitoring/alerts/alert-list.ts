@@ -1,21 +1,21 @@
 import { setTimeout as after } from "node:timers/promises";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { Supervisor } from "#core/kernel/workers/supervisor.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
+import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
+import type { MonitoredDatacenter, SystemStatus } from "./conditions/system-status.ts";
 import type { AlertList, AlertView } from "./contract.ts";
 import { toCauseKey } from "./names.ts";
 import { parseLatestMessages } from "./notifications/receipts.ts";
-import { getViewerReach, createAlertVisibilityFilter } from "./visibility.ts";
 import { createSilenceFinder } from "./silences/silence.ts";
-import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
-import type { MonitoredDatacenter, SystemStatus } from "./conditions/system-status.ts";
 import { toAlertView } from "./views.ts";
+import { createAlertVisibilityFilter, getViewerReach } from "./visibility.ts";
 
 const statusWaitMs = 2_000;
 

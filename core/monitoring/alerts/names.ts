@@ -1,8 +1,8 @@
 // Without zod, because the browser imports this file.
 
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { type DatacenterLabeler, insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
-import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { compareBySeverity, type Severity } from "#core/monitoring/channels/names.ts";
 
 /** The page of a change that waits for approval. */

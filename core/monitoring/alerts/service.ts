@@ -1,21 +1,22 @@
 import type { z } from "zod";
 import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import {
-  describeSmtpHostFault,
   type ChannelMessage,
+  describeSmtpHostFault,
   sendToChannel,
 } from "#core/monitoring/channels/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAuditedChannel } from "./audited.ts";
+import { conditionNames, getConditionKind } from "./conditions/find-conditions.ts";
 import type {
   ChannelList,
   ChannelView,
@@ -24,9 +25,12 @@ import type {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import { getChannelConfigContext, type DeliveryQueue, tryDecryptChannelConfig } from "./notifications/deliveries.ts";
-import { conditionNames, getConditionKind } from "./conditions/find-conditions.ts";
 import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
+import {
+  type DeliveryQueue,
+  getChannelConfigContext,
+  tryDecryptChannelConfig,
+} from "./notifications/deliveries.ts";
 import type { ChannelRecord } from "./store.ts";
 import { toChannelView, toDeliveryView, toLastDeliveryView, toLatestAlertView } from "./views.ts";
 

@@ -1,7 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { sortByName } from "#core/kernel/text/compare-names.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
+import { sortByName } from "#core/kernel/text/compare-names.ts";
 import { type Silence, type SilenceScope, storedSilences } from "./silences/silence.ts";
 
 export type AlertRecord = Alarm;

@@ -3,12 +3,12 @@ import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { type ChannelConfig, channelSecretFields } from "#core/monitoring/channels/contract.ts";
 import { formatAlertsTitle } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
-import { parseStoredMessage } from "./notifications/resolved-messages.ts";
 import { toCauseKey } from "./names.ts";
+import { storedAlertAction } from "./notifications/alert-message.ts";
 import { parseChosenAlerts } from "./notifications/pending-messages.ts";
+import { parseStoredMessage } from "./notifications/resolved-messages.ts";
 import type { Silence } from "./silences/silence.ts";
 import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
-import { storedAlertAction } from "./notifications/alert-message.ts";
 
 const lostText =
   "damaged, or encrypted with an instance key that is lost. Edit the channel and enter its settings again";

@@ -1,8 +1,8 @@
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { computeReach, isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import type { AlertView } from "./contract.ts";
 import { getConditionKind } from "./conditions/find-conditions.ts";
+import type { AlertView } from "./contract.ts";
 
 /** @param viewer null: Snapkeep itself, which can see everything. */
 export const getViewerReach = (viewer: CallerRoles | null, permission: Permission): Reach =>

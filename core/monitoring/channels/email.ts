@@ -2,22 +2,22 @@ import type { Socket } from "node:net";
 import os from "node:os";
 import { domainToASCII } from "node:url";
 import { createTransport } from "nodemailer";
-import { readCaFile } from "#core/kernel/network/ca-file.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError, redactSentSecrets } from "#core/kernel/text/foreign-text.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { explainConnectionFault } from "#core/kernel/network/network-faults.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import { loadSecureContext, noteOtherCa } from "#core/kernel/network/trust.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { createForeignError, redactSentSecrets } from "#core/kernel/text/foreign-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { parseMailboxes } from "./mailboxes.ts";
 import {
+  type ChannelMessage,
   formatLinkLines,
   formatMessageHeadline,
   formatMessageLines,
-  type ChannelMessage,
   type SendAttempt,
 } from "./message.ts";
 import { openSmtpSocket } from "./smtp-socket.ts";

@@ -9,7 +9,7 @@ import { sendToSlack } from "./slack.ts";
 import { sendToTeams } from "./teams.ts";
 import { sendToWebhook } from "./webhook.ts";
 
-export { type AlertText, formatAlertsTitle, type ChannelMessage } from "./message.ts";
+export { type AlertText, type ChannelMessage, formatAlertsTitle } from "./message.ts";
 export { postJson, sendHttp } from "./send-http.ts";
 export { describeSmtpHostFault } from "./smtp-socket.ts";
 

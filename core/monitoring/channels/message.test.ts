@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatMessageHeadline, type ChannelMessage } from "./message.ts";
+import { type ChannelMessage, formatMessageHeadline } from "./message.ts";
 import type { Severity } from "./names.ts";
 
 it.each<[ChannelMessage["kind"], Severity[], string]>([

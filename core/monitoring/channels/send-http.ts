@@ -1,9 +1,8 @@
 import { request } from "undici";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { createDispatcher } from "#core/kernel/network/dispatcher.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError, extractUrlSecrets } from "#core/kernel/text/foreign-text.ts";
 import {
   describeNetworkFault,
   explainConnectionFault,
@@ -14,6 +13,7 @@ import { formatProxyHint } from "#core/kernel/network/proxies.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import { noteOtherCa } from "#core/kernel/network/trust.ts";
+import { createForeignError, extractUrlSecrets } from "#core/kernel/text/foreign-text.ts";
 
 const timeoutMs = 10_000;
 /** Enough for a complete address in the response. A truncated one would not be recognized and redacted. */

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import net, { type Socket } from "node:net";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, findInnermostFault } from "#core/kernel/network/network-faults.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 
 /** For each address of a name but the last. Node's quarter of a second would give up on a distant server. */
 const attemptMs = 3_000;

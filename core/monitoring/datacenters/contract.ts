@@ -10,8 +10,8 @@ import { week } from "./week-contract.ts";
 export type { Safeguard } from "#core/monitoring/protection/contract.ts";
 export * from "./fleet-contract.ts";
 export * from "./names.ts";
-export * from "./timeline-contract.ts";
 export * from "./status-contract.ts";
+export * from "./timeline-contract.ts";
 export * from "./week-contract.ts";
 
 export const datacenterStatusRow = z.object({

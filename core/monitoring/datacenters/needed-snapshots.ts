@@ -6,9 +6,9 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { NeededSnapshots } from "./contract.ts";
-import { pickOfferedSnapshot } from "./status/loss-text.ts";
 import type { OutageService } from "./outages/service.ts";
 import { joinSentences } from "./phrase.ts";
+import { pickOfferedSnapshot } from "./status/loss-text.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "readScope">;

@@ -16,17 +16,17 @@ import type { ClusterService, HealthMonitor } from "#core/platform/clusters/inde
 import {
   cardList,
   datacenterPage,
+  datacenterStatusKinds,
+  fleetOverview,
+  fleetOverviewInput,
   liveKeyComparison,
   liveKeyInput,
   neededSnapshots,
   neededSnapshotsInput,
   pickedSnapshot,
   pickedSnapshotInput,
-  timelinePage,
   timelineInput,
-  datacenterStatusKinds,
-  fleetOverview,
-  fleetOverviewInput,
+  timelinePage,
   weekInput,
 } from "./contract.ts";
 import type { OutageService } from "./outages/service.ts";

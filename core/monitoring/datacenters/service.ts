@@ -7,28 +7,28 @@ import type {
   CardList,
   DatacenterCard,
   DatacenterPage,
+  DatacenterStatusKind,
   DatacenterStatusRow,
   pickedSnapshotInput,
   timelineInput,
-  DatacenterStatusKind,
 } from "./contract.ts";
-import { buildFleetOverview } from "./overview/fleet.ts";
 import { createKeyTimelineReader } from "./key-history/key-timeline.ts";
 import { createLiveKeyComparer } from "./key-history/live-key.ts";
-import { pickOfferedSnapshot } from "./status/loss-text.ts";
 import { cardsMax } from "./names.ts";
 import { createNeededSnapshotLister } from "./needed-snapshots.ts";
-import { buildLiveState } from "./timeline/live-state.ts";
-import { createPickedSnapshotReader } from "./picked-snapshot/picked-snapshot.ts";
-import { buildRestoreOntoNewServersAction, findRebuildPreferringStale } from "./status/rebuilt.ts";
-import { createServerBuildCache } from "./timeline/server-builds.ts";
-import { findLeadingLoss } from "./status/situation.ts";
-import { createSituationReader, type FullSituation, type SituationDeps } from "./status/situation-reader.ts";
-import { buildOutageSteps } from "./quorum/outage-steps.ts";
-import { createTimelineReader } from "./timeline/timeline.ts";
-import { judgeDatacenterStatus } from "./status/datacenter-status.ts";
+import { buildFleetOverview } from "./overview/fleet.ts";
 import { readWeek } from "./overview/week.ts";
 import type { WeekStore } from "./overview/week-store.ts";
+import { createPickedSnapshotReader } from "./picked-snapshot/picked-snapshot.ts";
+import { buildOutageSteps } from "./quorum/outage-steps.ts";
+import { judgeDatacenterStatus } from "./status/datacenter-status.ts";
+import { pickOfferedSnapshot } from "./status/loss-text.ts";
+import { buildRestoreOntoNewServersAction, findRebuildPreferringStale } from "./status/rebuilt.ts";
+import { findLeadingLoss } from "./status/situation.ts";
+import { createSituationReader, type FullSituation, type SituationDeps } from "./status/situation-reader.ts";
+import { buildLiveState } from "./timeline/live-state.ts";
+import { createServerBuildCache } from "./timeline/server-builds.ts";
+import { createTimelineReader } from "./timeline/timeline.ts";
 
 export type DatacenterService = ReturnType<typeof createDatacenterService>;
 type Deps = SituationDeps &

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { selection } from "#core/restore/partial/contract.ts";
-import { statusTones, datacenterStatusKinds } from "./names.ts";
+import { datacenterStatusKinds, statusTones } from "./names.ts";
 
 /** A text in parts. `isName`: a key, folder or record, which pages show as code. Times in texts are UTC. */
 export const phrase = z.array(z.object({ text: z.string(), isName: z.boolean() }));

@@ -5,7 +5,7 @@ import { historyStep } from "#core/inspect/contents/contract.ts";
 import { datacenterRef } from "#core/platform/clusters/contract.ts";
 import { differenceFocus } from "#core/restore/differences/contract.ts";
 import { selection } from "#core/restore/partial/contract.ts";
-import { timelineRowsMax, statusTones } from "./names.ts";
+import { statusTones, timelineRowsMax } from "./names.ts";
 import { datacenterAction, phrase } from "./status-contract.ts";
 
 export const timelineInput = datacenterRef.extend({

@@ -1,5 +1,5 @@
 import type { EvidenceReport } from "./contract.ts";
-import { allTime, type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";
+import { allTime, type ReportSpan, type ScopeFilter, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Alert = Awaited<ReturnType<EvidenceStore["listAlerts"]>>[number];

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
-import { type AuditOutcome, type ChainReport, auditEdit } from "#core/platform/audit/contract.ts";
+import { type AuditOutcome, auditEdit, type ChainReport } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
 import { exceptionKinds } from "./names.ts";

@@ -2,9 +2,9 @@ import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { addGoodTime } from "./good-snapshot-times.ts";
-import { listRpoChangeTimes } from "./rpo-periods.ts";
 import { listPartialRestores } from "./partial-restores.ts";
-import { allTime, type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";
+import { listRpoChangeTimes } from "./rpo-periods.ts";
+import { allTime, type ReportSpan, type ScopeFilter, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import {
   addDeletion,

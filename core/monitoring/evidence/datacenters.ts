@@ -1,16 +1,16 @@
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
+import { type Datacenter as Known, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { describeCron } from "#core/kernel/time/cron.ts";
-import { type Datacenter as Known, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { countPeriod, readLastGoodTimes } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
 import { judgeRpoPeriods } from "./rpo-periods.ts";
-import { allTime, type ScopeFilter, type ReportSpan } from "./slices.ts";
+import { allTime, type ReportSpan, type ScopeFilter } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { summarizeRuns, type DatacenterTally } from "./tallies.ts";
+import { type DatacenterTally, summarizeRuns } from "./tallies.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
 type ReportScope = {

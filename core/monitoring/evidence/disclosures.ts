@@ -1,7 +1,7 @@
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditCluster } from "#core/platform/audit/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
-import { type ScopeFilter, type ReportSpan, splitIntoSlices } from "./slices.ts";
+import { type ReportSpan, type ScopeFilter, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Disclosure = EvidenceReport["disclosures"][number];

@@ -1,7 +1,7 @@
 import type { z } from "zod";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { actorKinds, type ChainReport, type SentenceFacts } from "#core/platform/audit/contract.ts";
 import {
   type ApprovalLookup,
@@ -14,13 +14,13 @@ import { gatherAlerts } from "./alerts.ts";
 import type { EvidenceReport, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
 import { gatherDisclosures } from "./disclosures.ts";
-import { listReportLimitations } from "./limitations.ts";
+import { judgeReportPeriod } from "./exceptions.ts";
 import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
 import { type HolderSources, listPermissionHolders } from "./holders.ts";
 import { formatEvidenceLabel } from "./labels.ts";
+import { listReportLimitations } from "./limitations.ts";
 import { allTime, type ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { judgeReportPeriod } from "./exceptions.ts";
 
 export type EvidenceSources = HolderSources & {
   store: EvidenceStore;

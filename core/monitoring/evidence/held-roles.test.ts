@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { addGoodTime, createEmptyGoodTimes, listDaysWithoutSnapshot } from "./good-snapshot-times.ts";
 import {
-  type RoleHistory,
+  addUnrecordedRoles,
   listHeldRoles,
   listUsersWithAssumedRoles,
-  addUnrecordedRoles,
+  type RoleHistory,
 } from "./held-roles.ts";
 
 const march = { from: new Date("2026-03-01T00:00:00Z"), until: new Date("2026-04-01T00:00:00Z") };

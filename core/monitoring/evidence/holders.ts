@@ -7,7 +7,7 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { EvidenceReport } from "./contract.ts";
-import { type RoleHistory, addUnrecordedRoles } from "./held-roles.ts";
+import { addUnrecordedRoles, type RoleHistory } from "./held-roles.ts";
 
 export type RoleChange = { at: Date; targetId: string | null; changesJson: string | null };
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { defineOperation } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { evidenceFile, evidenceInput } from "./contract.ts";
 import { type EvidenceSources, gatherEvidence } from "./gather.ts";
 import { resolveReportPeriod } from "./names.ts";

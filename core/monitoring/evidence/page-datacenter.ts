@@ -2,10 +2,10 @@ import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import {
-  type ReportCell,
   formatReportDay,
   formatReportMinutes,
   formatReportTime,
+  type ReportCell,
   renderHtmlTable,
   renderProblemCount,
 } from "./page-parts.ts";

@@ -1,5 +1,6 @@
 import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
+import { hasMissedRpo, hasProvenRestore } from "./exceptions.ts";
 import { relabelExceptions } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import {
@@ -10,7 +11,6 @@ import {
   renderHtmlTable,
 } from "./page-parts.ts";
 import { renderStandardsSection } from "./page-rpo-notes.ts";
-import { hasMissedRpo, hasProvenRestore } from "./exceptions.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
 

@@ -1,7 +1,7 @@
 import { createRpoHistory } from "#core/backup/schedules/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import {
   buildIntentColumnSql,
@@ -11,10 +11,10 @@ import {
 } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail, secretActions } from "#core/platform/audit/names.ts";
 import {
+  type ReportSpan,
   readAllSlices,
   type ScopeFilter,
   type SliceEnd,
-  type ReportSpan,
   splitIntoSlices,
 } from "./slices.ts";
 

@@ -1,5 +1,5 @@
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { createEmptyGoodTimes, type GoodTimes } from "./good-snapshot-times.ts";
 import type { RunRow } from "./store.ts";

@@ -1,9 +1,9 @@
 import type { z } from "zod";
 import { type OperationRunContext, withSavepoint } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Operation } from "#core/kernel/operations/operation.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type ApprovalService, createSettingsChangedError } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ProtectionSettings } from "./protection.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { permissions } from "#core/kernel/operations/permission.ts";
-import { safeguardNames, safeguardStates, safeguardForms } from "./names.ts";
+import { safeguardForms, safeguardNames, safeguardStates } from "./names.ts";
 
 /** Users need `permission` for the action: in the datacenter, or everywhere for destinations and channels. */
 const common = { label: z.string(), permission: z.enum(permissions) };

@@ -1,6 +1,6 @@
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { safeguardRef, markNotNeededInput } from "./contract.ts";
+import { markNotNeededInput, safeguardRef } from "./contract.ts";
 import { type SafeguardName, safeguardLabels } from "./names.ts";
 import type { ProtectionService } from "./service.ts";
 

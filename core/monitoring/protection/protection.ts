@@ -1,6 +1,6 @@
 import type { RetentionRules } from "#core/backup/retention/index.ts";
-import type { CronSchedule } from "#core/kernel/time/cron.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
+import type { CronSchedule } from "#core/kernel/time/cron.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { findApplicableSetting, type MonitoringSettings } from "#core/platform/clusters/names.ts";
 

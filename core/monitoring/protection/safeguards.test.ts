@@ -8,8 +8,8 @@ import {
   retention,
   schedule,
 } from "#testing/data/protection-settings.ts";
-import { judgeSafeguards, type SafeguardActivity } from "./safeguards.ts";
 import type { Protection } from "./protection.ts";
+import { judgeSafeguards, type SafeguardActivity } from "./safeguards.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
 const ago = (ms: number) => new Date(nowMs - ms);

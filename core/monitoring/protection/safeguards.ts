@@ -1,13 +1,13 @@
 import { describeKeepRules } from "#core/backup/retention/names.ts";
-import { describeCron } from "#core/kernel/time/cron.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
+import { describeCron } from "#core/kernel/time/cron.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { restoreProofDaysMax } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
-import type { Safeguard, NotNeededMark } from "./contract.ts";
-import { type SafeguardName, safeguardNames, type SafeguardFormName } from "./names.ts";
+import type { NotNeededMark, Safeguard } from "./contract.ts";
+import { type SafeguardFormName, type SafeguardName, safeguardNames } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";
 import type { LatestRun } from "./store.ts";
 

@@ -5,12 +5,12 @@ import {
   isOnHold,
 } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import type { Safeguard, NotNeededMark } from "./contract.ts";
-import { judgeSafeguards, type SafeguardActivity } from "./safeguards.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { NotNeededMark, Safeguard } from "./contract.ts";
 import type { SafeguardName } from "./names.ts";
-import { type Protection, resolveProtection, type ProtectionSettings } from "./protection.ts";
+import { type Protection, type ProtectionSettings, resolveProtection } from "./protection.ts";
+import { judgeSafeguards, type SafeguardActivity } from "./safeguards.ts";
 import type { ProtectionStore } from "./store.ts";
 
 export type ProtectionService = ReturnType<typeof createProtectionService>;

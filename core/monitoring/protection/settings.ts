@@ -28,8 +28,8 @@ import type {
   ClusterSettings,
   DestinationSettings,
   ObjectLockSetting,
-  ScheduleSettings,
   ProtectionSettings,
+  ScheduleSettings,
   SettingRowVersion,
 } from "./protection.ts";
 

@@ -1,19 +1,19 @@
 import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
-import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import {
   type ChannelSettings,
   type ClusterSettings,
   type DestinationSettings,
   type ObjectLockSetting,
   type Protection,
+  type ProtectionSettings,
   type RetentionSettings,
   resolveProtection,
   type ScheduleSettings,
-  type ProtectionSettings,
 } from "./protection.ts";
 import { rewordedTexts } from "./request-state.ts";
 

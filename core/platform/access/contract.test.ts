@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { type Grant, type Permission, permissions } from "#core/kernel/operations/permission.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import {
+  areGrantsWithin,
   computeReach,
   evaluateAccess,
   findStrongestRole,
   isPartlyInReach,
-  areGrantsWithin,
   passwordSchema,
   type Role,
   roles,

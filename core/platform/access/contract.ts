@@ -1,14 +1,19 @@
 import type { Caller, CallerRoles } from "#core/kernel/operations/operation.ts";
-import { isRoleValidInScope, type Grant, type Permission, permissions } from "#core/kernel/operations/permission.ts";
+import {
+  type Grant,
+  isRoleValidInScope,
+  type Permission,
+  permissions,
+} from "#core/kernel/operations/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { formatOrList } from "#core/kernel/text/format-text.ts";
 import { type Role, roles } from "./names.ts";
 
 export * from "./account/account-schemas.ts";
-export * from "./users/grant-schemas.ts";
 export * from "./names.ts";
 export * from "./policy/policy-schemas.ts";
 export * from "./sign-in/sign-in-schemas.ts";
+export * from "./users/grant-schemas.ts";
 export * from "./users/user-schemas.ts";
 
 // All roles can create API tokens, because a token never has more permissions than its creator.

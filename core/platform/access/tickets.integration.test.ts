@@ -1,8 +1,8 @@
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { isAppError } from "#core/kernel/errors.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAccessStore } from "./store.ts";

@@ -1,9 +1,9 @@
 import { timingSafeEqual } from "node:crypto";
 import type { ColumnTypes, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newTicketId } from "#core/kernel/ids.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { createAccessStore } from "./store.ts";
 
 export const ticketLifeMs = 60_000;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Reach, Role, UserView } from "#core/platform/access/contract.ts";
 import {
   type ApprovalFixture,
@@ -14,7 +14,7 @@ import {
   user,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import type { ApprovalService, ApprovalChangeRequest } from "./service.ts";
+import type { ApprovalChangeRequest, ApprovalService } from "./service.ts";
 
 const weekMs = 7 * dayMs;
 const [ada, bob] = [user("ada"), user("bob")];

@@ -3,8 +3,8 @@ export { createApprovalOperations } from "./operations.ts";
 export { findPlanId, type PlanApprovalRequest, type RequestedPlan } from "./plan-requests.ts";
 export {
   type ApprovalService,
+  type ChangeEffect,
   createApprovalService,
   createSettingsChangedError,
-  type ChangeEffect,
 } from "./service.ts";
 export { type ApprovalStore, createApprovalStore } from "./store.ts";

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { createDatacenterLabeler, insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
 import { type Caller, findCallerUserId, type RequestContext } from "#core/kernel/operations/operation.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { createDatacenterLabeler, insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import {
   evaluateAccess,
   isPartlyInReach,

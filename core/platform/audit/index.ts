@@ -1,11 +1,11 @@
 export { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
-export { readAnchors } from "./outside/anchors.ts";
 export { type ApprovalLookup, createApprovalReader } from "./approvals/approvals.ts";
-export { verifyAuditArchiveFile } from "./outside/archive-file.ts";
-export { formatAuditExportName, auditExportTypes } from "./outside/export.ts";
-export type { AuditReceiver } from "./outside/feeds.ts";
-export { createAuditOperations } from "./operations.ts";
 export type { LoggedRequest, PlanEvent } from "./approvals/plan-history-store.ts";
+export { createAuditOperations } from "./operations.ts";
+export { readAnchors } from "./outside/anchors.ts";
+export { verifyAuditArchiveFile } from "./outside/archive-file.ts";
+export { auditExportTypes, formatAuditExportName } from "./outside/export.ts";
+export type { AuditReceiver } from "./outside/feeds.ts";
 export { buildIntentColumnSql, buildOwnOrIntentSql } from "./reading/row-sql.ts";
 export { parseChanges, toStoredTime } from "./reading/rows.ts";
 export { formatAuditSentence } from "./sentences/sentence.ts";

@@ -1,13 +1,11 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { buildActionFilters } from "./sentences/action-filters.ts";
-import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./reading/activity.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import {
   type AuditEntry,
   activity,
@@ -16,6 +14,7 @@ import {
   archiveReport,
   auditEntryDetail,
   auditEntryInput,
+  auditExportTicket,
   auditFacets,
   auditListInput,
   auditPage,
@@ -23,13 +22,14 @@ import {
   chainReport,
   deletedSnapshot,
   exportInput,
-  auditExportTicket,
   lastChainReport,
   withoutKeyNames,
 } from "./contract.ts";
+import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./reading/activity.ts";
+import { buildActionFilters } from "./sentences/action-filters.ts";
 import { buildAuditSentence } from "./sentences/sentence.ts";
-import type { AuditService } from "./service.ts";
 import type { SentenceEntry } from "./sentences/target-text.ts";
+import type { AuditService } from "./service.ts";
 
 /** The data in the ticket of an export. */
 export type AuditExportContext = z.output<typeof exportInput>;

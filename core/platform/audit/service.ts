@@ -1,14 +1,14 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts";
 import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
-import { type AnchorSettings, createAnchors } from "./outside/anchors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { createApprovalReader } from "./approvals/approvals.ts";
 import { createSeals, type EarlierKey } from "./chain/canonical.ts";
-import { listAuditClusters } from "./reading/clusters.ts";
+import { prepareChain } from "./chain/prepare.ts";
+import { verifyAuditChain } from "./chain/verify.ts";
 import type {
   AuditEntry,
   AuditOutcome,
@@ -17,20 +17,20 @@ import type {
   ExportFormat,
   LastChainReport,
 } from "./contract.ts";
+import { type AnchorSettings, createAnchors } from "./outside/anchors.ts";
 import { exportRows } from "./outside/export.ts";
-import { createFeeds, type AuditReceiver } from "./outside/feeds.ts";
-import { createUploadScopeResolver, findSecondScope } from "./upload-scope.ts";
+import { type AuditReceiver, createFeeds } from "./outside/feeds.ts";
 import { createFolderFiles } from "./outside/folder-files.ts";
+import { createSegments } from "./outside/segments.ts";
+import { listAuditClusters } from "./reading/clusters.ts";
 import { buildOpenIntentsSql } from "./reading/lookups-sql.ts";
 import { readMentions } from "./reading/mentions.ts";
-import { prepareChain } from "./chain/prepare.ts";
 import { createAuditReads } from "./reading/reads.ts";
 import { toAuditEntry, toStoredTime } from "./reading/rows.ts";
-import { createSegments } from "./outside/segments.ts";
+import { listAuditTokens } from "./reading/tokens.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 import { createSystemSubject } from "./system-subject.ts";
-import { listAuditTokens } from "./reading/tokens.ts";
-import { verifyAuditChain } from "./chain/verify.ts";
+import { createUploadScopeResolver, findSecondScope } from "./upload-scope.ts";
 
 export type AuditSubject = AuditedAction;
 export type AuditService = ReturnType<typeof createAuditService>;

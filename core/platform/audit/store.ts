@@ -6,24 +6,24 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
-import type { DownloadName } from "#core/kernel/text/download-name.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import type { DownloadName } from "#core/kernel/text/download-name.ts";
 import {
   type AuditColumns,
+  type ChainLink,
   computeChainHash,
   hashedColumns,
-  type ChainLink,
   type Seals,
   type StoredRow,
-  toCanonicalText,
   toCanonicalFields,
+  toCanonicalText,
   toStorableText,
 } from "./chain/canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
-import { entryParameterSql, type AuditSql, auditSql } from "./reading/filter-sql.ts";
-import type { ChainedAuditRow, AuditDialect } from "./dialects/dialect.ts";
+import type { AuditDialect, ChainedAuditRow } from "./dialects/dialect.ts";
 import { postgresqlAuditDialect } from "./dialects/postgresql.ts";
 import { sqliteAuditDialect } from "./dialects/sqlite.ts";
+import { type AuditSql, auditSql, entryParameterSql } from "./reading/filter-sql.ts";
 import { buildChainLineSql, buildStoredRowJsonSql } from "./reading/row-sql.ts";
 import { parseStoredRow, parseStoredRows } from "./reading/rows.ts";
 

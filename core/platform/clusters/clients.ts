@@ -1,7 +1,7 @@
 import { type ConsulClient, createConsulClient } from "#core/engine/consul/index.ts";
+import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
-import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
 import { withLeaseGuard } from "./lease-guarded-client.ts";

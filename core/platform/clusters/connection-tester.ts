@@ -5,10 +5,10 @@ import {
   createConsulClient,
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterNameFinder } from "./connection-test/agent-checks.ts";
 import { runConnectionTest } from "./connection-test/run.ts";
 import type { ConnectionReport, testConnectionInput } from "./contract.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
-import { tidyAddress, repairPastedPem } from "#core/kernel/text/pasted-text.ts";
+import { repairPastedPem, tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
 export * from "./names.ts";

@@ -1,7 +1,7 @@
 import type { ConsulConnection } from "#core/engine/consul/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
-import { tryDecryptSecret, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseClusterTextList } from "./view.ts";
 

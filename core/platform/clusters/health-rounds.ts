@@ -1,12 +1,12 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import type { Logger } from "#core/kernel/logger.ts";
-import { noteProgress } from "#core/kernel/workers/round-state.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Listings, readListings } from "./listings.ts";
-import { type NeededDatacenters, type BackupReliance, readNeededDatacenters } from "./needed-datacenters.ts";
+import { type BackupReliance, type NeededDatacenters, readNeededDatacenters } from "./needed-datacenters.ts";
 import { toFailedHealthReading } from "./read-health.ts";
 import type { SavedDatacenters } from "./saved-datacenters.ts";
 import { createAddressComparisons } from "./servers/comparisons.ts";

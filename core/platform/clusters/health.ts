@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
-import { compareDatacenters } from "#core/kernel/text/compare-names.ts";
 import { toServerIds } from "#core/kernel/consul/consul-servers.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { compareDatacenters } from "#core/kernel/text/compare-names.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, LargeLossFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";

@@ -1,7 +1,7 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { areDisjointServerIds, type RaftServers, toServerIds } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { findRestoreObstacle } from "./names.ts";
 import type { NeededDatacenters } from "./needed-datacenters.ts";

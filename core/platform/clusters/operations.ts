@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { haveSameServer } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
 import { clusterAuditFields, toAuditedCluster } from "./audit-fields.ts";

@@ -6,9 +6,9 @@ import {
   readAutopilot,
   readLeader,
 } from "#core/engine/consul/index.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { toAppError } from "#core/kernel/errors.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
 import { toServersFromAutopilot } from "./servers/answering.ts";

@@ -1,25 +1,25 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newClusterId } from "#core/kernel/ids.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { createClients } from "./clients.ts";
+import { createConnectionTester } from "./connection-tester.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
-import { createConnectionTester } from "./connection-tester.ts";
 import {
   assertConnectionKept,
   assertRemovable,
   assertSecretsKeepTheirAddress,
   assertValidClusterInput,
 } from "./input-checks.ts";
-import { pickMonitoringSettings, pickClusterSettings } from "./names.ts";
+import { pickClusterSettings, pickMonitoringSettings } from "./names.ts";
 import { keepDistrustedAddresses } from "./servers/distrusted-addresses.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
 import { parseClusterTextList, toClusterView } from "./view.ts";

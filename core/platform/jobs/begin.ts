@@ -1,4 +1,8 @@
-import { type AuditedAction, findCallerUserId, type OperationContext } from "#core/kernel/operations/operation.ts";
+import {
+  type AuditedAction,
+  findCallerUserId,
+  type OperationContext,
+} from "#core/kernel/operations/operation.ts";
 
 /** The user or program that started a job, as stored in its row. */
 export type StartedBy = { userId: string | null; name: string; requestId: string; correlationId: string };

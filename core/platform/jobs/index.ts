@@ -1,5 +1,5 @@
 export { beginAfterCommit, type PreparedJob, type StartedBy, toStartedBy } from "./begin.ts";
 export { createJobQueue, type JobQueue } from "./job-queue.ts";
-export { createCancelledByError, createJobs, createSaveEnd, type RunningJob, type JobEnd } from "./jobs.ts";
+export { createCancelledByError, createJobs, createSaveEnd, type JobEnd, type RunningJob } from "./jobs.ts";
 export { retryUntilDone } from "./retry-until-done.ts";
 export { outOfTurn, type Turn } from "./turn.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { AuditedAction } from "#core/kernel/operations/operation.ts";
-import { createCancelledByError, createJobs, type RunningJob, type JobsDeps } from "./jobs.ts";
+import { createCancelledByError, createJobs, type JobsDeps, type RunningJob } from "./jobs.ts";
 
 const subject: AuditedAction = {
   action: "snapshot.drill",

@@ -1,19 +1,19 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
+  areGrantsWithin,
   evaluateAccess,
   findStrongestRole,
   grantsSchema,
-  areGrantsWithin,
 } from "#core/platform/access/contract.ts";
 import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
-import { createSelectionFocus, isPreselected, parseWithin, formatWithinParameter } from "./focus.ts";
+import { createSelectionFocus, formatWithinParameter, isPreselected, parseWithin } from "./focus.ts";
 import { createFolderGrouper } from "./folders.ts";
 import type { GetLaterChange } from "./later-changes.ts";
 import { findLeftOutReason } from "./left-out.ts";

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { RestorableKind, PartialRestoreSelection } from "#core/restore/partial/contract.ts";
+import type { PartialRestoreSelection, RestorableKind } from "#core/restore/partial/contract.ts";
 import { type RecordState, readRecordState, tagsIn } from "#testing/consul/record-state.ts";
 import { type Datacenter, recordWriters, type Version } from "#testing/consul/record-writers.ts";
 import { createRoutineWeek, hotfixedKey, isOfShop, retiredService } from "#testing/consul/routine-week.ts";

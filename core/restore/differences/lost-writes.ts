@@ -3,10 +3,10 @@
 import {
   compareHistories,
   createNameSet,
-  type SnapshotHistory,
   listIndexedKeys,
   readIndexRecords,
   rootFolder,
+  type SnapshotHistory,
   toRecordVersion,
 } from "#core/engine/archive/changes/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";

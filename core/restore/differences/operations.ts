@@ -10,9 +10,9 @@ import { formatPartialRestoreLabel, type PartialRestoreService } from "#core/res
 import {
   differenceList,
   differenceListInput,
+  differenceOutline,
   folderRows,
   folderRowsInput,
-  differenceOutline,
   outlineInput,
   planDifferencesInput,
 } from "./contract.ts";

@@ -1,10 +1,10 @@
 // Reads the differences again for each request, so that a comparison of any size needs little memory.
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import { toDifferenceRow, createDifferenceMatcher } from "#core/inspect/comparisons/index.ts";
+import { createDifferenceMatcher, toDifferenceRow } from "#core/inspect/comparisons/index.ts";
 import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { FolderRows, DifferenceOutline, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
+import type { DifferenceOutline, FolderRows, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
 import { differenceLabelCharsMax } from "./list.ts";
 import type { DifferencePlacement, DifferencePlacer } from "./placement.ts";
 import type { DifferenceSurvey } from "./survey.ts";

@@ -1,8 +1,8 @@
 import { AppError } from "#core/kernel/errors.ts";
 import {
+  type PartialRestoreSelection,
   type PlannedSelection,
   plannedKeysMax,
-  type PartialRestoreSelection,
 } from "#core/restore/partial/contract.ts";
 import {
   createSelectionTooLargeError,

@@ -1,17 +1,17 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { RunningJob, JobEnd } from "#core/platform/jobs/index.ts";
+import type { JobEnd, RunningJob } from "#core/platform/jobs/index.ts";
 import {
+  type ConsulBinaryEnv,
   findConsulBinary,
   runTempConsul,
   type TempConsulResult,
-  type ConsulBinaryEnv,
 } from "#core/restore/temp-consul/index.ts";
 import type { DrillPhase, DrillState } from "./contract.ts";
 import { isSameConsulVersion } from "./rows.ts";

@@ -1,13 +1,13 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { findLatestDueTime } from "#core/kernel/time/cron.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
-import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { findLatestDueTime } from "#core/kernel/time/cron.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";
-import type { DrillStore, DrillScheduleRecord } from "./store.ts";
+import type { DrillScheduleRecord, DrillStore } from "./store.ts";
 
 /** Scheduled times are at least a minute apart, so this is often enough. */
 const everyMsDefault = 20_000;

@@ -1,15 +1,15 @@
 import type { z } from "zod";
 import type { OperationRunContext, Tx } from "#core/engine/db/index.ts";
+import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
+import { newDrillId, newDrillScheduleId } from "#core/kernel/ids.ts";
+import type { OperationCause } from "#core/kernel/operations/operation.ts";
+import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import {
   assertCronSchedule,
   assertUnambiguousZone,
   describeCron,
   findNextRunTime,
 } from "#core/kernel/time/cron.ts";
-import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
-import { newDrillId, newDrillScheduleId } from "#core/kernel/ids.ts";
-import type { OperationCause } from "#core/kernel/operations/operation.ts";
-import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import {
@@ -36,11 +36,11 @@ import { toDrillRow } from "./rows.ts";
 import {
   type DrillDeps,
   type DrillJobProgress,
+  drillInterruptedText,
   endInterruptedDrills,
   runDrillJob,
-  drillInterruptedText,
 } from "./run.ts";
-import { type DrillRecord, type DrillStore, formatDrillSlotName, type DrillScheduleRecord } from "./store.ts";
+import { type DrillRecord, type DrillScheduleRecord, type DrillStore, formatDrillSlotName } from "./store.ts";
 
 export type DrillService = ReturnType<typeof createDrillService>;
 type Slot = Extract<OperationCause, { kind: "slot" }>;

@@ -5,8 +5,8 @@ import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts
 import {
   createDrillStore,
   type DrillRecord,
-  formatDrillSlotName,
   type DrillScheduleRecord,
+  formatDrillSlotName,
 } from "./store.ts";
 
 const newFixture = prepareRetentionFixtures();

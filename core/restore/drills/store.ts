@@ -1,9 +1,9 @@
 import type { Drill, DrillSchedule, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 
 export type DrillRecord = Drill;

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,

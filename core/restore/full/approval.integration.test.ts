@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";

@@ -6,9 +6,9 @@ import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   preflightNames,
+  restorePhases,
   restoreReasonCharsMax,
   restoreReasonCharsMin,
-  restorePhases,
   restoreStates,
   restoreSteps,
   withoutSafetyReasonCharsMin,

@@ -1,6 +1,6 @@
 import type { RemovableStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import { buildUnsentRestoreEnd, markInterrupted, snapkeepStopped } from "./run/interruption.ts";

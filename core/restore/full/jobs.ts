@@ -1,7 +1,7 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
-import type { RestoreProgress, RestoreRunDeps, RunningRestore, RestoreSecrets } from "./run/deps.ts";
+import type { RestoreProgress, RestoreRunDeps, RestoreSecrets, RunningRestore } from "./run/deps.ts";
 import { createRestoreRun } from "./run/run.ts";
 import { createRestoreStepRecorder } from "./run/steps.ts";
 import type { RestoreRecord } from "./store.ts";

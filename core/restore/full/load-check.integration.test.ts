@@ -7,7 +7,7 @@ import { endedPreflight, restoreWords } from "#testing/fixtures/restore-fixture.
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { PreflightView, PreflightCheckName } from "./contract.ts";
+import type { PreflightCheckName, PreflightView } from "./contract.ts";
 
 let agent: ConsulAgent;
 let snapkeep: TestRuntime;

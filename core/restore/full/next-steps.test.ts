@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type PreflightCheckName, restoreStates } from "./contract.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
-import { createPreflightWarning, createPassedCheck } from "./preflight/check-result.ts";
+import { createPassedCheck, createPreflightWarning } from "./preflight/check-result.ts";
 import { otherTrustDomain } from "./preflight/origin-check.ts";
 
 const restored = {

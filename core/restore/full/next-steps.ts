@@ -1,11 +1,11 @@
 import { buildAgentJoinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightCheckName, RestoreDetail } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
-import { copiedTokensStep, copiedVaultStep, copyRollbackStep, buildCopyNextStep } from "./copy/steps.ts";
+import { buildCopyNextStep, copiedTokensStep, copiedVaultStep, copyRollbackStep } from "./copy/steps.ts";
+import { isWithoutAcls, type PreflightCheckResult } from "./preflight/check-result.ts";
 import { buildDeletedTokenSteps } from "./preflight/deleted-tokens-check.ts";
-import { type PreflightCheckResult, isWithoutAcls } from "./preflight/check-result.ts";
-import { otherTrustDomain } from "./preflight/origin-check.ts";
 import { decidePeeringAndCaSteps } from "./preflight/external-system-checks.ts";
+import { otherTrustDomain } from "./preflight/origin-check.ts";
 import type { WorkloadImpact } from "./preflight/workloads.ts";
 import { buildWorkloadSteps } from "./preflight/workloads-check.ts";
 

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { createRestoreTarget } from "#core/backup/snapshots/index.ts";
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";

@@ -1,12 +1,12 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import {
   alwaysRequiredWarnings,
-  type PreflightCheckView,
   type PreflightCheckName,
+  type PreflightCheckView,
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";

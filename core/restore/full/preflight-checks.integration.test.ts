@@ -15,7 +15,7 @@ import {
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { PreflightView, PreflightCheckName } from "./contract.ts";
+import type { PreflightCheckName, PreflightView } from "./contract.ts";
 
 const { path: consul, version } = await findConsul({ fetch: true });
 

@@ -1,5 +1,5 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { PreflightCheckView } from "./contract.ts";

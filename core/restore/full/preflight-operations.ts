@@ -1,6 +1,6 @@
 import { snapshotRef } from "#core/backup/snapshots/contract.ts";
 import { createRestoreTarget, loadSnapshotTarget } from "#core/backup/snapshots/index.ts";
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
-import type { PreflightView, PreflightCheckName } from "./contract.ts";
+import type { PreflightCheckName, PreflightView } from "./contract.ts";
 
 const secretId = "5ec2e7ad-0000-4000-8000-000000000001";
 const looking = 'acl = "write" operator = "read" node_prefix "" { policy = "read" }';

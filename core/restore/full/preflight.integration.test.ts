@@ -18,7 +18,7 @@ import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { PreflightView, PreflightCheckName, StartPreflightInput } from "./contract.ts";
+import type { PreflightCheckName, PreflightView, StartPreflightInput } from "./contract.ts";
 
 const { version } = await findConsul({ fetch: true });
 

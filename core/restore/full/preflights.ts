@@ -2,33 +2,33 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { createJobs, type RunningJob, type PreparedJob, type StartedBy } from "#core/platform/jobs/index.ts";
+import { createJobs, type PreparedJob, type RunningJob, type StartedBy } from "#core/platform/jobs/index.ts";
 import {
+  formatStoredLabel,
   redactHiddenOrigin,
   redactHiddenSourceWarnings,
-  formatStoredLabel,
 } from "#core/restore/origin/index.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import {
-  type RestoreImpact,
   impact as impactSchema,
   type PreflightView,
   preflightCheckView,
   preflightValidMs,
+  type RestoreImpact,
   type startPreflightInput,
   type TokenCheck,
 } from "./contract.ts";
-import { describeCopyWarning, foldForCopy } from "./copy/warnings.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
-import { type PreflightCheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/check-result.ts";
+import { describeCopyWarning, foldForCopy } from "./copy/warnings.ts";
+import { isWithoutAcls, type PreflightCheckResult, parsePreflightChecks } from "./preflight/check-result.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFactsReader } from "./preflight/target-facts.ts";

@@ -11,7 +11,7 @@ import {
   type RestoreFixture,
 } from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { PreflightView, PreflightCheckName } from "./contract.ts";
+import type { PreflightCheckName, PreflightView } from "./contract.ts";
 
 // dc2 gets its ACLs and config entries from dc1, replicated between two real servers.
 

@@ -9,19 +9,19 @@ import { redactHiddenDatacenter, redactHiddenOrigin } from "#core/restore/origin
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import {
   type IdentityView,
-  type SavedAuthMethods,
   type RestoreDetail,
   type RestoreRow,
   type RestoreSample,
   restoreRow,
   restoreSample,
+  type SavedAuthMethods,
   type WithoutSafety,
 } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
+import { findUnacceptedWarnings, type PreflightCheckResult } from "./preflight/check-result.ts";
 import { withDeletedTokens } from "./preflight/late-impact.ts";
-import { type PreflightCheckResult, findUnacceptedWarnings } from "./preflight/check-result.ts";
 import { findNodeRepairSource } from "./preflight/new-servers-checks.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { parseRestoreDoubts } from "./run/doubts.ts";

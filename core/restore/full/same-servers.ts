@@ -1,8 +1,8 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ConsulClient } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { type RaftServers, raftServerList } from "#core/kernel/consul/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import {
   areOtherThanChecked,
   type ClusterService,

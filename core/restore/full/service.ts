@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import {
   createConflictError,
   createNotFoundError,
@@ -8,9 +9,8 @@ import {
   nullIfNotFound,
 } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { createCancelledByError, type PreparedJob } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";

@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type PreflightCheckView, preflightValidMs, type WithoutSafety } from "./contract.ts";
 import type { RestoreStore } from "./store.ts";
 

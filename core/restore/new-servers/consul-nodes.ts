@@ -3,8 +3,8 @@ import {
   type ConsulClient,
   type GossipMember,
   parseConsulResponse,
-  readGossipMembers,
   readConsulList,
+  readGossipMembers,
 } from "#core/engine/consul/index.ts";
 
 /** A datacenter, and the token to use there. undefined is the token of the connection. */

@@ -8,7 +8,7 @@ import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { buildNodeRepairPlan, type ReplacedNode, repairStaleNodes, type DatacenterAccess } from "./index.ts";
+import { buildNodeRepairPlan, type DatacenterAccess, type ReplacedNode, repairStaleNodes } from "./index.ts";
 
 // Through an agent of dc1, which doesn't know the members of dc2. So dc2's nodes are those that the preflight found.
 

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { GossipMember } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { ArchivedNodeFacts } from "./archived.ts";
-import { type LiveNode, readCatalog, readMembers, type DatacenterAccess } from "./consul-nodes.ts";
+import { type DatacenterAccess, type LiveNode, readCatalog, readMembers } from "./consul-nodes.ts";
 
 /** A node of the archive whose name belongs to another host now. Stored with a preflight. */
 export const replacedNode = z.object({

@@ -2,12 +2,12 @@ import { readAgentNodes } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import {
   type CatalogNode,
-  type LiveNode,
+  type DatacenterAccess,
   type LiveMember,
+  type LiveNode,
   readCatalog,
   readMembers,
   readServiceAddresses,
-  type DatacenterAccess,
 } from "./consul-nodes.ts";
 import type { ReplacedNode } from "./replaced.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { createArchivedFactsCollector } from "./archived.ts";
-import type { LiveNode, LiveMember } from "./consul-nodes.ts";
+import type { LiveMember, LiveNode } from "./consul-nodes.ts";
 import { areStillStranded, findStrandedClients } from "./stranded.ts";
 
 const addresses = {

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { ArchivedNodeFacts } from "./archived.ts";
-import type { LiveNode, LiveMember } from "./consul-nodes.ts";
+import type { LiveMember, LiveNode } from "./consul-nodes.ts";
 
 /** Clients still gossip with each other, so one that responds brings the others along. */
 const addressesMax = 20;

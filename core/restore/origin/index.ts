@@ -1,3 +1,4 @@
+export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings } from "./hidden-source.ts";
 export { determineSnapshotOrigin } from "./origin.ts";
 export {
   areServersOfOtherCluster,
@@ -9,5 +10,4 @@ export {
   readSnapshotServers,
 } from "./service.ts";
 export { formatStoredLabel, writeSourceEntry } from "./source-entry.ts";
-export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings } from "./hidden-source.ts";
 export { createOriginWarning, type OriginContext } from "./warning-text.ts";

@@ -1,5 +1,5 @@
-import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Origin, SnapshotOriginSource } from "./contract.ts";
 import { describeOriginSource } from "./names.ts";
 

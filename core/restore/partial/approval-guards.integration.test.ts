@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   type ApprovalFixture,
   at,

@@ -1,11 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { createConflictError } from "#core/kernel/errors.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
-import { assertPlanReadable, parseStoredPlanFacts, parseSelections } from "./rows.ts";
+import { assertPlanReadable, parseSelections, parseStoredPlanFacts } from "./rows.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 

@@ -8,7 +8,7 @@ export { readWrittenItems, type WrittenItem } from "./plan-files/written-items.t
 export { createSelectionTooLargeError, toWantedRecord, type WantedRecord } from "./planning/plan-archive.ts";
 export { compareStoredRecords, type LinkNames } from "./records/compare-stored.ts";
 export { hasSameName } from "./records/find-same.ts";
-export { parseStoredPlanFacts, parseSelections } from "./rows.ts";
+export { parseSelections, parseStoredPlanFacts } from "./rows.ts";
 export { toBulkChoice, toKindAndIdentity } from "./selection/selection.ts";
 export { formatPartialRestoreLabel, formatSelectionNames } from "./selection/selection-names.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";

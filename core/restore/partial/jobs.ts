@@ -1,12 +1,12 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { type ClusterService, readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { createJobs, type RunningJob, type JobEnd } from "#core/platform/jobs/index.ts";
+import { createJobs, type JobEnd, type RunningJob } from "#core/platform/jobs/index.ts";
 import { findOrigin, type OriginDeps } from "#core/restore/origin/index.ts";
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
@@ -19,15 +19,15 @@ import {
   readTransactionResult,
   resolveInterruptedPartialRestore,
 } from "./outcome/interrupted.ts";
-import { addRemainingWork } from "./outcome/remaining-work.ts";
 import { type PlanRunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
+import { addRemainingWork } from "./outcome/remaining-work.ts";
 import type { PartialRestoreFiles } from "./plan-files/files.ts";
 import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";
 import { findFirstRefusal, type PlanJournal } from "./plan-files/results.ts";
 import { updateOlderPlan } from "./planning/older-plan.ts";
 import { createPlan } from "./planning/plan.ts";
-import { type PartialRestoreProgress, parseStoredPlanFacts, parseSelections, toFactsJson } from "./rows.ts";
-import { type PlanChoice, isDirectSelection } from "./selection/selection.ts";
+import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts, toFactsJson } from "./rows.ts";
+import { isDirectSelection, type PlanChoice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { applyPlan } from "./writing/apply.ts";
 import { createPlanClient } from "./writing/planned-servers.ts";

@@ -1,5 +1,5 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { formatUtcTime, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contract.ts";

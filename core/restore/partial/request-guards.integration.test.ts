@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { createApprovalOperations, createApprovalStore } from "#core/platform/approvals/index.ts";
 import { createExecute } from "#core/runtime/execution/execute.ts";

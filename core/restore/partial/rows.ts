@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
 import { raftServerList } from "#core/kernel/consul/consul-servers.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import {
   redactHiddenDatacenter,

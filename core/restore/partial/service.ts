@@ -1,11 +1,11 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { RequestedPlan } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
@@ -17,11 +17,11 @@ import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
 import type {
   applyInput,
-  PartialRestoreWithApproval,
   PartialRestore,
   PartialRestoreItemsPage,
   PartialRestorePage,
   PartialRestoreState,
+  PartialRestoreWithApproval,
   PlannedSelection,
   partialRestoreItemsInput,
   partialRestoreListInput,
@@ -38,14 +38,14 @@ import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
   assertPlanReadable,
   computeValuesExpiryMs,
-  type StoredPlanFacts,
   parseStoredPlanFacts,
+  type StoredPlanFacts,
   toFactsJson,
   toPartialRestore,
   undoableStates,
 } from "./rows.ts";
+import { buildAddFoldersRequest, type ResolvePlanChoice } from "./selection/add-folders.ts";
 import type { PlanChoice } from "./selection/selection.ts";
-import { type ResolvePlanChoice, buildAddFoldersRequest } from "./selection/add-folders.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";

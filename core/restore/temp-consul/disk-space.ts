@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
-import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 
 /**
  * The disk space for one restore and one snapshot: Consul's copy of the state, raft's copy, and both again for the

@@ -1,9 +1,9 @@
 export {
   type ConsulBinary,
+  type ConsulBinaryEnv,
   findConsulBinary,
   locateConsul,
   stripVersionSuffix,
-  type ConsulBinaryEnv,
 } from "./binary.ts";
 export type * from "./contract.ts";
 export { assertDrillDiskSpace } from "./disk-space.ts";

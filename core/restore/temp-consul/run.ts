@@ -2,10 +2,10 @@ import { createReadStream, createWriteStream } from "node:fs";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import {
+  type ArchiveRestoreFacts,
   compareIdentity,
   describeExpectedLosses,
   type IdentityReport,
-  type ArchiveRestoreFacts,
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";

@@ -3,8 +3,8 @@ import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, session, sideOf } from "#testing/data/verdict-sides.ts";
 import {
-  type RestoreComparisonOptions,
   compareRestoreSides,
+  type RestoreComparisonOptions,
   type RestoreComparisonSides,
 } from "./compare.ts";
 

@@ -1,6 +1,4 @@
 export type { RestoreComparison, RestoreComparisonSide } from "./compare.ts";
-export { type RestoreVerification, type RestoreVerificationInput, verifyRestoredData } from "./verify-restore.ts";
-export { sleepOrThrowOnAbort, type FailedRestoreComparison } from "./retry-comparison.ts";
 export {
   buildAgentJoinSteps,
   type NextStep,
@@ -8,11 +6,17 @@ export {
   nextStepNames,
   toNextSteps,
 } from "./next-steps.ts";
-export type { RestoreVerdict } from "./verdict.ts";
 export {
-  verdictDataTexts,
   describeFailedComparison,
   describeRestoreProof,
   isProvenUnchanged,
   type RestoreProof,
+  verdictDataTexts,
 } from "./proof-text.ts";
+export { type FailedRestoreComparison, sleepOrThrowOnAbort } from "./retry-comparison.ts";
+export type { RestoreVerdict } from "./verdict.ts";
+export {
+  type RestoreVerification,
+  type RestoreVerificationInput,
+  verifyRestoredData,
+} from "./verify-restore.ts";

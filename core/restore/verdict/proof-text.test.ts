@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
-import type { RestoreVerdict } from "./verdict.ts";
 import { describeRestoreProof, type RestoreAttempt } from "./proof-text.ts";
+import type { RestoreVerdict } from "./verdict.ts";
 
 const prove = (verdict: RestoreVerdict, report = {}, restored: Partial<RestoreAttempt> = {}) =>
   describeRestoreProof(

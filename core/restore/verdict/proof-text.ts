@@ -1,7 +1,7 @@
 import { describeExpectedLosses, type IdentityReport } from "#core/engine/archive/identity/index.ts";
 import { tooLargeHelp } from "#core/engine/consul/index.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { RestoreComparison } from "./compare.ts";
 import type { FailedRestoreComparison } from "./retry-comparison.ts";
 import type { RestoreVerdict } from "./verdict.ts";

@@ -1,12 +1,12 @@
 import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, sideOf } from "#testing/data/verdict-sides.ts";
-import { type RestoreVerificationInput, verifyRestoredData } from "./verify-restore.ts";
 import { sleepOrThrowOnAbort } from "./retry-comparison.ts";
+import { type RestoreVerificationInput, verifyRestoredData } from "./verify-restore.ts";
 
 // The time limit of a comparison is checked at an interval.
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] }));

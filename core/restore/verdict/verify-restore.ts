@@ -1,16 +1,20 @@
 import {
-  estimateMaxApplyMs,
-  deniedAfterRestoreMs,
   type ConsulPrimary,
+  deniedAfterRestoreMs,
+  estimateMaxApplyMs,
   replicatedAfterRestoreMs,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Timer } from "#core/kernel/time/timer.ts";
 import { compareRestoreSides, type RestoreComparison, type RestoreComparisonSides } from "./compare.ts";
-import { retryComparisonUntil, sleepOrThrowOnAbort, type FailedRestoreComparison } from "./retry-comparison.ts";
 import { verdictDataTexts } from "./proof-text.ts";
+import {
+  type FailedRestoreComparison,
+  retryComparisonUntil,
+  sleepOrThrowOnAbort,
+} from "./retry-comparison.ts";
 
 /** Gives up if the datacenter can't be read for this long. A large one gets more time. */
 const examineForMs = 10 * 60_000;

@@ -3,7 +3,12 @@ import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
-import type { AuditedAction, Caller, RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
+import type {
+  AuditedAction,
+  Caller,
+  RequestContext,
+  TicketOwner,
+} from "#core/kernel/operations/operation.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { computeReach, evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";

@@ -1,4 +1,4 @@
-import type { OperationEndpoint, ApiMethod } from "#core/kernel/operations/operation.ts";
+import type { ApiMethod, OperationEndpoint } from "#core/kernel/operations/operation.ts";
 import type { Operations } from "../operations.ts";
 
 /** An endpoint of the JSON API. Its input and output are those of its operation. */

@@ -1,14 +1,14 @@
 import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import { exportFolderInput } from "#core/inspect/contents/contract.ts";
 import { type ContentsService, formatFolderLabel } from "#core/inspect/contents/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
-import { formatAuditExportName, auditExportTypes } from "#core/platform/audit/index.ts";
+import { auditExportTypes, formatAuditExportName } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import {
   assertStillAllowed,

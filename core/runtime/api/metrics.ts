@@ -1,8 +1,8 @@
-import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operations/operation.ts";
-import { commit } from "#core/kernel/release.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { commit } from "#core/kernel/release.ts";
+import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import type { MonitoredDatacenter } from "#core/monitoring/alerts/index.ts";
 import { type DatacenterMetrics, renderMetrics } from "#core/monitoring/metrics/index.ts";
 import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";

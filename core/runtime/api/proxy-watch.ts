@@ -1,7 +1,7 @@
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 
 const key = "proxy.untrusted";
 

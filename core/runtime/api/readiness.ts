@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Database, probeDatabaseWrite } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type Supervisor, stalledAfterMinutes } from "#core/kernel/workers/supervisor.ts";
 
 /** These checks need no permission, so the disk is checked only this often. */

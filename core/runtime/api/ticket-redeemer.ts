@@ -1,6 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import {
@@ -11,6 +10,7 @@ import {
 } from "#core/kernel/operations/operation.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import {
   type RedeemedTicket,

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { recommendedPolicy } from "#core/platform/access/contract.ts";
 import { createAuditService } from "#core/platform/audit/index.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
@@ -11,8 +11,8 @@ import { prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { dc1, system, tokenOf, user } from "#testing/fixtures/approval-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createCallerIdentifier } from "./identify-caller.ts";
 import { createCommandCaller } from "./command-caller.ts";
+import { createCallerIdentifier } from "./identify-caller.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
 const newFixture = prepareAccountFixtures();

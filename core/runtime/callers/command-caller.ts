@@ -1,8 +1,8 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
-import { parseTokenOfUser } from "#core/kernel/settings/command-access.ts";
 import type { TicketOwner } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
+import { parseTokenOfUser } from "#core/kernel/settings/command-access.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 
 const hashToken = (text: string): Buffer => createHash("sha256").update(text).digest();

@@ -1,7 +1,7 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import type { TicketOwner, UserCaller } from "#core/kernel/operations/operation.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";

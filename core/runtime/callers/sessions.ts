@@ -1,8 +1,8 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
-import { parseInput } from "#core/kernel/operations/parse-input.ts";
 import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operations/operation.ts";
+import { parseInput } from "#core/kernel/operations/parse-input.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import {
   describeProviderProblem,
   type PasskeySignInInput,

@@ -4,8 +4,8 @@ import type { z } from "zod";
 import { createDeletion } from "#core/backup/deletion/index.ts";
 import {
   createImporter,
-  type ImportResult,
   type ImportOptions,
+  type ImportResult,
   listSnapshotDatacenters,
   loadSnapshotTarget,
 } from "#core/backup/snapshots/index.ts";
@@ -18,16 +18,16 @@ import {
   createLossReports,
   upgradeLosses,
 } from "#core/inspect/changes/index.ts";
-import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
-import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
-import type { Logger } from "#core/kernel/logger.ts";
-import type { Caller } from "#core/kernel/operations/operation.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
+import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { version } from "#core/kernel/release.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
+import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
 import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { createUserOperations } from "#core/platform/access/index.ts";
 import { createAuditOperations, verifyAuditArchiveFile } from "#core/platform/audit/index.ts";

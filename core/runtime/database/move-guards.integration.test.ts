@@ -9,9 +9,9 @@ import {
   readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/time/clock.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { layFreshRecords, migrationsFolder } from "#testing/fresh-records.ts";

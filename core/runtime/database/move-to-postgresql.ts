@@ -9,11 +9,11 @@ import {
   readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { assertKeyMatchesMark, keyOfCommand } from "../keyring/master-key.ts";
 import { createPlatformServices } from "../services/platform.ts";

@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { postgresqlMarkName, type PostgresqlSource } from "#core/engine/db/index.ts";
+import { type PostgresqlSource, postgresqlMarkName } from "#core/engine/db/index.ts";
 import { type Env, followSecret } from "#core/kernel/env.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { checkDatabase, describeDamagedDatabase, readDatabaseUrl } from "#core/engine/db/index.ts";
-import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
-import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
-import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { type Env, listExistingOddPaths, listUnknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
+import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, openLocalRuntime } from "../commands/local.ts";
 import { checkDataFolderPermissions, prepareDataFolder } from "../database/data-folder.ts";

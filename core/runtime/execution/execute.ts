@@ -1,16 +1,15 @@
 import type { z } from "zod";
 import {
-  type OperationRunContext,
   type Database,
+  type OperationRunContext,
   type Tx,
   toDatabaseFullError,
 } from "#core/engine/db/index.ts";
-import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
 import { AppError, createNotFoundError, revealServerMessage, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
-import { parseInput } from "#core/kernel/operations/parse-input.ts";
-import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
+import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import {
   type AuditedAction,
   type Caller,
@@ -20,6 +19,7 @@ import {
   type OperationTarget,
   type RequestContext,
 } from "#core/kernel/operations/operation.ts";
+import { parseInput } from "#core/kernel/operations/parse-input.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import {
@@ -32,7 +32,7 @@ import {
 import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
-import type { RefusedRequest, RefusalSummarizer } from "./refusal-summarizer.ts";
+import type { RefusalSummarizer, RefusedRequest } from "./refusal-summarizer.ts";
 import { runShared } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.

@@ -3,7 +3,11 @@ import { readFileSync } from "node:fs";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { toAppError } from "#core/kernel/errors.ts";
-import { createConcurrencyLimiter, type LimitedResource, concurrencyLimits } from "#core/kernel/operations/limits.ts";
+import {
+  concurrencyLimits,
+  createConcurrencyLimiter,
+  type LimitedResource,
+} from "#core/kernel/operations/limits.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { operationNames, operationTable } from "#testing/data/operation-table.ts";

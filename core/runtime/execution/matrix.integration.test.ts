@@ -1,8 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { AuditedAction, Caller, RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
+import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
+import type {
+  AuditedAction,
+  Caller,
+  RequestContext,
+  TicketOwner,
+} from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
 import { evaluateAccess, roles } from "#core/platform/access/contract.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { AuditedAction } from "#core/kernel/operations/operation.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { createRefusalSummarizer } from "./refusal-summarizer.ts";
 
 afterEach(() => void vi.useRealTimers());

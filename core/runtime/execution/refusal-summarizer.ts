@@ -1,9 +1,9 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type AuditedAction, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 
 const singleEntriesMax = 50;

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { computeKeyMark, openPostgresql, writeKeyMark } from "#core/engine/db/index.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";

@@ -2,11 +2,11 @@ import { isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 import path from "node:path";
 import {
+  type ActiveInstanceStatus,
   assertCanTakeOverPostgresql,
   describeIgnoredParameters,
   holdLease,
   type Lease,
-  type ActiveInstanceStatus,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";

@@ -1,10 +1,10 @@
 import path from "node:path";
 import { createDeletion, type DeletionService } from "#core/backup/deletion/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
-import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { openDatabaseForCommand } from "../database/open-server-database.ts";
 
 // Without a shared folder, the active instance can only delete the archives of its own host.

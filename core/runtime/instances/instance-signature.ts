@@ -1,6 +1,6 @@
 import path from "node:path";
-import type { Env } from "#core/kernel/env.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import type { Env } from "#core/kernel/env.ts";
 import { readStandbyKey } from "../keyring/master-key.ts";
 
 type Sign = (text: string) => string;

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { systemClock } from "#core/kernel/time/clock.ts";
-import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

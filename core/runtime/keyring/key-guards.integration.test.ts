@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import {
-  type Database,
   computeMarkFromKey,
+  type Database,
   readKeyMark,
   toKeyFilePath,
   writeKeyMark,

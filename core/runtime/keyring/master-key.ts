@@ -1,21 +1,21 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import {
+  computeMarkFromKey,
   type Database,
+  finishKeyFileRotation,
   hasMatchingKeyFile,
   listOldKeyFiles,
   readKeyFileMark,
-  computeMarkFromKey,
   readKeyMark,
-  finishKeyFileRotation,
   toKeyFilePath,
   writeKeyMark,
 } from "#core/engine/db/index.ts";
+import { createSecretBox, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 import { inheritFolderOwner, makePrivateIfOwn } from "#core/kernel/files/owner.ts";
-import { createSecretBox, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import { type Keyring, readKeyring } from "./keyring.ts";
 
 type Installation = { env: Env; dataFolder: string };

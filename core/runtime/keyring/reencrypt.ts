@@ -1,7 +1,7 @@
 import { parseDestinationKeys, withNewIdentity } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
-import { tryDecryptSecret, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
 
 const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
   Object.entries(contexts).map(([column, buildContext]) => ({ table, column, buildContext })),

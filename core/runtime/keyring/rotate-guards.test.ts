@@ -2,17 +2,17 @@ import { mkdirSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import {
+  computeMarkFromKey,
   lockInstance,
   readKeyFileMark,
-  computeMarkFromKey,
   readKeyMark,
   toKeyFilePath,
   writeKeyMark,
 } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { refusal } from "#testing/refusal.ts";

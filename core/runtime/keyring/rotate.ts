@@ -1,26 +1,26 @@
 import path from "node:path";
 import {
   computeKeyMark,
-  type Database,
   computeMarkFromKey,
+  type Database,
+  finishKeyFileRotation,
   prepareKeyFile,
   readKeyMark,
-  finishKeyFileRotation,
 } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/time/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { systemClock } from "#core/kernel/time/clock.ts";
 import { changeSignInKey } from "#core/platform/access/index.ts";
 import { createSystemRequest, createSystemSubject } from "#core/platform/audit/index.ts";
 import { createPlatformServices } from "../services/platform.ts";
 import { type RotationConsequences, readRotationConsequences } from "./consequences.ts";
-import { reencryptStoredSecrets } from "./reencrypt.ts";
 import { createKeyring, deriveChainKey, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
 import { generateInstanceKey, readVerifiedInstanceKey } from "./master-key.ts";
+import { reencryptStoredSecrets } from "./reencrypt.ts";
 import { runWhileStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };

@@ -1,7 +1,7 @@
 import { noRules } from "#core/backup/retention/names.ts";
 import { readCaFromFile, readCaFromFolder, readPem } from "#core/engine/consul/index.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isRecord } from "#core/kernel/collections/is-record.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import {
   agentDestinations,
   convertAgentDestination,
@@ -19,8 +19,8 @@ import {
   parseAgentMinutes,
   parseAgentText,
 } from "./agent-values.ts";
-import type { DeclaredSettings } from "./read-settings-file.ts";
 import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
+import type { DeclaredSettings } from "./read-settings-file.ts";
 
 /** The result for one key of the file. No key is ignored silently. */
 export type AgentLine = {

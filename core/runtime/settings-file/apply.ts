@@ -8,15 +8,15 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
-import { type SettingsFileEntry, getSettingsEntryName } from "./ambiguities.ts";
-import { type SavedConfigs, omitEmptyFileFields, fillInSavedSecrets } from "./empty-files.ts";
+import { getSettingsEntryName, type SettingsFileEntry } from "./ambiguities.ts";
+import { fillInSavedSecrets, omitEmptyFileFields, type SavedConfigs } from "./empty-files.ts";
+import { readLastAppliedSettingsFile, writeLastAppliedSettingsFile } from "./last-applied.ts";
 import {
   createInvalidSettingsError,
+  type DeclaredSettings,
   filterEntryFileFields,
   readSettingsFile,
-  type DeclaredSettings,
 } from "./read-settings-file.ts";
-import { readLastAppliedSettingsFile, writeLastAppliedSettingsFile } from "./last-applied.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
 const storedMarks = defineStoredJson("which entries of the settings file were applied", z.array(z.string()));

@@ -5,7 +5,7 @@ import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { followSecret, readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
-import { omitEmptyFileFields, fillInSavedSecrets } from "./empty-files.ts";
+import { fillInSavedSecrets, omitEmptyFileFields } from "./empty-files.ts";
 import { readSettingsFile } from "./read-settings-file.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 

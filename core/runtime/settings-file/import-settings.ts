@@ -6,8 +6,8 @@ import { assignOperationNames } from "../execution/operation-names.ts";
 import type { Operations } from "../operations.ts";
 import type { BackupServices } from "../services.ts";
 import { applySettings } from "./apply.ts";
-import type { DeclaredSettings } from "./read-settings-file.ts";
 import { readLastAppliedSettingsFile } from "./last-applied.ts";
+import type { DeclaredSettings } from "./read-settings-file.ts";
 
 /** A setting that an import replaces. */
 type SettingChange = { setting: string; before: unknown; after: unknown };

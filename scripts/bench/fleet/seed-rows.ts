@@ -1,7 +1,7 @@
 import { Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 
 /** A time at which every datacenter took a snapshot. Its ID and that of a datacenter make the ID of the snapshot. */
 export type Slot = { id: string; atMs: number; deletedAtMs: number };

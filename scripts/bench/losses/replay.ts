@@ -7,9 +7,9 @@ import {
   youngRecordMs,
 } from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { Accident } from "./accidents.ts";
 import { type Cluster, day, existsAt, lastHour, type MadeRecord, raftIndexAt } from "./cluster.ts";

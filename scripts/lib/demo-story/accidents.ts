@@ -1,6 +1,6 @@
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller, UserCaller } from "#core/kernel/operations/operation.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ConsulTarget } from "#testing/consul-http.ts";
 import { deleteFolder, overwriteTimeout, routesFolder, searchFolder } from "./applications.ts";
 import { takeSnapshot } from "./safeguards.ts";

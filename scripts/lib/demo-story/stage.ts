@@ -1,9 +1,9 @@
 import { fileURLToPath } from "node:url";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import { buildRuntime } from "#core/runtime/index.ts";
 import type { ConsulTarget } from "#testing/consul-http.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
   createEmptyClusterDraft,
-  toClusterDraft,
   draftToClusterInput,
+  toClusterDraft,
   toSavedClusterTestInput,
 } from "./cluster-draft.ts";
 

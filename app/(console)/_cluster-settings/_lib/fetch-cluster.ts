@@ -1,5 +1,5 @@
-import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 
 /** An update sends all settings, so it has to start from those that are saved now. */

@@ -1,6 +1,6 @@
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { updateCluster } from "../actions.ts";
-import { toClusterDraft, draftToClusterInput } from "./cluster-draft.ts";
+import { draftToClusterInput, toClusterDraft } from "./cluster-draft.ts";
 import { fetchCluster } from "./fetch-cluster.ts";
 
 /** Lets a cluster's RPO follow its schedules, and keeps its other settings. */

@@ -13,7 +13,7 @@ import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
-import { recordTableTitles, listKindsForType, type TableKind } from "./kinds.ts";
+import { listKindsForType, recordTableTitles, type TableKind } from "./kinds.ts";
 
 type Line = { type: number; name: string; count: number; bytes: number };
 type Props = { row: SnapshotDetail; onOpen: (kind: TableKind) => void };

@@ -8,9 +8,9 @@ import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
-import { toSubstringPattern } from "./substring-pattern.ts";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
+import { toSubstringPattern } from "./substring-pattern.ts";
 import { toFlatRows } from "./tree-rows.ts";
 
 type Props = {

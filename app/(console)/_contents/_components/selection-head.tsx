@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatKeyName, KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { type SelectableItem, ItemRestoreButtons } from "#app/(console)/_selection/index.ts";
+import { ItemRestoreButtons, type SelectableItem } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
 import css from "./keys.module.css";

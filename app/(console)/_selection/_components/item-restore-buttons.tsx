@@ -3,8 +3,8 @@
 import { IconArrowBackUp, IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
-import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";

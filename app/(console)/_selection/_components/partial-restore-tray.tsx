@@ -16,7 +16,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
-import { type SelectedSnapshotItem, clearSelectedItems, deselectItem } from "../_lib/selection-store.ts";
+import { clearSelectedItems, deselectItem, type SelectedSnapshotItem } from "../_lib/selection-store.ts";
 import { useCreatePlan } from "../_lib/use-create-plan.ts";
 import classes from "./selection-tray.module.css";
 

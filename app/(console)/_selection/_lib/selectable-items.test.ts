@@ -8,7 +8,7 @@ import {
   toSelectablePrefix,
   toSelectedRecord,
 } from "./selectable-items.ts";
-import { selectSnapshotItem, clearSelectedItems, deselectItem, getSelectedItems } from "./selection-store.ts";
+import { clearSelectedItems, deselectItem, getSelectedItems, selectSnapshotItem } from "./selection-store.ts";
 
 const folder = { path: { keyId: "Y2hlY2tvdXQv", text: "checkout/", isUtf8: true } };
 const policy = toSelectedRecord("acl-policy", "0d4f", "operators");

@@ -13,8 +13,8 @@ import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { GlobalSearchResult, GlobalSearchActions } from "./search-result.ts";
 import { findPagesAndActions, type ViewerPermissionCheck } from "./page-results.ts";
+import type { GlobalSearchActions, GlobalSearchResult } from "./search-result.ts";
 
 const perKind = 4;
 

@@ -3,8 +3,8 @@ import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { navigationAreas, settingsAreas } from "../areas.ts";
-import type { GlobalSearchResult, GlobalSearchActions } from "./search-result.ts";
 import { colorSchemeOptions } from "../color-schemes.ts";
+import type { GlobalSearchActions, GlobalSearchResult } from "./search-result.ts";
 
 /** Whether the viewer has a permission in a scope, or without one, anywhere. */
 export type ViewerPermissionCheck = (permission: Permission, scope?: Scope) => boolean;

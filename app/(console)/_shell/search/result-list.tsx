@@ -5,9 +5,9 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useLayoutEffect, useMemo, useState } from "react";
 import { getJson } from "#app/_client/requests/api.ts";
+import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { withQuery } from "#app/_client/url/with-query.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
@@ -19,9 +19,9 @@ import { usersQuery } from "#app/(console)/access/index.ts";
 import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
 import { signOutAndReload } from "#app/sign-in/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
+import { buildSearchResults } from "./build-results.ts";
 import css from "./search-result.module.css";
 import type { GlobalSearchResult } from "./search-result.ts";
-import { buildSearchResults } from "./build-results.ts";
 import { useFoundKeys } from "./use-found-keys.ts";
 
 type Props = {

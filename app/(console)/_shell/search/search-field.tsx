@@ -12,8 +12,8 @@ import {
   useRef,
   useState,
 } from "react";
-import type { GlobalSearchResult } from "./search-result.ts";
 import css from "../shell.module.css";
+import type { GlobalSearchResult } from "./search-result.ts";
 
 const GlobalSearchResults = lazy(() =>
   import("./result-list.tsx").then((module) => ({ default: module.GlobalSearchResults })),

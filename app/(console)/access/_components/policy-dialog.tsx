@@ -1,10 +1,10 @@
 "use client";
 import { Checkbox, Select, Switch } from "@mantine/core";
 import { useState } from "react";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";

@@ -1,8 +1,8 @@
 "use client";
 import { useState } from "react";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
@@ -11,9 +11,9 @@ import { useScopes } from "../_lib/use-scopes.ts";
 import { listUsers, setGrants } from "../actions.ts";
 import {
   createDefaultGrantDraft,
+  createGrantDraftRow,
   type GrantDraft,
   GrantsEditor,
-  createGrantDraftRow,
   toGrants,
 } from "./grants-editor.tsx";
 

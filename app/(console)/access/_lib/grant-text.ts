@@ -1,5 +1,5 @@
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { ClusterScopes } from "./use-scopes.ts";
 
 /** `all clusters`, `all of prod-us`, `prod-us/dc1`. Removed or inaccessible clusters are shown by ID. */

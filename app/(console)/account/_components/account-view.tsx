@@ -10,8 +10,8 @@ import css from "./account.module.css";
 import { AuthenticatorAppPanel } from "./authenticator-app-panel.tsx";
 import { PasskeysPanel } from "./passkeys-panel.tsx";
 import { PasswordPanel } from "./password-panel.tsx";
-import { SessionsPanel } from "./sessions-panel.tsx";
 import { ProfilePanel } from "./profile-panel.tsx";
+import { SessionsPanel } from "./sessions-panel.tsx";
 
 /** The user's own roles, sign-in methods and sessions. */
 export function AccountPageView() {

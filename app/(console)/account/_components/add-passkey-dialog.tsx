@@ -1,11 +1,11 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { registerPasskey } from "../_lib/register-passkey.ts";
+import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { beginPasskey, finishPasskey } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 

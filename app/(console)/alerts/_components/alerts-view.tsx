@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -11,11 +11,11 @@ import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PendingApprovals } from "#app/(console)/schedules/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
+import { AlertConditionsPanel } from "./alert-conditions-panel.tsx";
 import { ChannelsPanel, type OpenChannelDialog } from "./channels-panel.tsx";
 import { OpenAlertsPanel } from "./open-alerts-panel.tsx";
 import { SilenceButton } from "./silence-button.tsx";
 import { SilenceNotes } from "./silence-notes.tsx";
-import { AlertConditionsPanel } from "./alert-conditions-panel.tsx";
 
 /** The current alerts, all conditions that can raise one, and the notification channels. */
 export function AlertsView() {

@@ -15,12 +15,12 @@ import type {
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
-import { isHeartbeatChannelKind, channelKindTexts } from "../_lib/channel-text.ts";
+import { channelKindTexts, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
 import { useSaveChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
-import { ChannelConfigFields } from "./config-fields.tsx";
 import { ChannelTestButton } from "./channel-test-button.tsx";
+import { ChannelConfigFields } from "./config-fields.tsx";
 
 type Props = {
   saved: ChannelView | null;

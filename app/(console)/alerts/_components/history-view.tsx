@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { alertsQuery, formatAlertTitle } from "#app/_client/shared-data/alert-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { alertsQuery, formatAlertTitle } from "#app/_client/shared-data/alert-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { formatAlertTitle } from "#app/_client/shared-data/alert-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { formatAlertTitle } from "#app/_client/shared-data/alert-queries.ts";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
@@ -9,15 +9,15 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
 import { isHeartbeatChannelKind } from "../_lib/channel-text.ts";
 import { channelsQuery } from "../queries.ts";
-import css from "./alerts.module.css";
 import { AlertActionButton } from "./alert-action-button.tsx";
+import css from "./alerts.module.css";
 import { SilenceButton } from "./silence-button.tsx";
 
 /** The open alerts: when they started, who was notified, and the action that helps. */

@@ -2,17 +2,17 @@
 import { Select, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
+import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
   type AlertRef,

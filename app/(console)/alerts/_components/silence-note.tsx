@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";

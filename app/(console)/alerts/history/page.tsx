@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { listParams } from "#app/_client/url/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { AlertHistoryView } from "../_components/history-view.tsx";
 import { deliveriesQuery } from "../queries.ts";
 

@@ -4,9 +4,9 @@ import {
   type ApiBodyContent,
   type ApiSchemaField,
   type JsonSchemaObject,
-  toArrayOrEmpty,
-  toApiSchemaField,
   listApiSchemaFields,
+  toApiSchemaField,
+  toArrayOrEmpty,
   toObjectOrEmpty,
   toStringOrEmpty,
 } from "./schema-fields.ts";

@@ -2,8 +2,8 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense } from "react";
-import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";

@@ -12,7 +12,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { restoreActions, secretActions } from "#core/platform/audit/names.ts";
-import { filterOutcomes, emptyAuditFilters } from "../_lib/filters.ts";
+import { emptyAuditFilters, filterOutcomes } from "../_lib/filters.ts";
 import { parseAuditTimeRange, timePresets } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";

@@ -6,10 +6,10 @@ import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import {
   type AuditFilters,
+  auditUrlParams,
   hasAuditFilter,
   toAuditFilterInput,
   toAuditListInput,
-  auditUrlParams,
 } from "../_lib/filters.ts";
 import { timeStepMs } from "../_lib/time-range.ts";
 

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { auditListInput, auditOutcomes, exportInput } from "#core/platform/audit/contract.ts";
 import {
   type AuditFilters,
+  emptyAuditFilters,
   filterOutcomes,
   hasAuditFilter,
-  emptyAuditFilters,
   toAuditFilterInput,
   toAuditListInput,
 } from "./filters.ts";

@@ -2,14 +2,14 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { Note } from "#app/_ui/status/note.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
+import { Note } from "#app/_ui/status/note.tsx";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { dismissMove } from "../actions.ts";

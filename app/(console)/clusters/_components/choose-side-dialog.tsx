@@ -3,9 +3,9 @@ import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
+  draftToClusterInput,
   fetchCluster,
   toClusterDraft,
-  draftToClusterInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";

@@ -5,8 +5,8 @@ import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ApprovalField } from "./approval-field.tsx";
 import { ConnectionForm } from "./connection-form.tsx";
-import { RpoField } from "./rpo-field.tsx";
 import { LossAlertFields } from "./loss-alert-fields.tsx";
+import { RpoField } from "./rpo-field.tsx";
 import { useClusterForm } from "./use-cluster-form.ts";
 
 type Props = { saved: ClusterView; opened: boolean; onClose: () => void };

@@ -1,17 +1,17 @@
 "use client";
 import { useState } from "react";
-import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { ApiError } from "#app/_client/requests/api.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
+import { ApiError } from "#app/_client/requests/api.ts";
+import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
   type ClusterDraft,
-  fetchCluster,
   createEmptyClusterDraft,
+  draftToClusterInput,
+  fetchCluster,
   type SecretDraft,
   toClusterDraft,
-  draftToClusterInput,
   toConnectionTestInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";

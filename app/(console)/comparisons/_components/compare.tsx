@@ -10,11 +10,11 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import {
-  type UpdateCompareParams,
   type CompareParams,
   compareParams,
   createCompareParams,
   liveSideParam,
+  type UpdateCompareParams,
 } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";

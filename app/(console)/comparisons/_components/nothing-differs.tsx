@@ -9,8 +9,8 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { churnText } from "../_lib/kinds.ts";
-import { buildEarlierSnapshotQueries } from "../_lib/result-queries.ts";
 import type { UpdateCompareParams } from "../_lib/params.ts";
+import { buildEarlierSnapshotQueries } from "../_lib/result-queries.ts";
 
 type Props = {
   comparison: Comparison /** The amount of churn. */;

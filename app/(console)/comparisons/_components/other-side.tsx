@@ -17,9 +17,9 @@ import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { liveSideParam } from "../_lib/params.ts";
 import {
+  type DisplayedSide,
   describeSideDetails,
   formatSideName,
-  type DisplayedSide,
   toDisplayedSide,
 } from "../_lib/side-text.ts";
 import { otherSideSnapshotsQuery } from "../queries.ts";

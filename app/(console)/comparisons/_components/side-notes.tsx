@@ -3,7 +3,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { describeSideSnapshot, type DisplayedSide } from "../_lib/side-text.ts";
+import { type DisplayedSide, describeSideSnapshot } from "../_lib/side-text.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
 /** An unlabelled upload can be from any cluster. */

@@ -4,10 +4,10 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { IconBroadcast, IconCheck } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { isArchiveExpected, isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
-import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { isArchiveExpected, isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
@@ -17,9 +17,9 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { liveSideParam as liveChoice } from "../_lib/params.ts";
 import {
+  type DisplayedSide,
   describeSideDetails,
   formatSideName,
-  type DisplayedSide,
   toDisplayedSide,
 } from "../_lib/side-text.ts";
 import { toSameDatacenterFilter } from "../queries.ts";

@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { type UpdateCompareParams, type CompareParams, createCompareParams } from "../_lib/params.ts";
+import { type CompareParams, createCompareParams, type UpdateCompareParams } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { useComparison } from "./use-comparison.ts";
 import { useDifferences } from "./use-differences.ts";

@@ -2,12 +2,12 @@
 
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
+import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { pickPanelError } from "#app/_client/requests/staleness.ts";
-import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartComparisonInput } from "#core/inspect/comparisons/contract.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";

@@ -8,8 +8,8 @@ import type {
   DifferenceOutline,
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
-import { isForRestore, toOutlineInput } from "../_lib/result-queries.ts";
 import { type CompareParams, toDifferenceFocus } from "../_lib/params.ts";
+import { isForRestore, toOutlineInput } from "../_lib/result-queries.ts";
 import { comparisonQuery, outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 
 export type LoadedDifferences = {

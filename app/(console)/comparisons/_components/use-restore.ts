@@ -2,9 +2,9 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { createStore } from "#app/_client/store.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { createStore } from "#app/_client/store.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";

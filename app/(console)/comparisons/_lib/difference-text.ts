@@ -6,8 +6,8 @@ import { pluralize } from "#core/kernel/text/format-text.ts";
 import type {
   DifferenceGroup,
   DifferenceList,
-  LeftOutReason,
   DifferenceOutline,
+  LeftOutReason,
   OutlineFolder,
   OutlineRow,
 } from "#core/restore/differences/contract.ts";

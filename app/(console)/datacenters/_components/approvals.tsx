@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useScopePermissionCheck, useViewer } from "#app/_client/session/viewer.tsx";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/shared-data/restore-queries.ts";
-import { useScopePermissionCheck, useViewer } from "#app/_client/session/viewer.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/index.ts";

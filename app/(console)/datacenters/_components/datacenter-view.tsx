@@ -3,9 +3,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { isGoneError } from "#app/_client/requests/api.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
-import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { UnmetRpoNotes } from "#app/(console)/_cluster-settings/index.ts";
@@ -16,13 +16,13 @@ import { isIncident } from "../_lib/incident.ts";
 import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
 import { useFrequentDeletionChecks } from "../_lib/use-frequent-deletion-checks.ts";
 import { ApprovalsWaitingForUser } from "./approvals.tsx";
-import { SafeguardsPanel } from "./safeguards-panel.tsx";
 import { LazyTryIt } from "./lazy-try-it.tsx";
 import { DatacenterPagePlaceholder } from "./page-placeholder.tsx";
 import { PhraseText } from "./phrase-text.tsx";
+import { SafeguardsPanel } from "./safeguards-panel.tsx";
 import { StatusActions } from "./status-actions.tsx";
-import { TimelineAndPick } from "./timeline-and-pick.tsx";
 import { StatusHead } from "./status-head.tsx";
+import { TimelineAndPick } from "./timeline-and-pick.tsx";
 
 /** A datacenter's status, its five safeguards, and a timeline that ends with the live state. */
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {

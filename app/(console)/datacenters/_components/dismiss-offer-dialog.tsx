@@ -1,7 +1,7 @@
 "use client";
 
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { dismissOffer } from "../actions.ts";

@@ -1,8 +1,8 @@
 "use client";
 
 import { useState } from "react";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";

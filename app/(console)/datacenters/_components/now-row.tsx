@@ -10,7 +10,7 @@ import { markUtcInPhrase } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import type { TimelineLiveState, ServerState, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
+import type { ServerState, TimelineLiveState, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 
 function Row({ children }: { children: ReactNode }) {

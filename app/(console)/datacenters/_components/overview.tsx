@@ -7,8 +7,8 @@ import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { fitsOverviewCards } from "../_lib/overview-cards.ts";
 import { findSoleDatacenter } from "../_lib/only-datacenter.ts";
+import { fitsOverviewCards } from "../_lib/overview-cards.ts";
 import { DatacenterPagePlaceholder } from "./page-placeholder.tsx";
 
 // Loaded on demand, because an installation shows only one of the three overviews.

@@ -2,8 +2,8 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";

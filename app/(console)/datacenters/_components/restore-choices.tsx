@@ -1,8 +1,8 @@
 "use client";
 
 import { IconGitCompare, IconRestore } from "@tabler/icons-react";
-import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";

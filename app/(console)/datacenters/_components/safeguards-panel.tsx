@@ -21,11 +21,13 @@ import { stateNameBySafeguardState } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";
 import { actionButtonLooks } from "./action-button.tsx";
 import type { SafeguardFormRequest } from "./safeguard-form.tsx";
-import { withFailureToast } from "./use-datacenter-actions.tsx";
 import css from "./status.module.css";
+import { withFailureToast } from "./use-datacenter-actions.tsx";
 
 const SafeguardNotNeededDialog = lazy(() =>
-  import("./safeguard-not-needed-dialog.tsx").then((module) => ({ default: module.SafeguardNotNeededDialog })),
+  import("./safeguard-not-needed-dialog.tsx").then((module) => ({
+    default: module.SafeguardNotNeededDialog,
+  })),
 );
 const SafeguardForm = lazy(() =>
   import("./safeguard-form.tsx").then((module) => ({ default: module.SafeguardForm })),

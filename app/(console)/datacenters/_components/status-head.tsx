@@ -2,7 +2,7 @@ import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconHelpCircle } from 
 import type { ReactNode } from "react";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import type { Phrase, DatacenterTone } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterTone, Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { uiToneByStatusTone } from "../_lib/tones.ts";
 import css from "./status.module.css";
 

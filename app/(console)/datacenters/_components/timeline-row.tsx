@@ -15,8 +15,8 @@ import {
   IconX,
 } from "@tabler/icons-react";
 import type { MouseEvent } from "react";
-import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { shouldHighlightStaleness } from "#app/_client/shared-data/snapshot-state.ts";
+import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";

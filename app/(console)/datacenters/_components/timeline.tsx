@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { buildTimelineHref, type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter-url.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { buildTimelineHref, type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter-url.ts";
 import { withQuery } from "#app/_client/url/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";

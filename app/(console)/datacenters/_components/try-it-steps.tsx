@@ -2,8 +2,8 @@
 
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
-import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";

@@ -1,5 +1,5 @@
 import { Switch } from "@mantine/core";
-import { azureSasPermissions, azureRole } from "#core/engine/storage/names.ts";
+import { azureRole, azureSasPermissions } from "#core/engine/storage/names.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { RequiredPermissions } from "./key-policy.tsx";
 

@@ -8,8 +8,8 @@ import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts"
 import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { notOffHostLabels } from "../_lib/copy-text.ts";
 import css from "./destinations.module.css";
 

@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
-import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";
@@ -15,7 +15,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { destinationsQuery } from "../queries.ts";
-import { destinationColumns, type SnapkeepHostRow, isSnapkeepHostRow } from "./destination-columns.tsx";
+import { destinationColumns, isSnapkeepHostRow, type SnapkeepHostRow } from "./destination-columns.tsx";
 import type { DestinationDialogName, OpenDestinationDialog } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";
 import { NoDestinations } from "./no-destinations.tsx";

@@ -14,12 +14,12 @@ import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
 import { coverageQuery } from "../queries.ts";
 import { CopyProblemsPanel } from "./copy-problems-panel.tsx";
+import { DatabaseBackupsPanel } from "./database-backups-panel.tsx";
 import { DestinationDialogs, type OpenDestinationDialog } from "./destination-dialogs.tsx";
 import { DestinationsPanel } from "./destinations-panel.tsx";
-import { OffHostSummary } from "./off-host-summary.tsx";
-import { OffHostCopiesPanel } from "./off-host-copies-panel.tsx";
 import { NoDestinations } from "./no-destinations.tsx";
-import { DatabaseBackupsPanel } from "./database-backups-panel.tsx";
+import { OffHostCopiesPanel } from "./off-host-copies-panel.tsx";
+import { OffHostSummary } from "./off-host-summary.tsx";
 
 /** The destinations, and then which datacenters have an off-host copy. */
 export function DestinationsView() {

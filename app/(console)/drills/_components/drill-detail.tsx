@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
+import { FactList, type LabeledValue } from "#app/_ui/layout/facts.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";

@@ -1,7 +1,7 @@
 "use client";
 
-import { datacenterColumn, createStartTimeColumn } from "#app/_ui/lists/job-columns.tsx";
 import { EmptyJobList } from "#app/_ui/lists/empty-job-list.tsx";
+import { createStartTimeColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";

@@ -1,7 +1,7 @@
 "use client";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
-import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Ago, Until } from "#app/_ui/text/time.tsx";
 import { describeDays, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";

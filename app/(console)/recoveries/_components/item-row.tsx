@@ -7,7 +7,7 @@ import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { canShowItemValues } from "#core/restore/partial/names.ts";
-import { itemActionTexts, describeChangedParts, describeItemSize, resultStates } from "../_lib/item-text.ts";
+import { describeChangedParts, describeItemSize, itemActionTexts, resultStates } from "../_lib/item-text.ts";
 import classes from "./partial-restores.module.css";
 
 const PlanItemValueView = lazy(() =>

@@ -14,11 +14,11 @@ import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
 import {
-  type PlanItemFilter,
   findDefaultFilter,
+  type ItemFilterValue,
   isItemFilterValue,
   listItemFilters,
-  type ItemFilterValue,
+  type PlanItemFilter,
 } from "../_lib/item-text.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
 import { ItemRow } from "./item-row.tsx";

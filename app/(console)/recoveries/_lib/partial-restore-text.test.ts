@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { isRestorableRecord } from "#app/_ui/restores/restorable-kinds.ts";
 import {
   type PartialRestoreCounts,
-  partialRestoreStates,
   type PartialRestoreSelection,
+  partialRestoreStates,
 } from "#core/restore/partial/contract.ts";
 import {
   decodeKeyName,
@@ -12,9 +12,9 @@ import {
   formatPartialRestoreButton,
   formatPartialRestoreTitle,
   formatSelectionLabel,
+  formatUndoSentence,
   isPartialRestoreInProgress,
   toPartialRestoreBadge,
-  formatUndoSentence,
 } from "./partial-restore-text.ts";
 
 const zeroCounts: PartialRestoreCounts = {

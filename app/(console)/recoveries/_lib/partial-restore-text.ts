@@ -5,11 +5,11 @@ import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
 import type {
-  UnrestoredItems,
   PartialRestore,
   PartialRestoreCounts,
   PartialRestoreState,
   PlannedSelection,
+  UnrestoredItems,
 } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
 

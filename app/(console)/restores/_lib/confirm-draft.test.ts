@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { PreflightView, PreflightCheckView } from "#core/restore/full/contract.ts";
+import type { PreflightCheckView, PreflightView } from "#core/restore/full/contract.ts";
 import { startRestoreInput } from "#core/restore/full/contract.ts";
 import {
-  type RestoreConfirmationDraft,
   describeMissingConfirmation,
   describeMissingRestoreInput,
   emptyConfirmationDraft,
   explainPreflightBlocker,
+  type RestoreConfirmationDraft,
   toRollbackInput,
   toStartRestoreInput,
 } from "./confirm-draft.ts";

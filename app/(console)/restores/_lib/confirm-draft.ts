@@ -1,6 +1,6 @@
 import type { PreflightView, RollbackInput, StartRestoreInput } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
-import { hasBlocker, isPreflightOutdated, needsUserDecision, isTargetEmpty } from "./preflight-text.ts";
+import { hasBlocker, isPreflightOutdated, isTargetEmpty, needsUserDecision } from "./preflight-text.ts";
 
 /** The user's input before a restore or a rollback. */
 export type RestoreConfirmationDraft = {

@@ -2,11 +2,11 @@ import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label
 import { withQuery } from "#app/_client/url/with-query.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import type {
-  RestoreImpact,
   ImpactGroup,
-  PreflightView,
   PreflightCheckView,
+  PreflightView,
   preflightNames,
+  RestoreImpact,
 } from "#core/restore/full/contract.ts";
 
 export type PreflightLineName = (typeof preflightNames)[number];

@@ -4,7 +4,7 @@ import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { drillListQuery } from "#app/(console)/drills/index.ts";
 import { ChooseSnapshot } from "../_components/review/choose-snapshot.tsx";
 import { NewRestore } from "../_components/review/new-restore.tsx";

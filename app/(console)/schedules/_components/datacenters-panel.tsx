@@ -13,7 +13,7 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, Time, Until } from "#app/_ui/text/time.tsx";
 import { describeCronRepeat, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
-import type { RetentionOutlookView, Retention } from "#core/backup/retention/contract.ts";
+import type { Retention, RetentionOutlookView } from "#core/backup/retention/contract.ts";
 import type {
   RecentRuns,
   Schedule,
@@ -25,7 +25,7 @@ import { pluralize } from "#core/kernel/text/format-text.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";
-import { describeScheduleScope, toRunStripCells, toRunBadge } from "../_lib/run-text.ts";
+import { describeScheduleScope, toRunBadge, toRunStripCells } from "../_lib/run-text.ts";
 import { recentRunsQuery, retentionsQuery, storedSnapshotsQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 import { ScheduleActions } from "./schedule-actions.tsx";

@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";

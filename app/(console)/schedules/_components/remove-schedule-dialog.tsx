@@ -2,8 +2,8 @@
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { describeScheduleScope } from "../_lib/run-text.ts";

@@ -1,8 +1,8 @@
 "use client";
 import { Button } from "@mantine/core";
 import { lazy } from "react";
-import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";

@@ -2,8 +2,8 @@ import type { SettingsPart } from "#app/_client/url/settings-url.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
-import { formatRpo } from "#core/kernel/text/time-text.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatRpo } from "#core/kernel/text/time-text.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { clusterDefaults } from "#core/platform/clusters/names.ts";
 

@@ -1,7 +1,7 @@
 import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { saveDrillSchedule, saveRetention, saveSchedule } from "../actions.ts";
-import type { SettingsDraft, ScheduleSettingsTarget } from "./settings-draft.ts";
+import type { ScheduleSettingsTarget, SettingsDraft } from "./settings-draft.ts";
 
 /**
  * Saves the given parts. A schedule and its rules are one change, so that they need one approval.

@@ -1,6 +1,6 @@
 import type { EveryField } from "#app/_client/forms/every-field.ts";
-import type { SettingsPart } from "#app/_client/url/settings-url.ts";
 import type { TimetableQueryInput } from "#app/_client/shared-data/timetable-query.ts";
+import type { SettingsPart } from "#app/_client/url/settings-url.ts";
 import type { KeepRules, Retention, SaveRetentionInput } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";

@@ -11,9 +11,9 @@ import { usualRules } from "#core/backup/retention/names.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { retentionPreviewQuery, retentionsQuery } from "../queries.ts";
+import { defaultBackupPlan } from "./default-schedules.ts";
 import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
 import { saveSettings } from "./save-settings.ts";
-import { defaultBackupPlan } from "./default-schedules.ts";
 
 export type BackupPlanState = ReturnType<typeof useBackupPlan>;
 

@@ -1,7 +1,7 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { retentionPreviewQuery } from "../queries.ts";
-import type { SettingsDraft, ScheduleSettingsTarget } from "./settings-draft.ts";
+import type { ScheduleSettingsTarget, SettingsDraft } from "./settings-draft.ts";
 
 const typingPauseMs = 300;
 

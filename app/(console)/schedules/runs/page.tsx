@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { RunsView } from "../_components/runs-view.tsx";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { retentionsQuery, scheduleRunsQuery } from "../queries.ts";

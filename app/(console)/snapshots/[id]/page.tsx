@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { buildContentsQueries, contentsParams } from "#app/(console)/_contents/index.ts";
 import { drillListQuery, toSnapshotDrillsInput } from "#app/(console)/drills/index.ts";
 import { SnapshotDetailView } from "../_components/detail/detail.tsx";

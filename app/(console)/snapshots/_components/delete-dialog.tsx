@@ -1,8 +1,8 @@
 "use client";
 
 import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";

@@ -1,16 +1,16 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
-import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { AlternativeItem, AlternativeList } from "#app/_ui/restores/alternatives.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreSkeleton } from "#app/_ui/restores/restore-skeleton.tsx";
-import { AlternativeItem, AlternativeList } from "#app/_ui/restores/alternatives.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";

@@ -8,8 +8,8 @@ import {
   snapshotSorts,
   snapshotSources,
 } from "#core/backup/snapshots/names.ts";
-import { parseHistoryTimeRange } from "./range.ts";
 import { filterStates } from "./modes-and-states.ts";
+import { parseHistoryTimeRange } from "./range.ts";
 
 /** The filters of the history. They are in the URL, so a link shows the same rows. */
 export const historyFilterParams = {

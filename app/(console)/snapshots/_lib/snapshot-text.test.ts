@@ -1,11 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { computeProgressFraction, shouldHighlightStaleness } from "#app/_client/shared-data/snapshot-state.ts";
+import {
+  computeProgressFraction,
+  shouldHighlightStaleness,
+} from "#app/_client/shared-data/snapshot-state.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { formatStalenessBadge } from "./staleness-badge.ts";
 import { describeDayGroup, groupSnapshotsByDay } from "./day-groups.ts";
 import { describeSelectedSnapshots } from "./selection-text.ts";
 import { describeTransferredBytes, describeTransferTimeLeft } from "./snapshot-text.ts";
+import { formatStalenessBadge } from "./staleness-badge.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const times = createTimes("UTC", now);

@@ -1,10 +1,10 @@
+import { ApiError, checkSession } from "#app/_client/requests/api.ts";
 import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
 import { reportActivity } from "#app/_client/session/activity.ts";
-import { ApiError, checkSession } from "#app/_client/requests/api.ts";
 import { keepPageOpenWhile, sessionEnded } from "#app/_client/session/session-end.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
-import { sendFile, type FileUploadResult, withNothingStored } from "./transfer.ts";
+import { type FileUploadResult, sendFile, withNothingStored } from "./transfer.ts";
 import {
   getCurrentUploads,
   isReadyToUpload,

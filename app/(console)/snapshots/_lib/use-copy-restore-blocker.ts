@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
+import { useScopePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
-import { useScopePermissionCheck } from "#app/_client/session/viewer.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 

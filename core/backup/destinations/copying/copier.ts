@@ -3,13 +3,13 @@ import type { RetentionService, SharedHoldDeps } from "#core/backup/retention/in
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 import { type AppError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
-import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
@@ -22,8 +22,8 @@ import { readMarker } from "../ownership/marker.ts";
 import type { DestinationOwnership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { createCopyChecks } from "../verification/checks.ts";
-import { createOtherCopyVerifier } from "../verification/verify-other-copy.ts";
 import { createArchiveRepair } from "../verification/repair.ts";
+import { createOtherCopyVerifier } from "../verification/verify-other-copy.ts";
 import { queueCopies } from "./queue-copies.ts";
 import { createCopyWriter } from "./write-copy.ts";
 

@@ -3,10 +3,10 @@ import type { CopyCondition, DeletionService } from "#core/backup/deletion/index
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type StoredObject } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, formatFullMessage, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { Drivers } from "../drivers.ts";
 import type { Locks } from "../expiry/locks.ts";
 import type { OtherCopiesReader } from "../local-archives/copy-reader.ts";
@@ -14,7 +14,7 @@ import type { DestinationOwnership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import type { CopyChecks } from "../verification/checks.ts";
 import { findHiddenVersion } from "../verification/hidden-version.ts";
-import { writeAndVerifyCopy, removeReplacedObjects } from "./transfer.ts";
+import { removeReplacedObjects, writeAndVerifyCopy } from "./transfer.ts";
 
 /** The last delay repeats, so an unreachable destination is tried twice a day for as long as it takes. */
 const retryDelaysMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);

@@ -1,6 +1,6 @@
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { CopyCoverage, HostLoss } from "../contract.ts";
 
 type Datacenter = CopyCoverage["datacenters"][number];

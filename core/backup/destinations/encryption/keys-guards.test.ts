@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { refusal } from "#testing/refusal.ts";
 import {
-  generatePendingKeys,
   activatePendingKeys,
   type DestinationKeys,
+  generatePendingKeys,
   lostKeys,
   toDriverKeys,
   withNewIdentity,

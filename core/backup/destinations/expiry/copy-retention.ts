@@ -3,17 +3,17 @@ import { loadSharedHoldFinder, type SharedHoldDeps } from "#core/backup/retentio
 import { graceMs } from "#core/backup/retention/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Drivers } from "../drivers.ts";
 import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { planMissingCopies, selectCopiesToDelete } from "./copy-rules.ts";
-import type { Locks } from "./locks.ts";
 import { hasUnreadableRules, parseDestinationRules, toCopyRetention } from "./destination-rules.ts";
+import type { Locks } from "./locks.ts";
 
 const checkEveryMs = 600_000;
 const retryMs = 3_600_000;

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type RetentionCandidate, planRetention, type RetentionRules } from "#core/backup/retention/index.ts";
+import { planRetention, type RetentionCandidate, type RetentionRules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { copyOf } from "#testing/data/held-copy.ts";
 import { computeInitialLockEnd, lockMsMin } from "../names.ts";
 import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import {
-  computeGuaranteedKeepTimes,
   type CopyRetentionRules,
+  computeGuaranteedKeepTimes,
   planMissingCopies,
   selectCopiesToDelete,
   withCopyClocks,

@@ -1,8 +1,8 @@
 import {
-  type RetentionCandidate,
-  findGuaranteedKeepTime,
   type ClockReadings,
+  findGuaranteedKeepTime,
   planRetention,
+  type RetentionCandidate,
   type RetentionRules,
   withSnapshotClocks,
 } from "#core/backup/retention/index.ts";

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { type RetentionEffect, type KeepRules, keepRules, ruleMax } from "#core/backup/retention/contract.ts";
+import { type KeepRules, keepRules, type RetentionEffect, ruleMax } from "#core/backup/retention/contract.ts";
 import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/time/cron.ts";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/time/cron.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { copyRulesPreviewInput, saveDestinationInput } from "../contract.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";

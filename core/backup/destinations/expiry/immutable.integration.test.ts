@@ -6,8 +6,8 @@ import type { Fault } from "#testing/faults/fault-types.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
-import { writeAndVerifyCopy } from "../copying/transfer.ts";
 import { testDriver } from "../copying/test-driver.ts";
+import { writeAndVerifyCopy } from "../copying/transfer.ts";
 import { markerName, readMarker, writeMarker } from "../ownership/marker.ts";
 
 const text = (status: number, code: string, message: string, headers: Record<string, string>): Fault => ({

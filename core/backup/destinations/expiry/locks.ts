@@ -1,10 +1,10 @@
 import { findGuaranteedKeepTime, type RetentionService } from "#core/backup/retention/index.ts";
 import { type Driver, encryptedSuffix } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import type { Drivers } from "../drivers.ts";
 import { computeInitialLockEnd } from "../names.ts";
 import type { RetainedCopy } from "../queries/retained-copies-sql.ts";

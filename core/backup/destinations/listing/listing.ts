@@ -1,7 +1,7 @@
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
-import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { isCopyName } from "../copying/object-name.ts";
 import { countUnencrypted } from "../encryption/unencrypted.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";

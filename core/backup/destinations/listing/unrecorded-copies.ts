@@ -1,6 +1,6 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type QueueDeps, queueCopies } from "../copying/queue-copies.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";

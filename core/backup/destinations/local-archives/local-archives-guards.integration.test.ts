@@ -1,7 +1,7 @@
 import { createReadStream, rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";

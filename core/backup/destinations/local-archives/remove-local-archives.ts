@@ -2,10 +2,10 @@ import type { SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 
 /** Limits the retries after a failed download. */

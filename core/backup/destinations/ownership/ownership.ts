@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { decideOwnershipAction, findRivalMarker, isDatabaseOutdated } from "./claims.ts";
 import { checkForWrongLocation, type LocationProblem } from "./location.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";

@@ -1,8 +1,8 @@
 import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
 import { type DestinationHoldState, toBackupSettingKey } from "../names.ts";
 

@@ -1,11 +1,15 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { withCopyClocks } from "../expiry/copy-rules.ts";
 import type { CopyState } from "../names.ts";
-import { copyBatchSize, badCopyStatesSql } from "./copy-sql.ts";
+import { badCopyStatesSql, copyBatchSize } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
-import { buildCopyDatacentersSql, buildRetainedCopiesSql, parseRetainedCopies } from "./retained-copies-sql.ts";
+import {
+  buildCopyDatacentersSql,
+  buildRetainedCopiesSql,
+  parseRetainedCopies,
+} from "./retained-copies-sql.ts";
 
 const notGoodSql = `'waiting', 'copying', ${badCopyStatesSql}`;
 

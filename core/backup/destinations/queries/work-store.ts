@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { copyBatchSize, badCopyStatesSql, newestCopiesFirst } from "./copy-sql.ts";
+import { badCopyStatesSql, copyBatchSize, newestCopiesFirst } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
 
 /** No copy waits longer than a day, so a later time was set by a wrong clock. */

@@ -1,8 +1,8 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";

@@ -1,10 +1,10 @@
 import type { CopyCondition, DeletionService } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Locks } from "../expiry/locks.ts";
 import { readObjectStart } from "../listing/read-object-start.ts";

@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 import type { createCopyReader } from "../local-archives/copy-reader.ts";
 
 /** Limits how often an archive that can't be repaired is downloaded. */

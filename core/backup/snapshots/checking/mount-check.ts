@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { archivesLostKey } from "../names.ts";
 import type { SnapshotStore } from "../store.ts";
 

@@ -1,4 +1,4 @@
-import type { ArchiveStore, ArchiveByteRange } from "#core/engine/storage/index.ts";
+import type { ArchiveByteRange, ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { createIntegrityChecks } from "../checking/integrity.ts";

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { asLocal, isRemoteOnly, statesWithArchive } from "../names.ts";
 import type { SnapshotStore } from "../store.ts";
 

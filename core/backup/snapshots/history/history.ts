@@ -1,23 +1,23 @@
 import type { z } from "zod";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
-import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type {
   ChartsInput,
-  snapshotListInput,
   SnapshotDetail,
   SnapshotPage,
   SnapshotRow,
   SnapshotStatus,
   SnapshotSummary,
+  snapshotListInput,
   trendsInput,
 } from "../contract.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { createDiskSpace } from "../storing/disk-space.ts";
 import { toSnapshotRow } from "./rows.ts";
-import { loadSnapshotCharts, readLatestSnapshots, loadSnapshotSummary, addClockSlack } from "./summary.ts";
+import { addClockSlack, loadSnapshotCharts, loadSnapshotSummary, readLatestSnapshots } from "./summary.ts";
 import { loadSnapshotTrends } from "./trends.ts";
 
 /** Reads the history of snapshots: lists, summaries, and the latest ones of a datacenter. It changes nothing. */

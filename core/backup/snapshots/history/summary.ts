@@ -1,6 +1,6 @@
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { compareDatacenters } from "#core/kernel/text/compare-names.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { ChartsInput, DatacenterSummary, SnapshotSummary } from "../contract.ts";
 import { chartedDatacentersMax } from "../names.ts";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import { compareDatacenters } from "#core/kernel/text/compare-names.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
+import { compareDatacenters } from "#core/kernel/text/compare-names.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { chartedDatacentersMax, type SnapshotTrends, type trendsInput } from "../contract.ts";
 import type { HistorySpan } from "../queries/summary-sql.ts";

@@ -1,5 +1,5 @@
 import { type Database, readInPages } from "#core/engine/db/index.ts";
-import { statesWithArchive, missingArchiveCode } from "../contract.ts";
+import { missingArchiveCode, statesWithArchive } from "../contract.ts";
 import { isKeptSql } from "./page-sql.ts";
 import { withArchiveFilter } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";

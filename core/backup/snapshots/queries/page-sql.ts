@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { statesWithArchive, type snapshotListInput, type Measure, type SnapshotSort } from "../contract.ts";
+import { type Measure, type SnapshotSort, type snapshotListInput, statesWithArchive } from "../contract.ts";
 import { lossCheckLabel, lossCheckName } from "../names.ts";
 import type { HistoryCursor, HistoryPosition } from "./page-cursor.ts";
 

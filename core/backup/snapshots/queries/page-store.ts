@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { defaultSort, type snapshotListInput } from "../contract.ts";
-import { parseHistoryCursor, formatHistoryCursor } from "./page-cursor.ts";
+import { formatHistoryCursor, parseHistoryCursor } from "./page-cursor.ts";
 import {
   buildPageIdsSql,
   buildSnapshotFilterSql,

@@ -3,7 +3,7 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { isUploadSql } from "../found-copy.ts";
 import type { SnapshotSource } from "../names.ts";
 import { isKeptSql } from "./page-sql.ts";
-import { withArchiveFilter, newestSnapshotsFirst } from "./row-filters.ts";
+import { newestSnapshotsFirst, withArchiveFilter } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
 /** The data of a snapshot that retention needs. Times in ms since 1970. */

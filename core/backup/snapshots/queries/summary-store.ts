@@ -9,11 +9,11 @@ import {
   buildNamedDatacentersSql,
   buildSizesSql,
   buildStateCountsSql,
-  type StateCounts,
   datacentersSql,
+  type HistorySpan,
   latestSizesSql,
   type SizePoint,
-  type HistorySpan,
+  type StateCounts,
   splitSpanToJson,
   takenDatacentersSql,
 } from "./summary-sql.ts";

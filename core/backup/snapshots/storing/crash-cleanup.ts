@@ -1,12 +1,12 @@
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import { inspectArchive } from "#core/engine/archive/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "../checking/mount-check.ts";

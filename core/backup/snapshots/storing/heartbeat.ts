@@ -1,5 +1,5 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { SnapshotStore } from "../store.ts";
 import type { TransferJob } from "./transfer-progress.ts";
 

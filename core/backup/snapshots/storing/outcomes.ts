@@ -1,9 +1,9 @@
 import type { RecordTypeCount, VerifyReport } from "#core/engine/archive/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AppError } from "#core/kernel/errors.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { SnapshotState } from "../contract.ts";

@@ -1,5 +1,5 @@
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type JobQueue, outOfTurn, type Turn } from "#core/platform/jobs/index.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";

@@ -1,7 +1,7 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { asLocal } from "../names.ts";
@@ -9,8 +9,8 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { toLoadProblemColumn } from "../storing/load-problem.ts";
 import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
-import { findPreviousAccessorId } from "./previous-accessor.ts";
 import { parseTimeFromFileName } from "./name-time.ts";
+import { findPreviousAccessorId } from "./previous-accessor.ts";
 import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 

@@ -1,7 +1,7 @@
 import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatArchiveFolderRequestLine, isFoundCopy } from "../found-copy.ts";
-import { parseTimeFromRaftId, parseStoredSnapshotMeta } from "../history/rows.ts";
+import { parseStoredSnapshotMeta, parseTimeFromRaftId } from "../history/rows.ts";
 import type { ClusterAssignment, SnapshotRecord, SnapshotStore } from "../store.ts";
 import { findPreviousAccessorId } from "./previous-accessor.ts";
 

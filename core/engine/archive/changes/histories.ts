@@ -4,7 +4,7 @@ import type { ContentsIndex } from "../contents-index/open.ts";
 import { getLongKeyStart } from "../contents-index/short-key.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import { type KeyReadPosition, walkKeyChanges } from "./key-changes.ts";
-import { readIndexRecords, toRecordVersion, type RecordVersion } from "./records.ts";
+import { type RecordVersion, readIndexRecords, toRecordVersion } from "./records.ts";
 
 /** A snapshot's contents, and the raft index in its meta.json. */
 export type SnapshotHistory = { index: ContentsIndex; raftIndex: number };

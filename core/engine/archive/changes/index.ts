@@ -4,9 +4,9 @@ export { countRecords, toFolderCountName } from "./counts.ts";
 export { compareHistories, type SnapshotHistory } from "./histories.ts";
 export { getIndexFacts, listAgentNodes } from "./index-facts.ts";
 export {
-  type SnapshotBeforeRemoval,
-  type MissingKeySearch,
   findLastSnapshotsWithKeys,
+  type MissingKeySearch,
+  type SnapshotBeforeRemoval,
 } from "./last-snapshots-with-keys.ts";
 export {
   addKey,
@@ -22,7 +22,7 @@ export {
 export { readManagementLinks } from "./management-tokens.ts";
 export { findMissingKeys, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
-export { loadIndexOutline, type ArchiveOutline, readOutlineWithoutWorkloads } from "./outline.ts";
+export { type ArchiveOutline, loadIndexOutline, readOutlineWithoutWorkloads } from "./outline.ts";
 export { readArchiveOutline } from "./outline-archive.ts";
 export { compareRecords } from "./record-changes.ts";
 export { isLastingRecord, readIndexRecords, toRecordVersion } from "./records.ts";

@@ -1,7 +1,7 @@
 import type { IndexKvReader } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
 import { isLongKey, shortenLongKey } from "../contents-index/short-key.ts";
-import type { ChangeType, ChangeCounts } from "./contract.ts";
+import type { ChangeCounts, ChangeType } from "./contract.ts";
 
 /**
  * Called for each change, with the key's bytes from `start` to `end`, which are overwritten later.

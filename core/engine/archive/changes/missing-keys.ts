@@ -1,6 +1,6 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { KeyPath, PathChanges } from "./contract.ts";
-import { addKey, type ListedKey, listIndexedKeys, type KeyNaming, rootFolder } from "./listed-keys.ts";
+import { addKey, type KeyNaming, type ListedKey, listIndexedKeys, rootFolder } from "./listed-keys.ts";
 import { createNameSet, type NameSet } from "./name-set.ts";
 import { createPathTally } from "./path-tally.ts";
 

@@ -3,7 +3,7 @@ import { createInspector } from "../inspect/inspector.ts";
 import type { RecordVisitor } from "../records/visitor.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import { verifySnapshotArchive } from "../verify/verify-archive.ts";
-import { createOutliner, type ArchiveOutline } from "./outline.ts";
+import { type ArchiveOutline, createOutliner } from "./outline.ts";
 
 type OutlinePass = {
   readonly visitor: RecordVisitor;

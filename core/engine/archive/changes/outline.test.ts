@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { createTestIndexSource } from "../contents-index/index-for-tests.ts";
 import { openContentsIndex } from "../contents-index/open.ts";
 import { readInThread } from "../thread/index.ts";
-import { loadIndexOutline, type ArchiveOutline, readOutlineWithoutWorkloads } from "./outline.ts";
+import { type ArchiveOutline, loadIndexOutline, readOutlineWithoutWorkloads } from "./outline.ts";
 
 const key = { fingerprintKey: "a key for tests" };
 /** An index has its records by type, and an archive in Consul's order. */

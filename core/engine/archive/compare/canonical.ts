@@ -3,7 +3,7 @@
 import { isRecordFields } from "../records/msgpack-reader.ts";
 import { type DecodedFieldValue, type RecordFields, zeroTime } from "../records/visitor.ts";
 import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
-import { classifyNestedNames, isOptionalBlock, type FieldNaming } from "./field-naming.ts";
+import { classifyNestedNames, type FieldNaming, isOptionalBlock } from "./field-naming.ts";
 
 export type CanonicalRecord = {
   /** The content that users care about. */

@@ -1,8 +1,8 @@
 import type { ArchiveLimits } from "../contract.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
+import type { StartVerifier } from "./archive-reading.ts";
 import { comparePass, type OnDifference } from "./compare-pass.ts";
 import type { CompareResult, ReplicatingDatacenter } from "./contract.ts";
-import type { StartVerifier } from "./archive-reading.ts";
 
 /** An archive: its bytes, or a function that opens it again with each call. */
 export type ArchiveToCompare = AsyncIterable<Uint8Array> | (() => AsyncIterable<Uint8Array>);

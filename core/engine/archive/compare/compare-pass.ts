@@ -1,5 +1,11 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { registerType } from "../records/record-forms.ts";
+import {
+  type ArchiveReading,
+  type ComparisonSink,
+  readArchiveIntoSink,
+  type StartVerifier,
+} from "./archive-reading.ts";
 import { compareTables } from "./compare-tables.ts";
 import type { CompareResult, Difference, ReplicatingDatacenter } from "./contract.ts";
 import { createMapSink, createQueueSinks, type KeySink } from "./key-sinks.ts";
@@ -12,8 +18,7 @@ import {
 } from "./keys-merge.ts";
 import { createRecordTables, type RecordsByKind } from "./record-table.ts";
 import { createServerVersions } from "./server-versions.ts";
-import { type ComparisonSink, readArchiveIntoSink, type ArchiveReading, type StartVerifier } from "./archive-reading.ts";
-import { createDifferenceTally, kvTypeName, type DifferenceTally } from "./tally.ts";
+import { createDifferenceTally, type DifferenceTally, kvTypeName } from "./tally.ts";
 
 export type OnDifference = (difference: Difference) => void | Promise<void>;
 

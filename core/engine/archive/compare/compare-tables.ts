@@ -1,15 +1,15 @@
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import {
+  type ArchiveRecordDifference,
   type AutomaticChange,
   differenceOrder,
-  type ReplicatingDatacenter,
-  type ArchiveRecordDifference,
   type RecordSide,
+  type ReplicatingDatacenter,
 } from "./contract.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
 import { createMigrationNote, explainAdded, explainChange } from "./explain.ts";
 import { pairRecords } from "./record-pairs.ts";
-import { isSameContent, type RecordEntry, type RecordsByKind, decodeRecordEntry } from "./record-table.ts";
+import { decodeRecordEntry, isSameContent, type RecordEntry, type RecordsByKind } from "./record-table.ts";
 import { explainReplicated } from "./replicated.ts";
 
 export type RecordFinding =

@@ -1,6 +1,6 @@
 import { formatAndList } from "#core/kernel/text/format-text.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
-import type { AutomaticChange, ArchiveFieldDifference } from "./contract.ts";
+import type { ArchiveFieldDifference, AutomaticChange } from "./contract.ts";
 import { type LoadedField, loadedFields, loadedRecords } from "./derived.ts";
 import { appliesToIdentity } from "./derived-fields.ts";
 import { diffRecordFields } from "./field-differences.ts";

@@ -1,7 +1,7 @@
 import type { KvRecord } from "../records/visitor.ts";
-import { createKvRecordCopier, isSameRecord, type BufferedKvRecord, toEntryKeyText } from "./kv-entry.ts";
-import { createKvQueue, type KvQueue } from "./kv-queue.ts";
 import type { ComparisonSink } from "./archive-reading.ts";
+import { type BufferedKvRecord, createKvRecordCopier, isSameRecord, toEntryKeyText } from "./kv-entry.ts";
+import { createKvQueue, type KvQueue } from "./kv-queue.ts";
 
 /** Holds the keys of one archive: a few for a merge, or all of them in memory. */
 export type KeySink = {

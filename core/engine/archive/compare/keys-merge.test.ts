@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { VerifyReport } from "../contract.ts";
 import type { KvRecord, RecordVisitor } from "../records/visitor.ts";
+import type { StartVerifier } from "./archive-reading.ts";
 import { type CompareArchivesOptions, compareArchivesWithVerifier } from "./compare-archives.ts";
 import type { CompareResult, Difference, KvDifference } from "./contract.ts";
-import type { StartVerifier } from "./archive-reading.ts";
 
 type Key = { key: Uint8Array; value: Uint8Array | null; flags: bigint; session: string; index: number };
 

@@ -1,5 +1,5 @@
 import type { KvDifference } from "./contract.ts";
-import { compareKeyOrder, findDifferingKvParts, type BufferedKvRecord, toKvDifference } from "./kv-entry.ts";
+import { type BufferedKvRecord, compareKeyOrder, findDifferingKvParts, toKvDifference } from "./kv-entry.ts";
 
 /** Gets the difference of each key, or null if nothing differs. A returned promise is awaited before the next key. */
 export type TakeKey = (difference: KvDifference | null, entry: BufferedKvRecord) => Promise<void> | undefined;

@@ -1,5 +1,5 @@
 import type { KvRecord } from "../records/visitor.ts";
-import { compareKeyOrder, createKvRecordCopier, type BufferedKvRecord } from "./kv-entry.ts";
+import { type BufferedKvRecord, compareKeyOrder, createKvRecordCopier } from "./kv-entry.ts";
 import { releaseSlab, retainSlab } from "./kv-slabs.ts";
 
 /** Above these limits, the reader of the archive waits for the merge. */

@@ -3,7 +3,7 @@ export * from "./contract.ts";
 export { ContentsIndexError, ContentsQueryError, ignoreDamagedIndex } from "./errors.ts";
 export { parseGlob } from "./glob.ts";
 export { decodeKeyId, findSharedFolder, toKeyName, toShortName } from "./key-bytes.ts";
-export { isSameNamespace, parseKeyId, toNamespacedKeyId, type ParsedKeyId } from "./key-namespaces.ts";
+export { isSameNamespace, type ParsedKeyId, parseKeyId, toNamespacedKeyId } from "./key-namespaces.ts";
 export { toPrefixRange } from "./kv-reader.ts";
 export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";

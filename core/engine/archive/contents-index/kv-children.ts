@@ -1,4 +1,4 @@
-import type { KvChild, KvChildrenPage, IndexedKvEntry } from "./contract.ts";
+import type { IndexedKvEntry, KvChild, KvChildrenPage } from "./contract.ts";
 import { checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import {

@@ -1,6 +1,6 @@
 import { createBlockCache } from "./block-cache.ts";
 import type { IndexSource } from "./blocks.ts";
-import type { KvChildrenPage, IndexedKvEntry, KvScanEntry, KvSearchPage, KvTotals } from "./contract.ts";
+import type { IndexedKvEntry, KvChildrenPage, KvScanEntry, KvSearchPage, KvTotals } from "./contract.ts";
 import { type KeyInput, toKeyBytes, toKeySuccessor, toPrefixEnd } from "./key-bytes.ts";
 import type { KvBlock } from "./kv-block.ts";
 import { type ChildrenQuery, listIndexedChildren } from "./kv-children.ts";

@@ -4,8 +4,8 @@ export type * from "./contract.ts";
 export { compareIdentity } from "./identity.ts";
 export { readRestoreFacts } from "./read-facts.ts";
 export {
-  mayBeRemovedByConsul,
   type ArchiveRestoreFacts,
+  mayBeRemovedByConsul,
   type SampledKey,
   toKindAndIdentityKey,
   toNodeIdentity,

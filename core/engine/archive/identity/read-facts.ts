@@ -1,6 +1,6 @@
 import { readInThread } from "../thread/index.ts";
 import { verifySnapshotArchive } from "../verify/verify-archive.ts";
-import { createRestoreFacts, type ArchiveRestoreFacts, type RestoreFactsOptions } from "./restore-facts.ts";
+import { type ArchiveRestoreFacts, createRestoreFacts, type RestoreFactsOptions } from "./restore-facts.ts";
 
 type ReadFactsOptions = RestoreFactsOptions & {
   readonly open: () => Promise<AsyncIterable<Uint8Array>>;

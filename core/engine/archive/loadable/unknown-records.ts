@@ -6,12 +6,12 @@ import {
 } from "#core/kernel/consul/consul-version.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import {
+  type CanLoad,
   canLoadConfigKind,
   canLoadRecordType,
   isEnterpriseKind,
   isEnterpriseType,
   isVersionCovered,
-  type CanLoad,
 } from "./versions.ts";
 
 export type RecordQuestion = {

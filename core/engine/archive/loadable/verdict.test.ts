@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { LoadFault } from "./contract.ts";
+import { describeLoadFaults, describeOwnLoad } from "./load-fault-text.ts";
 import type { LoadRuleName } from "./rules.ts";
 import { judgeLoad } from "./verdict.ts";
-import { describeLoadFaults, describeOwnLoad } from "./load-fault-text.ts";
 
 const fault = (rule: LoadRuleName): LoadFault => ({ rule, count: 1, records: ["one"] });
 function verdictOf(rule: LoadRuleName, version: string | null): "stops" | "may" | "loads" {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeMsgpack, kvsEntry, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
-import { ArchiveFormatError, decodeStateRecord, type DecodedFieldValue, isKvRecord } from "../index.ts";
+import { ArchiveFormatError, type DecodedFieldValue, decodeStateRecord, isKvRecord } from "../index.ts";
 
 /** The expected decoded value: bytes with valid UTF-8 can't be distinguished from text. */
 function expected(value: MsgpackValue): unknown {

@@ -1,6 +1,6 @@
 import { type ArchiveLimits, defaultArchiveLimits } from "../contract.ts";
 import type { RecordCounter } from "../state/record-counter.ts";
-import type { WalkedRecordSink, WalkedRecord } from "../state/record-walker.ts";
+import type { WalkedRecord, WalkedRecordSink } from "../state/record-walker.ts";
 import { decodeOther } from "./decode-other.ts";
 import { KvRecordParser } from "./kv-reader.ts";
 import { kvsType } from "./record-forms.ts";

@@ -1,12 +1,12 @@
 // Browser-safe: don't import node: modules here.
 import {
-  secretFileEndings,
-  secretFolders,
-  secretFileNames,
-  secretUrlOwners,
   harmlessEndings,
   harmlessKeys,
   keyFolders,
+  secretFileEndings,
+  secretFileNames,
+  secretFolders,
+  secretUrlOwners,
   vaultNames,
   type WordRule,
   wordRules,

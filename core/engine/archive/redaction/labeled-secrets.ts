@@ -1,6 +1,6 @@
 // Finds the values with a secret's name in YAML, properties, shell, INI, TOML, HCL, XML and addresses. It doesn't parse
 // these formats, because a value doesn't say which one it has, and can be broken or a template. Browser-safe.
-import { findBlock, type Label, findLabelValue } from "./label-values.ts";
+import { findBlock, findLabelValue, type Label } from "./label-values.ts";
 import { classifyLabel, isHarmlessValue, isSecretLabel, secretLabelCharsMax } from "./secret-labels.ts";
 import type { TextSpan } from "./secret-shapes.ts";
 

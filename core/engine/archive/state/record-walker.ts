@@ -1,5 +1,4 @@
 import { ArchiveFormatError } from "../format-error.ts";
-import { RecordBuffer } from "./record-buffer.ts";
 import {
   countContainedValues,
   countPayloadBytes,
@@ -9,6 +8,7 @@ import {
   readLength,
   valuesByLead,
 } from "./msgpack-lead.ts";
+import { RecordBuffer } from "./record-buffer.ts";
 
 /** A complete record. Its type byte is at `offset` in state.bin and included in `bytes`. */
 export type WalkedRecord = {

@@ -1,8 +1,8 @@
 import { ArchiveFormatError } from "../format-error.ts";
 import {
   createRecordWalker,
-  type WalkedRecordSink,
   type RecordWalker,
+  type WalkedRecordSink,
   type WalkerLimits,
 } from "./record-walker.ts";
 

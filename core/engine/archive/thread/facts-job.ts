@@ -1,4 +1,4 @@
-import { createRestoreFacts, type ArchiveRestoreFacts } from "../identity/restore-facts.ts";
+import { type ArchiveRestoreFacts, createRestoreFacts } from "../identity/restore-facts.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
 import type { RunningThreadJob } from "./job.ts";
 import type { FactsJob } from "./messages.ts";

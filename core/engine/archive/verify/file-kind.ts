@@ -1,7 +1,7 @@
 import { constants, gunzipSync } from "node:zlib";
 import { decodeTarHeader, tarBlockBytes } from "../container/tar-header.ts";
 import { archiveMemberNames } from "../contract.ts";
-import { isUnsupportedContainer, isTar, recognizeStart } from "./recognize.ts";
+import { isTar, isUnsupportedContainer, recognizeStart } from "./recognize.ts";
 
 /** How much of a file `detectFileKind` reads. */
 export const startBytes = 8 * 1024;

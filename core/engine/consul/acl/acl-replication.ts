@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { type AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import type { AddressQuery } from "../cluster/server-status.ts";
 import { toConsulResponseError } from "../errors/errors.ts";
 import type { ConsulTextResponse } from "../errors/gateway-responses.ts";
-import type { AddressQuery } from "../cluster/server-status.ts";
 
 /** `/v1/acl/replication`, which needs no token. */
 export const replicationSchema = z.object({

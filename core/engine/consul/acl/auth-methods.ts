@@ -1,12 +1,12 @@
 import { z } from "zod";
-import type { DatacenterAndToken } from "../cluster/agents.ts";
-import type { AuthRoute } from "./auth-route.ts";
 import type { ConsulClient } from "../client.ts";
-import { hasConsulErrorText } from "../errors/consul-texts.ts";
-import { toConsulResponseError } from "../errors/errors.ts";
+import type { DatacenterAndToken } from "../cluster/agents.ts";
 import { parseConsulResponse } from "../cluster/facts.ts";
 import { readConsulList } from "../cluster/lists.ts";
+import { hasConsulErrorText } from "../errors/consul-texts.ts";
+import { toConsulResponseError } from "../errors/errors.ts";
 import { redactConsulResponse } from "../responses/redact-response.ts";
+import type { AuthRoute } from "./auth-route.ts";
 
 export const authMethodName = z.object({ name: z.string(), type: z.string() });
 type AuthMethodName = z.output<typeof authMethodName>;

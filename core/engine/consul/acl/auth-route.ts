@@ -3,9 +3,9 @@
 
 import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { isNeverConnected } from "#core/kernel/network/network-faults.ts";
-import { type RespondingAgent, fetchRespondingAgents, type DatacenterAndToken } from "../cluster/agents.ts";
 import type { ConsulClient } from "../client.ts";
 import type { ConsulChangeRequest } from "../client-types.ts";
+import { type DatacenterAndToken, fetchRespondingAgents, type RespondingAgent } from "../cluster/agents.ts";
 
 /** Whether such a write reaches the datacenter. `reason` follows "because". */
 type Destination =

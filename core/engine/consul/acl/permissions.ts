@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { parseJsonBody } from "../responses/response-bodies.ts";
 import type { ConsulClient } from "../client.ts";
 import { tokenHelp } from "../errors/consul-refusals.ts";
 import { toConsulResponseError } from "../errors/errors.ts";
+import { parseJsonBody } from "../responses/response-bodies.ts";
 import { isRateLimited, waitOutRateLimit } from "../retries/rate-limit.ts";
 
 export type AclPermission = {

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { replicationSchema, toPrimaryDatacenterName } from "./acl-replication.ts";
 import type { ConsulClient } from "../client.ts";
-import { hasConsulErrorText } from "../errors/consul-texts.ts";
 import { parseConsulResponse } from "../cluster/facts.ts";
+import { hasConsulErrorText } from "../errors/consul-texts.ts";
+import { replicationSchema, toPrimaryDatacenterName } from "./acl-replication.ts";
 
 /**
  * The datacenter that owns the ACLs and config entries of another one, and replicates them there whenever they differ.

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
-import { readUnlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "../client.ts";
 import { parseConsulResponse } from "../cluster/facts.ts";
+import { readUnlessAclsDisabled } from "./acls-disabled.ts";
 import { readAclPermissionsOrError } from "./permissions.ts";
 
 const resources = ["acl", "intention", "key", "node", "query", "service"] as const;

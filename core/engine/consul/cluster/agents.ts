@@ -1,6 +1,6 @@
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { isConnectionFailure } from "../retries/address-order.ts";
 import type { ConsulClient } from "../client.ts";
+import { isConnectionFailure } from "../retries/address-order.ts";
 import { readAgentSelf, readDatacenters } from "./facts.ts";
 
 /** The agent at an address. null: the agent didn't report the value. Without a federation, it isn't asked for its version. */

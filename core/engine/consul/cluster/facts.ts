@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { readUnlessAclsDisabled } from "../acl/acls-disabled.ts";
+import { readAclPermissions } from "../acl/permissions.ts";
 import type { ConsulClient } from "../client.ts";
 import type { QueryOptions } from "../client-types.ts";
 import { hasConsulErrorText } from "../errors/consul-texts.ts";
-import { readAclPermissions } from "../acl/permissions.ts";
 
 /**
  * Requests for Consul's data about itself. Each function gets the client and the datacenter, and validates the response

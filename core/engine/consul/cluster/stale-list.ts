@@ -1,7 +1,7 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { acceptGzip, openDecompressedBody } from "../responses/response-bodies.ts";
 import type { ConsulClient } from "../client.ts";
 import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "../responses/headers.ts";
+import { acceptGzip, openDecompressedBody } from "../responses/response-bodies.ts";
 
 export type ListRequest = {
   datacenter: string;

@@ -1,7 +1,7 @@
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { readProxies } from "#core/kernel/network/proxies.ts";
 import { readSecretFile } from "#core/kernel/files/secret-file.ts";
+import { readProxies } from "#core/kernel/network/proxies.ts";
 import { tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import { parseConsulAddress } from "./address.ts";
 import type { ConsulConnection } from "./connection.ts";

@@ -5,8 +5,8 @@ import { type ConsulCertificates, createConsulCertificates } from "#testing/cons
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type Gateway, type GatewayOptions, startGateway } from "#testing/servers/gateway.ts";
 import { type ConsulClient, createConsulClient } from "../client.ts";
-import { readConnectionFromEnv } from "./environment.ts";
 import { readDatacenters } from "../cluster/facts.ts";
+import { readConnectionFromEnv } from "./environment.ts";
 
 let certificates: ConsulCertificates;
 let consul: SingleServer;

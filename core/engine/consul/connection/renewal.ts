@@ -1,6 +1,6 @@
 import { type Env, followSecret } from "#core/kernel/env.ts";
-import { type FollowedFiles, followFiles } from "#core/kernel/settings/follow-files.ts";
 import { readSecretFile } from "#core/kernel/files/secret-file.ts";
+import { type FollowedFiles, followFiles } from "#core/kernel/settings/follow-files.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { assertCompletePem, isPemText, listCredentialFiles } from "./credential-files.ts";
 import { readConnectionFromEnv } from "./environment.ts";

@@ -1,16 +1,16 @@
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
-import { toBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { extractUrlSecrets, type SecretsToRedact } from "#core/kernel/text/foreign-text.ts";
+import { toBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { noteOtherCa } from "#core/kernel/network/trust.ts";
-import { type ConsulAddress, parseConsulAddress } from "./address.ts";
-import { assertIpLiteralAllowed, type ConsulConnection } from "./connection.ts";
+import { extractUrlSecrets, type SecretsToRedact } from "#core/kernel/text/foreign-text.ts";
 import { toConsulConnectionError } from "../errors/errors.ts";
 import { findHeaderValue, toHeaderPairs } from "../responses/headers.ts";
 import { redactConsulResponse } from "../responses/redact-response.ts";
+import { type ConsulAddress, parseConsulAddress } from "./address.ts";
+import { assertIpLiteralAllowed, type ConsulConnection } from "./connection.ts";
 import { redirectStatuses, redirectsMax, resolveRedirectUrl } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
 

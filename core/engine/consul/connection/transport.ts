@@ -1,8 +1,8 @@
 import { isIP, type LookupFunction } from "node:net";
 import type { SecureContext } from "node:tls";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
-import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { createProxyChoice, noProxies } from "#core/kernel/network/proxies.ts";
 import { lookUpHostRefusal, parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { loadSecureContext } from "#core/kernel/network/trust.ts";

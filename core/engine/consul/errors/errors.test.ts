@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { describeNetworkFault } from "#core/kernel/network/network-faults.ts";
-import { toConsulResponseError, toConsulConnectionError, isBareStatus } from "./errors.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { isBareStatus, toConsulConnectionError, toConsulResponseError } from "./errors.ts";
 import type { ConsulTextResponse } from "./gateway-responses.ts";
 
 const management = 'Snapshots and restores require an ACL token with acl = "write" (a management token).';

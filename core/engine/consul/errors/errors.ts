@@ -1,7 +1,12 @@
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { AppError, type ErrorReason, isAppError } from "#core/kernel/errors.ts";
-import { describeNetworkFault, findInnermostFault, type NetworkFault } from "#core/kernel/network/network-faults.ts";
+import {
+  describeNetworkFault,
+  findInnermostFault,
+  type NetworkFault,
+} from "#core/kernel/network/network-faults.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { isRateLimited, RateLimitError } from "../retries/rate-limit.ts";
 import { recognizeConsulRefusal } from "./consul-refusals.ts";
 import { hasConsulErrorText, stripForwardingPrefix } from "./consul-texts.ts";
 import {
@@ -9,7 +14,6 @@ import {
   describeGatewayResponse,
   extractNonConsulMessage,
 } from "./gateway-responses.ts";
-import { isRateLimited, RateLimitError } from "../retries/rate-limit.ts";
 import { closedAfterHandshake, describeConsulTlsFault } from "./tls-faults.ts";
 
 export const tooLargeHelp =

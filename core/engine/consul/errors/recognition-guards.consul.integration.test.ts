@@ -7,11 +7,11 @@ import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { sendAuthMethod } from "../acl/auth-methods.ts";
 import { createAuthRoute } from "../acl/auth-route.ts";
 import { type ConsulClient, createConsulClient } from "../client.ts";
+import { followConnectionFromEnv } from "../connection/renewal.ts";
+import { redactConsulResponse } from "../responses/redact-response.ts";
 import { refusalPatterns } from "./consul-refusals.ts";
 import { type ConsulErrorName, hasConsulErrorText, parseUnknownFields } from "./consul-texts.ts";
 import { toConsulResponseError } from "./errors.ts";
-import { redactConsulResponse } from "../responses/redact-response.ts";
-import { followConnectionFromEnv } from "../connection/renewal.ts";
 
 const consul = prepareConsul();
 let proxy: Awaited<ReturnType<typeof startFaultProxy>>;

@@ -9,8 +9,8 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { createAuthority, type Issued, type IssuedBy } from "#testing/servers/certificates.ts";
 import { createConsulClient } from "../client.ts";
 import type { ConsulConnection } from "../connection/connection.ts";
-import { toConsulResponseError } from "./errors.ts";
 import { explainSnapshotNotStarted } from "../snapshots/snapshot-transfer.ts";
+import { toConsulResponseError } from "./errors.ts";
 
 /** The error shown for this address, with its code. */
 async function wordsOf(

@@ -1,6 +1,6 @@
-import { type SecretsToRedact, redactSentSecrets } from "#core/kernel/text/foreign-text.ts";
+import { redactSentSecrets, type SecretsToRedact } from "#core/kernel/text/foreign-text.ts";
 import { refusalPatterns } from "../errors/consul-refusals.ts";
-import { forwardingPrefix, consulErrorPatterns, stripForwardingPrefix } from "../errors/consul-texts.ts";
+import { consulErrorPatterns, forwardingPrefix, stripForwardingPrefix } from "../errors/consul-texts.ts";
 import { envoyText } from "../errors/gateway-responses.ts";
 
 /** What surrounds the errors of a transaction. Callers parse it after the redaction. */

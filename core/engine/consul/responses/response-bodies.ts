@@ -3,10 +3,10 @@ import { createGunzip } from "node:zlib";
 import { AppError } from "#core/kernel/errors.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { QueryOptions } from "../client-types.ts";
+import type { createSender, RawConsulResponse } from "../connection/sender.ts";
 import type { ConsulTextResponse } from "../errors/gateway-responses.ts";
 import { findHeaderValue, toHeaderPairs } from "./headers.ts";
 import { splitJsonItems } from "./json-items.ts";
-import type { RawConsulResponse, createSender } from "../connection/sender.ts";
 
 const errorBytesMax = 64 * 1024;
 /**

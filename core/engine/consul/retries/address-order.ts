@@ -1,6 +1,6 @@
 import { AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ConsulAddress } from "../connection/address.ts";
 import { toConsulConnectionError } from "../errors/errors.ts";
 import { RateLimitError } from "./rate-limit.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { parseJsonBody } from "../responses/response-bodies.ts";
 import type { ConsulChangeRequest } from "../client-types.ts";
+import { parseJsonBody } from "../responses/response-bodies.ts";
 
 const readsOfKeys = z.array(z.strictObject({ KV: z.object({ Verb: z.string().startsWith("get") }) }));
 

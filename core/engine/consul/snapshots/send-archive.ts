@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { AppError, type ErrorReason } from "#core/kernel/errors.ts";
 import { borrowChunks } from "#core/kernel/files/free-buffer.ts";
 import { describeNetworkFault } from "#core/kernel/network/network-faults.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ConsulClient } from "../client.ts";
 import { hasConsulErrorText } from "../errors/consul-texts.ts";
-import { toConsulResponseError, toConsulConnectionError, tooLargeHelp } from "../errors/errors.ts";
+import { toConsulConnectionError, toConsulResponseError, tooLargeHelp } from "../errors/errors.ts";
 import { type ConsulTextResponse, describeGatewayResponse } from "../errors/gateway-responses.ts";
 import {
   describeHowToRaiseLimit,

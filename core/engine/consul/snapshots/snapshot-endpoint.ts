@@ -1,17 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AppError } from "#core/kernel/errors.ts";
 import { explainRefusal } from "../acl/acl-replication.ts";
-import type { ConsulAddress } from "../connection/address.ts";
-import { type createAddressOrder, createNoAddressError, pickMoreUsefulError } from "../retries/address-order.ts";
-import { bodyBufferBytes, createRefusalReader } from "../responses/response-bodies.ts";
 import type { ConsulRestoreRequest, ConsulSnapshotResponse, SnapshotRequest } from "../client-types.ts";
+import type { AddressQuery } from "../cluster/server-status.ts";
+import type { ConsulAddress } from "../connection/address.ts";
+import { type createSender, type RawConsulResponse, toConsulRequestError } from "../connection/sender.ts";
 import { hasConsulErrorText } from "../errors/consul-texts.ts";
 import type { ConsulTextResponse } from "../errors/gateway-responses.ts";
 import { type HeaderPair, parseStalenessHeaders, toHeaderPairs } from "../responses/headers.ts";
-import { isRefusedBeforeWork, isNeverSent } from "../retries/work-not-started.ts";
+import { bodyBufferBytes, createRefusalReader } from "../responses/response-bodies.ts";
+import {
+  type createAddressOrder,
+  createNoAddressError,
+  pickMoreUsefulError,
+} from "../retries/address-order.ts";
 import { RateLimitError, waitOutRateLimit } from "../retries/rate-limit.ts";
-import { type RawConsulResponse, type createSender, toConsulRequestError } from "../connection/sender.ts";
-import type { AddressQuery } from "../cluster/server-status.ts";
+import { isNeverSent, isRefusedBeforeWork } from "../retries/work-not-started.ts";
 import { explainRestart, isAboutOneServer, orderForStaleSnapshot } from "./snapshot-sources.ts";
 
 type SnapshotOrRefusal =

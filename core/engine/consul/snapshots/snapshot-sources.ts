@@ -1,7 +1,7 @@
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { type AddressQuery, readServerStatus, restartedText } from "../cluster/server-status.ts";
 import type { ConsulAddress } from "../connection/address.ts";
 import { hasConsulErrorText } from "../errors/consul-texts.ts";
-import { type AddressQuery, readServerStatus, restartedText } from "../cluster/server-status.ts";
 
 /**
  * Orders the addresses for a stale snapshot. The first one that responds is used, so users can spare the leader by saving

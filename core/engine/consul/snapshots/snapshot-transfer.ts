@@ -1,7 +1,7 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, isNeverConnected } from "#core/kernel/network/network-faults.ts";
 import type { ConsulClient } from "../client.ts";
-import { toConsulResponseError, isConnectionClosedError } from "../errors/errors.ts";
+import { isConnectionClosedError, toConsulResponseError } from "../errors/errors.ts";
 import { extractHtmlTitle } from "../responses/html-title.ts";
 import {
   describeHowToRaiseLimit,

@@ -1,8 +1,8 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network/network-faults.ts";
 import type { ConsulClient } from "../client.ts";
-import { hasConsulErrorText } from "../errors/consul-texts.ts";
 import { statusTimeoutMs } from "../cluster/server-status.ts";
+import { hasConsulErrorText } from "../errors/consul-texts.ts";
 
 /**
  * Whether the agent that would get a restore refuses all writes from this host. An empty transaction changes nothing,

@@ -2,16 +2,16 @@ import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import {
   formatHostAndPort,
   isSocket,
-  parsePostgresqlUrl,
   type PostgresqlServer,
+  parsePostgresqlUrl,
   withRenewedLogin,
 } from "./address.ts";
-import { type PostgresqlConnection, openConnection } from "./connection.ts";
+import { openConnection, type PostgresqlConnection } from "./connection.ts";
 import {
   createPostgresqlError,
+  diagnosePostgresqlFault,
   getPostgresqlErrorCode,
   noTlsMessage,
-  diagnosePostgresqlFault,
   readOnlyCode,
   toDatabaseConnectionError,
 } from "./faults.ts";

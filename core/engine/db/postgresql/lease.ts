@@ -4,10 +4,10 @@ import { systemTimer, type Timer } from "#core/kernel/time/timer.ts";
 import type { PostgresqlSource } from "./connect.ts";
 import {
   describeDatabaseFaultPublicly,
+  diagnosePostgresqlFault,
   getPostgresqlErrorCode,
   needsAdministrator,
   noTableCode,
-  diagnosePostgresqlFault,
   toDatabaseConnectionError,
 } from "./faults.ts";
 import { createLeaseConnection, type LeaseConnection, ProcessSuspendedError } from "./lease-connection.ts";

@@ -5,7 +5,7 @@ import { refusal } from "#testing/refusal.ts";
 import { askPostgres } from "#testing/servers/postgres.ts";
 import { createTestDatabase, databaseUrlOf, postgresqlMigrations } from "#testing/test-records.ts";
 import type { Database } from "../database.ts";
-import { databaseDivergedText, type WriterLease, takenOverText } from "./fence.ts";
+import { databaseDivergedText, takenOverText, type WriterLease } from "./fence.ts";
 import { openPostgresql } from "./open.ts";
 
 let url: string;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
-import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { findSystemCaFile } from "#core/kernel/network/host-cas.ts";
 import type { PostgresqlAddress } from "./address.ts";
 

@@ -1,8 +1,8 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";

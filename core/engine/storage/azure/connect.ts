@@ -4,8 +4,8 @@ import {
   newPipeline,
   StorageSharedKeyCredential,
 } from "@azure/storage-blob";
-import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { createHttpAgent } from "../http-agent.ts";
 import type { AzureAccess } from "./access.ts";

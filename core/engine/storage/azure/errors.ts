@@ -1,6 +1,6 @@
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError } from "#core/kernel/text/foreign-text.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/network/proxies.ts";
+import { createForeignError } from "#core/kernel/text/foreign-text.ts";
 import { describeConnectionError } from "../connection-text.ts";
 import { azureRole } from "../names.ts";
 import type { AzureAccess } from "./access.ts";

@@ -1,5 +1,5 @@
-import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 
 /**
  * The disk space that archives leave free, so that the database can still be written and users can delete snapshots.

@@ -1,10 +1,14 @@
 import { createReadStream } from "node:fs";
 import { link, open, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
-import { inheritFolderOwner, canMoveWithoutOwnerChange, makePrivateFolder } from "#core/kernel/files/owner.ts";
+import {
+  canMoveWithoutOwnerChange,
+  inheritFolderOwner,
+  makePrivateFolder,
+} from "#core/kernel/files/owner.ts";
 import type { ArchivePart, ArchiveWriter, RemovableStore } from "../contract.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import { assertArchiveDiskSpace, createStorageFullError, readFreeArchiveBytes } from "./disk-space.ts";

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { Readable } from "node:stream";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { tidyCases } from "#testing/data/tidy-cases.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { FaultScope } from "#testing/faults/fault-types.ts";

@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { S3Client } from "@aws-sdk/client-s3";
-import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { noProxies } from "#core/kernel/network/proxies.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";

@@ -8,9 +8,9 @@ import {
   HeadObjectCommand,
   PutObjectRetentionCommand,
 } from "@aws-sdk/client-s3";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { DriverConfig, DriverLock, RemovableDriver } from "../contract.ts";
 import { createS3Client } from "./connect.ts";
 import { hasMd5 } from "./content-md5.ts";

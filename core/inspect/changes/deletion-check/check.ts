@@ -1,8 +1,8 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
@@ -14,7 +14,7 @@ import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import { formatRecordTypes } from "../names.ts";
 import type { LossSearch } from "../search/search.ts";
 import { findListsToRead, type ListedKind, type ListsToRead } from "./lists.ts";
-import { type NameListings, fetchNameListings } from "./read-names.ts";
+import { fetchNameListings, type NameListings } from "./read-names.ts";
 
 export type DeletionCheckDeps = IndexDeps & {
   store: LossStore;

@@ -10,11 +10,11 @@ import {
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
 import {
-  type ListedKind,
   consulNameLists,
+  type ListedKind,
+  type ListsToRead,
   readKeyNames,
   readRecordNames,
-  type ListsToRead,
 } from "./lists.ts";
 
 /** `names` is null after its memory was needed for another datacenter. */

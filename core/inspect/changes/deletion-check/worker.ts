@@ -1,16 +1,16 @@
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 import type { StoredDeletionCheck } from "../losses/store.ts";
 import {
-  type DeletionCheckDeps,
   type CheckedDatacenter,
-  createDeletionCheckRunner,
   createCheckMemory,
+  createDeletionCheckRunner,
+  type DeletionCheckDeps,
   type DeletionCheckMemory,
   type DeletionCheckOccasion,
   type DeletionCheckResult,
@@ -18,9 +18,9 @@ import {
 import { listedKinds } from "./lists.ts";
 import {
   calculateNextCheckMs,
+  type DeletionCheckPace,
   initialCheckPace,
   isDeletionCheckDue,
-  type DeletionCheckPace,
   updatePaceAfterCheck,
   watchedForMs,
 } from "./pace.ts";

@@ -18,7 +18,7 @@ import {
   toGoodSnapshotMoment,
 } from "../snapshots-before-deletions.ts";
 import type { ChangeStore } from "../store.ts";
-import { olderSnapshotBatchSize, listOlderSnapshots, type OlderSnapshot } from "./older-snapshots.ts";
+import { listOlderSnapshots, type OlderSnapshot, olderSnapshotBatchSize } from "./older-snapshots.ts";
 
 /**
  * A tenth of a second. Like the two limits of a key's history, it only limits the count of a folder's missing keys, and

@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
-import type { GoodSnapshotRow, IndexAccess } from "../snapshots-before-deletions.ts";
 import { createKeyHitComparator } from "../names.ts";
+import type { GoodSnapshotRow, IndexAccess } from "../snapshots-before-deletions.ts";
 import type { ChangeStore } from "../store.ts";
 import { createDatacenterSearch, type DatacenterSearch } from "./datacenter-search.ts";
-import { olderSnapshotBatchSize, listOlderSnapshots, type OlderSnapshot } from "./older-snapshots.ts";
+import { listOlderSnapshots, type OlderSnapshot, olderSnapshotBatchSize } from "./older-snapshots.ts";
 
 /** A request starts no further snapshot after this time, because the user is typing. Its cursor says where to go on. */
 const budgetMs = 1_000;

@@ -1,7 +1,7 @@
 import { type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import type { GoodSnapshotRow } from "../snapshots-before-deletions.ts";
 import { parsePathChanges } from "../rows.ts";
+import type { GoodSnapshotRow } from "../snapshots-before-deletions.ts";
 import type { ChangeStore } from "../store.ts";
 
 /** More than the default retention rules keep. */

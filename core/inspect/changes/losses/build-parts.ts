@@ -9,18 +9,18 @@ import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import {
-  type MissingRecordSet,
   type MissingRecord,
+  type MissingRecordSet,
   type Shortfall,
   selectShownRecords,
   toNameSet,
 } from "./missing.ts";
 import {
+  buildMissingKeyParts,
   compareMissingParts,
   findCommonFolder,
   mergeKeyPaths,
   missingNamesShownMax,
-  buildMissingKeyParts,
   toRecordSelections,
 } from "./missing-parts.ts";
 import type { NonKeyLossKind } from "./record-names.ts";

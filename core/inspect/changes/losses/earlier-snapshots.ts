@@ -1,12 +1,12 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { EarlierSnapshot } from "../contract.ts";
+import { countLostRecordsPresent } from "./count-lost-records.ts";
 import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "./inventory.ts";
 import type { StoredLoss } from "./loss.ts";
 import type { MissingRecordSet } from "./missing.ts";
-import { countLostRecordsPresent } from "./count-lost-records.ts";
 import type { LossStore } from "./store.ts";
 
 /** `unreadIds`: the snapshots that would be the better choice if they have the records, which is unknown so far. */

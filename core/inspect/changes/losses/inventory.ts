@@ -3,8 +3,8 @@
 import { createHash } from "node:crypto";
 import {
   countKeyGrowth,
-  type NameSet,
   type LastingRecordCounts,
+  type NameSet,
   readIndexKeyNames,
   readIndexRecords,
 } from "#core/engine/archive/changes/index.ts";
@@ -12,8 +12,8 @@ import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.t
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner, getListField, getTextField, isRecordFields } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
 import { toCountName } from "./lost-counts.ts";
 import { countForeignRecords, isOwnedByPeerOrPrimary } from "./owners.ts";

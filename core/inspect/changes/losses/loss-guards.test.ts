@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
-import { isContinuedBy, createStoredLoss, type StoredLoss, secondLookMs } from "./loss.ts";
+import { createStoredLoss, isContinuedBy, type StoredLoss, secondLookMs } from "./loss.ts";
 import { mergeMissing, storedMissing, toMissingJson, toNameSet } from "./missing.ts";
 import { toFolderKeyPath } from "./missing-parts.ts";
 import { extractEntryItems, toPresentNames } from "./record-names.ts";

@@ -3,7 +3,7 @@ import type { ChangeEffect } from "#core/platform/approvals/index.ts";
 import { formatLossCounts } from "../names.ts";
 import type { LostCount } from "../rule/counts.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
-import { sumPartCounts, selectPartsByCountName } from "./lost-counts.ts";
+import { selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
 
 const nouns: Record<string, string> = {
   keys: "keys",

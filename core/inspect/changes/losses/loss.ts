@@ -1,11 +1,11 @@
 // The rules for one loss. They are pure functions.
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
-import { type LowerCountExplanation, lostRecordsMin, type LostCount } from "../rule/counts.ts";
+import { type LostCount, type LowerCountExplanation, lostRecordsMin } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import type { MissingRecordSet } from "./missing.ts";

@@ -1,14 +1,14 @@
 import type { z } from "zod";
-import { type OperationRunContext, defineOperation, type Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { defineOperation, type OperationRunContext, type Tx } from "#core/engine/db/index.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { formatLossCounts, markIntendedInput } from "../contract.ts";
 import type { StoredLoss } from "./loss.ts";
+import { describeIntendedMark } from "./loss-text.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
-import { describeIntendedMark } from "./loss-text.ts";
 
 type Deps = { store: LossStore; approvals: Pick<ApprovalService, "holdForApproval">; clock: SeenClock };
 type Input = z.output<typeof markIntendedInput>;

@@ -1,15 +1,15 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { TimeCursor } from "#core/kernel/operations/time-pages.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterView, LargeLossFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { DeletionCheck, DatacenterLosses, Loss } from "../contract.ts";
+import type { DatacenterLosses, DeletionCheck, Loss } from "../contract.ts";
 import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
+import { describeLostCounts, describeMissingRecords } from "./loss-text.ts";
 import type { LossFilter, LossPeriod, LossStore, StoredDeletionCheck } from "./store.ts";
 import { type ShownLoss, toLosses, toRestorableSnapshot } from "./views.ts";
-import { describeLostCounts, describeMissingRecords } from "./loss-text.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
 export type LossReportDeps = {

@@ -8,15 +8,15 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner } from "#core/engine/archive/index.ts";
-import type { RestorableMissingRecords, Loss, MissingPart } from "../contract.ts";
+import type { Loss, MissingPart, RestorableMissingRecords } from "../contract.ts";
 import { lossKinds } from "../names.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import {
-  compareMissingParts,
-  mergeKeyPaths,
-  type LiveNames,
-  missingNamesShownMax,
   buildMissingKeyParts,
+  compareMissingParts,
+  type LiveNames,
+  mergeKeyPaths,
+  missingNamesShownMax,
   toRecordSelections,
 } from "./missing-parts.ts";
 import { type NonKeyLossKind, readNamedRecords, readRecordNameSet } from "./record-names.ts";

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { missingPart } from "../contract.ts";
 import { storedCounts } from "../count-store.ts";
@@ -13,17 +13,17 @@ import { createAgesStore } from "./ages-store.ts";
 import { createEarlierOfferStore } from "./earlier-store.ts";
 import { collectLinkableAclIds, withAclIds } from "./intended-acls.ts";
 import {
-  type TrackedLoss,
   getLargestLossParts,
   rankLossLevel,
   type StoredLoss,
+  type TrackedLoss,
   toLossEndFields,
 } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
 
-export type { StoredDeletionCheck, SearchableSnapshot } from "./search-store.ts";
+export type { SearchableSnapshot, StoredDeletionCheck } from "./search-store.ts";
 export type LossStore = ReturnType<typeof createLossStore>;
 export type LossPeriod = { from: Date; until: Date | null };
 export type LossFilter = { [name in keyof Datacenter]?: string | undefined } & { reach?: Reach };

@@ -1,16 +1,16 @@
 // Upgrades the losses of earlier versions. They are in JSON, which a migration in SQL can't take apart.
 
 import { z } from "zod";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { missingPart, loss as shownLoss } from "../contract.ts";
 import type { LossLevel } from "../names.ts";
 import { lostRecordsMin } from "../rule/counts.ts";
-import { type TrackedLoss, isNoticeOrSmaller, createStoredLoss, rankLossLevel } from "./loss.ts";
+import { createStoredLoss, isNoticeOrSmaller, rankLossLevel, type TrackedLoss } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import { markAllExcused } from "./missing.ts";
 import { compareMissingParts, isPathOverlap, toFolderKeyPath } from "./missing-parts.ts";

@@ -1,6 +1,7 @@
 // Says which deleted records are young or recurring, and what their deletion teaches.
-import { dayMs } from "#core/kernel/time/durations.ts";
+
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { LossKind } from "../names.ts";
 import { toTwoLevelFolder } from "./amounts.ts";
 import { lostRecordsMin } from "./counts.ts";

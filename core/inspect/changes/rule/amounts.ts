@@ -1,5 +1,5 @@
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PathChange, SnapshotChange } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
 

@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import {
-  type TimedCounts,
-  type LowerCountExplanation,
   findLargeCountFalls,
   findReferenceCounts,
   getUsualPeriod,
   hasUsualCounts,
   isCertainlyFull,
+  type LowerCountExplanation,
+  type TimedCounts,
 } from "./counts.ts";
 
 const now = Date.parse("2027-06-01T12:00:00Z");

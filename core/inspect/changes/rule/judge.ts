@@ -12,8 +12,8 @@ import {
 } from "../losses/lost-counts.ts";
 import {
   countMissingItems,
-  type MissingRecordSet,
   type MissingRecord,
+  type MissingRecordSet,
   type Shortfall,
   toMissingRecordKey,
 } from "../losses/missing.ts";

@@ -1,5 +1,5 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
-import { type TrackedLoss, isLargeLoss, isNoticeOrSmaller, rankLossLevel } from "../losses/loss.ts";
+import { isLargeLoss, isNoticeOrSmaller, rankLossLevel, type TrackedLoss } from "../losses/loss.ts";
 import {
   countMissingItems,
   type MissingRecordSet,

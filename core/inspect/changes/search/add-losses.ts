@@ -1,10 +1,10 @@
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { type TrackedLoss, isContinuedBy, createStoredLoss } from "../losses/loss.ts";
+import { buildMissingParts } from "../losses/build-parts.ts";
+import { createStoredLoss, isContinuedBy, type TrackedLoss } from "../losses/loss.ts";
 import { type CountFalls, selectExplainedFalls } from "../losses/lost-counts.ts";
 import { mergeMissing } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
-import { buildMissingParts } from "../losses/build-parts.ts";
-import type { NumbersByGroup, Lesson } from "../rule/ages.ts";
+import type { Lesson, NumbersByGroup } from "../rule/ages.ts";
 import type { LostCount } from "../rule/counts.ts";
 import { judgeDeletion } from "../rule/judge.ts";
 import { updateLossLevels } from "../rule/level.ts";

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 
 export type BaseDownloadDeps = IndexDeps & {

@@ -1,7 +1,7 @@
-import { type TrackedLoss, isLargeLoss, isSecondLookDue, isNoticeOrSmaller } from "../losses/loss.ts";
+import { isLargeLoss, isNoticeOrSmaller, isSecondLookDue, type TrackedLoss } from "../losses/loss.ts";
 import { type AddLossesDeps, addLosses } from "./add-losses.ts";
-import { updateTrackedLoss } from "./update-loss.ts";
 import type { Observation } from "./observation.ts";
+import { updateTrackedLoss } from "./update-loss.ts";
 
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */
 export async function updateLossesFromObservation(

@@ -1,20 +1,20 @@
 // Finds the counts of which a datacenter has lost a large part.
 import {
   isKeyInNameSet,
+  type LastingRecordCounts,
   listIndexedKeys,
   type NameSet,
-  type LastingRecordCounts,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { parseCountedFolder } from "../losses/lost-counts.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import { countForeignRecords } from "../losses/owners.ts";
 import {
-  type LowerCountExplanation,
   findLargeCountFalls,
   findReferenceCounts,
   isLargeFall,
   type LostCount,
+  type LowerCountExplanation,
   scalingCountNames,
 } from "../rule/counts.ts";
 import { isWatchableKey } from "../rule/keys.ts";

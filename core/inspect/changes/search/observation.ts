@@ -1,4 +1,4 @@
-import type { NameSet, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { LastingRecordCounts, NameSet } from "#core/engine/archive/changes/index.ts";
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";

@@ -1,9 +1,9 @@
 import { countRecords } from "#core/engine/archive/changes/index.ts";
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";

@@ -1,5 +1,5 @@
 import { createSnapshotInventory } from "../losses/inventory.ts";
-import { type TrackedLoss, getLargestLossParts, isNoticeOrSmaller } from "../losses/loss.ts";
+import { getLargestLossParts, isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
 import {
   countMissingItems,
   findStillMissing,

@@ -1,8 +1,8 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { countLostRecordsPresent } from "../losses/count-lost-records.ts";
 import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 import { getLargestLossParts, type StoredLoss } from "../losses/loss.ts";
 import type { MissingRecordSet } from "../losses/missing.ts";
-import { countLostRecordsPresent } from "../losses/count-lost-records.ts";
 import { findAbsentKeysAndRecords, findAbsentWithinLoss } from "./find-absent.ts";
 
 export type LossOutline = Pick<

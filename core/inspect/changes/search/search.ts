@@ -1,12 +1,12 @@
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type LiveNameLists, openIndexWithRetry } from "../losses/inventory.ts";
 import { isSecondLookDue } from "../losses/loss.ts";
 import type { SearchableSnapshot } from "../losses/store.ts";
-import { createBaseDownloads, type BaseDownloadDeps } from "./base-downloads.ts";
+import { type BaseDownloadDeps, createBaseDownloads } from "./base-downloads.ts";
 import { updateLossesFromObservation } from "./examine.ts";
 import type { OpenSnapshot } from "./observation.ts";
 import { createObserver, type ObserverDeps } from "./observer.ts";

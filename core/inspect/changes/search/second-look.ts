@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { isPlannedTimeDue, type SeenClock } from "#core/kernel/time/clock.ts";
-import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import { isPlannedTimeDue, type SeenClock } from "#core/kernel/time/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { isLargeLoss, lossKeptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
 import type { LossStore } from "../losses/store.ts";

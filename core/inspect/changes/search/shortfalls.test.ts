@@ -7,8 +7,8 @@ import {
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
-import { findStillMissing, mergeMissing } from "../losses/missing.ts";
 import { describeLostCounts } from "../losses/loss-text.ts";
+import { findStillMissing, mergeMissing } from "../losses/missing.ts";
 import { findFallsHiddenByPeers } from "./large.ts";
 import { findShortfalls } from "./shortfalls.ts";
 

@@ -4,9 +4,9 @@ import {
   type ClusterView,
   describeAddressServers,
 } from "#core/platform/clusters/contract.ts";
-import type { AlertFinding, ConditionContext, AlertOutcomeRule, AlertContent } from "./condition.ts";
-import { createLinkAction, judgeEachDatacenter } from "./condition-text.ts";
 import { findAlertDatacenter } from "../outcomes/datacenter-outcomes.ts";
+import type { AlertContent, AlertFinding, AlertOutcomeRule, ConditionContext } from "./condition.ts";
+import { createLinkAction, judgeEachDatacenter } from "./condition-text.ts";
 
 const describeSide = (side: AddressSide): string =>
   `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${describeAddressServers(side)}.`;

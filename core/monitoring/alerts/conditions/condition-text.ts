@@ -1,7 +1,7 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
-import type { MonitoredDatacenter, CredentialExpiry } from "./system-status.ts";
+import type { CredentialExpiry, MonitoredDatacenter } from "./system-status.ts";
 
 /** Longer than an election, which takes seconds. */
 export const electionPatienceMs = 60_000;

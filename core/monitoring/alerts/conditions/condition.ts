@@ -3,9 +3,9 @@ import type { createListingTimes, DestinationRecord } from "#core/backup/destina
 import type { DatabaseUse } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { GrowthDetector, LossService } from "#core/inspect/changes/index.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Supervisor } from "#core/kernel/workers/supervisor.ts";
 import type { Severity } from "#core/monitoring/channels/names.ts";
 import type { ApprovalStore } from "#core/platform/approvals/index.ts";

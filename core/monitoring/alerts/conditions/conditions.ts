@@ -1,8 +1,8 @@
 import { isMissing } from "#core/backup/snapshots/names.ts";
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { formatAndList, formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatRpo } from "#core/kernel/text/time-text.ts";
-import { formatAndList, formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { describeRequestPublicly } from "#core/platform/approvals/index.ts";
 import {
   assessDatacenterCondition,
@@ -10,26 +10,26 @@ import {
   findRestoreObstacle,
 } from "#core/platform/clusters/names.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
+import { buildPendingChangeHref } from "../names.ts";
 import { findAddressAlerts } from "./address-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-alerts.ts";
-import { findBackupProblems } from "./database-backup-alerts.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
 import {
   chooseSnapshotAction,
   createLinkAction,
   describeImportedOnly,
+  destinationsLinkAction,
+  electionPatienceMs,
   findExpiryAlerts,
   formatDatacenterInCluster,
   formatUtcTimestamp,
   judgeEachDatacenter,
-  electionPatienceMs,
-  destinationsLinkAction,
   releaseLinkAction,
 } from "./condition-text.ts";
 import { findCopyProblems } from "./copy-alerts.ts";
+import { findBackupProblems } from "./database-backup-alerts.ts";
 import { findExposures } from "./exposure-alerts.ts";
 import { createLossCondition } from "./loss-alerts.ts";
-import { buildPendingChangeHref } from "../names.ts";
 import { findOutageAlerts, findWentBackAlerts } from "./outage-alerts.ts";
 import { findOverdueDrills } from "./overdue-drill-alerts.ts";
 import { findRepairAlerts } from "./repair-alerts.ts";

@@ -1,9 +1,9 @@
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import {
+  destinationsLinkAction,
   formatUtcTimestamp,
   judgeEachDatacenter,
-  destinationsLinkAction,
   releaseLinkAction,
 } from "./condition-text.ts";
 

@@ -1,5 +1,5 @@
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import type { AlertFinding, ConditionContext, AlertContent } from "./condition.ts";
+import type { AlertContent, AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
 
 type DatabaseUseStatus = Awaited<ReturnType<ConditionContext["ask"]["databaseUses"]>>[number];

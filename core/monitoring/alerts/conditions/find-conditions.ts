@@ -1,5 +1,5 @@
 import type { Severity } from "#core/monitoring/channels/names.ts";
-import type { ConditionAction, ConditionContext, ConditionKind, AlertLocation } from "./condition.ts";
+import type { AlertLocation, ConditionAction, ConditionContext, ConditionKind } from "./condition.ts";
 import { alertConditions } from "./conditions.ts";
 
 export type ConditionName = keyof typeof alertConditions;

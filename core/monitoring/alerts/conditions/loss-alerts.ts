@@ -3,18 +3,18 @@ import {
   describeMissingRecords,
   getLargestLossParts,
   isLargeLoss,
-  isShownInStatus,
   isNoticeOrSmaller,
+  isShownInStatus,
   lossKeptMs,
   type ShownLoss,
 } from "#core/inspect/changes/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { AlertFinding, ConditionContext, ConditionKind, AlertOutcomeRule } from "./condition.ts";
-import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
 import { findAlertDatacenter } from "../outcomes/datacenter-outcomes.ts";
 import { wasLossRestoredBySnapkeep } from "../outcomes/restored-loss.ts";
+import type { AlertFinding, AlertOutcomeRule, ConditionContext, ConditionKind } from "./condition.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
 
 /** After this time, an open loss was probably intended. Heartbeats resume, and only a critical one gets reminders. */
 export const lossUrgentMs = dayMs;

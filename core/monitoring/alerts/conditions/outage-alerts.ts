@@ -3,19 +3,19 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { buildDatacenterHref, type RestoreObstacle } from "#core/platform/clusters/names.ts";
 import type {
+  AlertContent,
   AlertFinding,
   AlertOffer,
-  ConditionContext,
   AlertOutcomeRule,
-  AlertContent,
+  ConditionContext,
 } from "./condition.ts";
 import {
   chooseSnapshotAction,
   createLinkAction,
   describeImportedOnly,
+  electionPatienceMs,
   formatDatacenterInCluster,
   formatUtcTimestamp,
-  electionPatienceMs,
 } from "./condition-text.ts";
 import type { MonitoredDatacenter } from "./system-status.ts";
 

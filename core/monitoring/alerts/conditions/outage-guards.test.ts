@@ -9,9 +9,9 @@ import {
   knownWith,
   offer,
 } from "#testing/data/healthy-installation.ts";
+import { judgeAlertOutcome } from "../outcomes/outcomes.ts";
 import type { OpenAlert } from "./condition.ts";
 import { findConditions } from "./find-conditions.ts";
-import { judgeAlertOutcome } from "../outcomes/outcomes.ts";
 
 const [usualKey, otherFormKey, offerKey] = [
   "c-1/dc1/unreachable",

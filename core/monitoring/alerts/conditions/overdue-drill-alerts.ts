@@ -1,8 +1,8 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
+import { restoreProofDaysMax } from "../names.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
-import { restoreProofDaysMax } from "../names.ts";
 
 /** Finds drill schedules that prove nothing. Without a schedule, an old proof is only a gap of the datacenter. */
 export async function findOverdueDrills({

@@ -1,7 +1,7 @@
 import { parseOpenRepairs, type RestoreRecord } from "#core/restore/full/index.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
-import type { AlertFinding, ConditionContext, AlertContent } from "./condition.ts";
+import type { AlertContent, AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster } from "./condition-text.ts";
 
 function describeRepairAlert(row: RestoreRecord): AlertContent {

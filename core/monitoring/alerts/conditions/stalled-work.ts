@@ -1,6 +1,6 @@
 import { stalledAfterMinutes, type WorkerState } from "#core/kernel/workers/supervisor.ts";
 import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
-import type { AlertWording, AlertOutcomeRule, AlertContent } from "./condition.ts";
+import type { AlertContent, AlertOutcomeRule, AlertWording } from "./condition.ts";
 import { createLinkAction } from "./condition-text.ts";
 
 /** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */

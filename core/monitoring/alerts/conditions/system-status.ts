@@ -2,10 +2,10 @@ import type { CopyStore, createListingTimes, Drivers } from "#core/backup/destin
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type ClusterService, type HealthMonitor, readCertificate } from "#core/platform/clusters/index.ts";
 

@@ -1,7 +1,7 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { onUnreadable } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 
 /** Logs the stored values that can't be read, and remembers them for an alert. */
 export function watchUnreadableValues({ clock, log }: { clock: Clock; log: Logger }) {

@@ -2,14 +2,14 @@ import {
   assertEnteredAddressAllowed,
   type ConsulClient,
   createConsulClient,
-  toConsulResponseError,
   hasConsulErrorText,
   parseConsulAddress,
+  toConsulResponseError,
 } from "#core/engine/consul/index.ts";
-import { readCaFile } from "#core/kernel/network/ca-file.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
+import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
-import { createHeartbeats } from "./heartbeats.ts";
-import type { ChannelRecord } from "../store.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { MonitoredDatacenter } from "../conditions/system-status.ts";
+import type { ChannelRecord } from "../store.ts";
+import { createHeartbeats } from "./heartbeats.ts";
 
 type Deps = Parameters<typeof createHeartbeats>[0];
 let pings = 0;

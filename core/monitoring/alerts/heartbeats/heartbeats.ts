@@ -1,18 +1,18 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
-import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
+import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
+import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { sendToChannel } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
-import { createConsulServiceReporter } from "./consul-service.ts";
-import type { DeliveryQueue } from "../notifications/deliveries.ts";
 import { lossUrgentMs } from "../conditions/loss-alerts.ts";
-import type { AlertStore, ChannelRecord } from "../store.ts";
 import type { MonitoredDatacenter } from "../conditions/system-status.ts";
+import type { DeliveryQueue } from "../notifications/deliveries.ts";
+import type { AlertStore, ChannelRecord } from "../store.ts";
+import { createConsulServiceReporter } from "./consul-service.ts";
 
 type Ping = { at: string; state: "sent" | "failed"; text: string | null };
 export type Heartbeats = ReturnType<typeof createHeartbeats>;

@@ -1,7 +1,7 @@
-import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
-import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { alertAction } from "../contract.ts";

@@ -1,21 +1,21 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
-import { type Clock, isPlannedTimeDue } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
+import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
-import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
-import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
-import { tryDecryptSecret, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { type Clock, isPlannedTimeDue } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
 import { type AlertText, type ChannelMessage, sendToChannel } from "#core/monitoring/channels/index.ts";
-import { parseStoredMessage, type StoredMessage, reconcileResolvedMessages } from "./resolved-messages.ts";
-import { dropReplacedAlerts } from "./replaced-messages.ts";
 import type { AlertStore, ChannelRecord, DeliveryRecord } from "../store.ts";
+import { dropReplacedAlerts } from "./replaced-messages.ts";
+import { parseStoredMessage, reconcileResolvedMessages, type StoredMessage } from "./resolved-messages.ts";
 
 const storedConfig = defineStoredJson("the settings of a notification channel", channelConfig);
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { selectPendingMessages } from "./pending-messages.ts";
 import type { AlertRecord, ChannelRecord } from "../store.ts";
+import { selectPendingMessages } from "./pending-messages.ts";
 
 const channel = { id: "n-1", clusterId: null, datacenter: null, leastSeverity: "warning", onlyJson: "[]" };
 const every24h = { ...channel, repeatHours: 24 } as ChannelRecord;

@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, getConditionKind } from "../conditions/find-conditions.ts";
 import { isHeartbeatKind } from "../heartbeats/heartbeats.ts";
-import { mergeAlertTexts, isConditionChosen, toCauseKey } from "../names.ts";
-import { parseLatestMessages, type AlertReceipt } from "./receipts.ts";
+import { isConditionChosen, mergeAlertTexts, toCauseKey } from "../names.ts";
 import type { AlertRecord, ChannelRecord } from "../store.ts";
+import { type AlertReceipt, parseLatestMessages } from "./receipts.ts";
 
 /** An open alert. Unless `sends` says otherwise, channels get it and its reminders. */
 export type SendableAlert = AlertRecord & { sends?: "once" | "nothing" };

@@ -3,9 +3,9 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { findWorstSeverity, type Severity, severities } from "#core/monitoring/channels/names.ts";
-import { parseStoredMessage, toOccurrenceKey } from "./resolved-messages.ts";
 import { getConditionKind } from "../conditions/find-conditions.ts";
 import type { AlertRecord, AlertStore, ChannelRecord, DeliveryRecord } from "../store.ts";
+import { parseStoredMessage, toOccurrenceKey } from "./resolved-messages.ts";
 
 /** The latest message about an alert for one channel. Its delivery has the same time, and says what became of it. */
 const latestMessage = z.object({

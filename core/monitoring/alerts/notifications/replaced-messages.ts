@@ -1,8 +1,8 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
 import { isMoreSevere } from "#core/monitoring/channels/names.ts";
-import { parseStoredMessage, type StoredMessage, toOccurrenceKey } from "./resolved-messages.ts";
 import type { DeliveryRecord } from "../store.ts";
+import { parseStoredMessage, type StoredMessage, toOccurrenceKey } from "./resolved-messages.ts";
 
 /**
  * Takes an alert out of a waiting message if a later one has it, too. Otherwise the retry of "almost full" could arrive

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
-import { type StoredMessage, reconcileResolvedMessages } from "./resolved-messages.ts";
+import { reconcileResolvedMessages, type StoredMessage } from "./resolved-messages.ts";
 
 const alert = (key: string, day = 1): AlertText => ({
   key,

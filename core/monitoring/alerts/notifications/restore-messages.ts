@@ -1,15 +1,15 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreAnnouncement } from "#core/restore/full/index.ts";
 import { removedUnknownText } from "#core/restore/full/names.ts";
+import type { AlertStore, ChannelRecord } from "../store.ts";
 import type { DeliveryQueue } from "./deliveries.ts";
 import { parseChosenAlerts } from "./pending-messages.ts";
-import type { AlertStore, ChannelRecord } from "../store.ts";
 
 /** The others open an incident that nothing would close, or are read by programs that only know alerts. */
 const chatAndMail: readonly ChannelKind[] = ["email", "slack", "teams", "ntfy"];

@@ -1,11 +1,11 @@
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
+import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { DeliveryQueue } from "./deliveries.ts";
 import type { AlertStore, ChannelRecord } from "../store.ts";
+import type { DeliveryQueue } from "./deliveries.ts";
 
 /**
  * Sends the changes in a new snapshot to webhooks that ask for them. They only get numbers, because Snapkeep can't

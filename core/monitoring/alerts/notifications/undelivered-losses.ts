@@ -1,8 +1,8 @@
 import { isMoreSevere } from "#core/monitoring/channels/names.ts";
 import { isHeartbeatKind } from "../heartbeats/heartbeats.ts";
+import type { AlertRecord, AlertStore } from "../store.ts";
 import { isSubscribedTo } from "./pending-messages.ts";
 import { readReceipts } from "./receipts.ts";
-import type { AlertRecord, AlertStore } from "../store.ts";
 
 /** The open alerts about losses that a channel subscribes to, and that none has received with their severity. */
 export async function listUndeliveredLossAlerts(store: AlertStore, now: Date): Promise<AlertRecord[]> {

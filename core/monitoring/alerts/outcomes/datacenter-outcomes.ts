@@ -1,17 +1,21 @@
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type {
-  OutageAftermath,
-  ConditionContext,
-  OpenAlert,
   AlertOutcome,
   AlertOutcomeRule,
+  ConditionContext,
+  OpenAlert,
+  OutageAftermath,
 } from "../conditions/condition.ts";
-import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "../conditions/condition-text.ts";
-import { restoreProofDaysMax } from "../names.ts";
+import {
+  createLinkAction,
+  formatDatacenterInCluster,
+  formatUtcTimestamp,
+} from "../conditions/condition-text.ts";
 import { droppedConfigEntriesAdvice, findOfferAlertKey } from "../conditions/outage-alerts.ts";
 import type { MonitoredDatacenter } from "../conditions/system-status.ts";
+import { restoreProofDaysMax } from "../names.ts";
 
 /** A deletion check that fails for another reason must not keep an outage open for ever. */
 const deletionCheckWaitMs = 30 * minuteMs;

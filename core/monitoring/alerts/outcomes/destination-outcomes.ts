@@ -1,6 +1,6 @@
 import type { DestinationRecord } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
-import type { ConditionContext, OpenAlert, AlertOutcome, AlertOutcomeRule } from "../conditions/condition.ts";
+import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
 
 export const releaseActions = ["retention.release", "retention.release_kept"];
 const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];

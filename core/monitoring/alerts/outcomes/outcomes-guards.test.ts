@@ -15,8 +15,8 @@ import {
   offer,
 } from "#testing/data/healthy-installation.ts";
 import { type ConditionName, conditionNames, findConditions } from "../conditions/find-conditions.ts";
-import { judgeAlertOutcome } from "./outcomes.ts";
 import { buildAlertMessage } from "../notifications/alert-message.ts";
+import { judgeAlertOutcome } from "./outcomes.ts";
 
 const workers = (states: Record<string, string>) =>
   asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });

@@ -1,12 +1,16 @@
 import type { RestoreRecord } from "#core/restore/full/index.ts";
 import { judgeAddressOutcome } from "../conditions/address-alerts.ts";
-import type { ConditionContext, OpenAlert, AlertOutcome, AlertOutcomeRule } from "../conditions/condition.ts";
+import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
+import type { ConditionName } from "../conditions/find-conditions.ts";
+import { judgeLossOutcome } from "../conditions/loss-alerts.ts";
+import { judgeWentBackOutcome } from "../conditions/outage-alerts.ts";
+import { judgeStallOutcome } from "../conditions/stalled-work.ts";
 import {
-  judgeOverdueDrillOutcome,
-  judgeFailedSnapshotOutcome,
-  judgeTokenOutcome,
   createOutageRule,
   findAlertDatacenter,
+  judgeFailedSnapshotOutcome,
+  judgeOverdueDrillOutcome,
+  judgeTokenOutcome,
   resolveOnceSeen,
 } from "./datacenter-outcomes.ts";
 import {
@@ -16,10 +20,6 @@ import {
   judgeLocksOutcome,
   releaseActions,
 } from "./destination-outcomes.ts";
-import type { ConditionName } from "../conditions/find-conditions.ts";
-import { judgeLossOutcome } from "../conditions/loss-alerts.ts";
-import { judgeWentBackOutcome } from "../conditions/outage-alerts.ts";
-import { judgeStallOutcome } from "../conditions/stalled-work.ts";
 
 const getLastKeySegment = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */

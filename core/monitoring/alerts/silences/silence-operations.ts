@@ -1,10 +1,10 @@
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { formatInUnits } from "#core/kernel/text/time-text.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatInUnits } from "#core/kernel/text/time-text.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";

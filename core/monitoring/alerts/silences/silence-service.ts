@@ -1,19 +1,19 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newSilenceId } from "#core/kernel/ids.ts";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SystemStatus } from "../conditions/system-status.ts";
 import { silenceLimits } from "../names.ts";
-import { getViewerReach, createAlertVisibilityFilter } from "../visibility.ts";
+import type { AlertStore } from "../store.ts";
+import { createAlertVisibilityFilter, getViewerReach } from "../visibility.ts";
 import { describeSilenceScopes, getSilenceState, type Silence, type SilenceScope } from "./silence.ts";
 import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
-import type { AlertStore } from "../store.ts";
-import type { SystemStatus } from "../conditions/system-status.ts";
 
 export type SilenceService = ReturnType<typeof createSilenceService>;
 

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, getConditionKind } from "../conditions/find-conditions.ts";
 import { findCommonScope, toCauseKey } from "../names.ts";

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { createAlertStore } from "../store.ts";
 import { watchUnreadableValues } from "../conditions/unreadable-values.ts";
+import { createAlertStore } from "../store.ts";
 
 const newFixture = prepareDeletionFixtures();
 const scope = { clusterId: null, clusterName: "", datacenter: null };

@@ -2,15 +2,15 @@ import type { z } from "zod";
 import type { ChangeService, LossService } from "#core/inspect/changes/index.ts";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { formatUtcShort, formatUtcTime } from "#core/kernel/text/time-text.ts";
 import { formatByteSize, formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatUtcShort, formatUtcTime } from "#core/kernel/text/time-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
-import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./limit-text.ts";
-import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
-import { joinSentences, buildPhrase, joinSentencePhrases, toNamePhrase, toPlainText } from "../phrase.ts";
+import { buildPhrase, joinSentencePhrases, joinSentences, toNamePhrase, toPlainText } from "../phrase.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
+import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
+import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./limit-text.ts";
 
 type Deps = {
   contents: Pick<ContentsService, "readKeyHistory" | "openForSinglePass">;

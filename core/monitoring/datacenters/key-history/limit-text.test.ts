@@ -5,8 +5,8 @@ import {
   createTestKvRecord,
   makeIndex,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { describePresenceLimit } from "./limit-text.ts";
 import { readKeyPresence } from "./key-presence.ts";
+import { describePresenceLimit } from "./limit-text.ts";
 
 it.each([
   [20_000, ""],

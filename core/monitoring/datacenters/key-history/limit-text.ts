@@ -1,10 +1,10 @@
 // What the timeline of a key has left out, so that a limit never looks like "nothing found".
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import type { KeyHistory } from "#core/inspect/contents/contract.ts";
-import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
-import type { KeyPresence } from "./key-presence.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { joinSentences } from "../phrase.ts";
+import type { KeyPresence } from "./key-presence.ts";
 
 export function describeHistoryLimits(history: KeyHistory, nowMs: number): string {
   const { unread, unchecked, unsearchedUntil, olderSteps, isMissingWhole, last } = history;

@@ -1,12 +1,12 @@
 import type { z } from "zod";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { LiveKeyComparison, liveKeyInput } from "../contract.ts";
-import { toStepRowId } from "./key-timeline.ts";
 import { joinSentences } from "../phrase.ts";
+import { toStepRowId } from "./key-timeline.ts";
 import { type ReadLiveKeyDeps, readLiveKey } from "./read-live-key.ts";
 import { createVersionDigestReader, hashKeyVersion, type VersionDigestDeps } from "./version-digests.ts";
 

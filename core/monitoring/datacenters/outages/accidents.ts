@@ -8,9 +8,9 @@ import {
 } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
+import { type DepletedSnapshotDeps, findLastCompleteSnapshotId, isRefilled } from "./depleted-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { pickNewerStaleSnapshot } from "./survivors.ts";
-import { findLastCompleteSnapshotId, isRefilled, type DepletedSnapshotDeps } from "./depleted-snapshots.ts";
 
 export type AccidentDeps = IndexDeps &
   DepletedSnapshotDeps & {

@@ -3,11 +3,11 @@ import {
   computeForkIndex,
   judgeSurvivors,
   mayDropConfigEntries,
+  mergeWithEarlierSighting,
   type OutageSnapshots,
   pickMostAdvancedSnapshot,
   pickNewerStaleSnapshot,
   type Survivor,
-  mergeWithEarlierSighting,
 } from "./survivors.ts";
 
 export type OutageFacts = {

@@ -1,11 +1,11 @@
 import type { LossHoldFinder } from "#core/backup/retention/index.ts";
 import { lossKeptMs } from "#core/inspect/changes/index.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { OutageOffer, WentBackProof } from "../contract.ts";
-import { pickNewerStaleSnapshot } from "./survivors.ts";
 import { isOutageOpen, type Outage, type OutageStore } from "./store.ts";
+import { pickNewerStaleSnapshot } from "./survivors.ts";
 
 export type OfferDeps = { store: OutageStore; clock: SeenClock };
 type ReadHolds = (scope?: Scope) => Promise<LossHoldFinder>;

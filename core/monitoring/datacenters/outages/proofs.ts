@@ -1,8 +1,8 @@
 import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { WentBackProof } from "../contract.ts";

@@ -1,6 +1,6 @@
 import { droppedConfigEntriesAdvice } from "#core/monitoring/alerts/index.ts";
 import type { TimelineRow } from "../contract.ts";
-import { joinSentences, buildPhrase } from "../phrase.ts";
+import { buildPhrase, joinSentences } from "../phrase.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
 import { describeWentBackProof, wentBackCausesText } from "./proofs.ts";
 import type { Outage } from "./store.ts";

@@ -1,21 +1,21 @@
 import { isDeepStrictEqual } from "node:util";
-import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { judgeOutageEnding } from "./ending.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { createLeaderWatch } from "./leader-watch.ts";
 import { isOfferExpired } from "./offers.ts";
-import { isWentBackExplained, type ProofDeps, type WentBackSighting, saveWentBackProof } from "./proofs.ts";
+import { isWentBackExplained, type ProofDeps, saveWentBackProof, type WentBackSighting } from "./proofs.ts";
+import { isOutageOpen, type Outage } from "./store.ts";
 import {
+  mergeWithEarlierSighting,
   pickMostAdvancedSnapshot,
   type RaftSnapshot,
   type Survivor,
-  mergeWithEarlierSighting,
 } from "./survivors.ts";
-import { isOutageOpen, type Outage } from "./store.ts";
 
 export type OutageHealthReading = Pick<
   ReturnType<HealthMonitor["listLastReadings"]>[number],

@@ -2,9 +2,9 @@ import { hasUsualCount } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { type AccidentDeps, findSnapshotIdBeforeAccident, hasOwnWrites } from "./accidents.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
+import { findLastCompleteSnapshotId, isRefilled } from "./depleted-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { WentBackSighting } from "./proofs.ts";
-import { findLastCompleteSnapshotId, isRefilled } from "./depleted-snapshots.ts";
 
 type RecordProof = (dc: Datacenter, snapshot: TakenSnapshot, later: WentBackSighting) => Promise<void>;
 

@@ -1,15 +1,15 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "../contract.ts";
 import { joinSentences } from "../phrase.ts";
+import { checkClusterAction } from "../status/datacenter-status.ts";
 import type { DatacenterSituation } from "../status/situation.ts";
 import { describeRejectedToken, replaceTokenAction } from "../status/token-text.ts";
-import { checkClusterAction } from "../status/datacenter-status.ts";
 
 type ConnectionState = Pick<DatacenterSituation, "health" | "denial">;
 type GroupText = Pick<AlertGroup, "title" | "detail" | "action">;

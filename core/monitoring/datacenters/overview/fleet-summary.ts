@@ -3,9 +3,9 @@ import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import {
   type DatacenterStatusView,
   type DatacenterTone,
-  statusTones,
-  type FleetOverviewData,
   datacenterStatusKinds,
+  type FleetOverviewData,
+  statusTones,
 } from "../contract.ts";
 import { joinSentences } from "../phrase.ts";
 

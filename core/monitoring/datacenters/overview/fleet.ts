@@ -3,11 +3,11 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
-import { groupAlerts } from "./alert-groups.ts";
-import type { FleetRow, FleetOverviewData } from "../contract.ts";
-import type { FullSituation } from "../status/situation-reader.ts";
-import { compareByStatus, countTones, summarizeFleet } from "./fleet-summary.ts";
+import type { FleetOverviewData, FleetRow } from "../contract.ts";
 import { judgeDatacenterStatus } from "../status/datacenter-status.ts";
+import type { FullSituation } from "../status/situation-reader.ts";
+import { groupAlerts } from "./alert-groups.ts";
+import { compareByStatus, countTones, summarizeFleet } from "./fleet-summary.ts";
 
 type Fleet = {
   situations: readonly FullSituation[];

@@ -1,5 +1,9 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
-import { createTimeZoneConverter, normalizeTimeZone, findStartOfLocalDay } from "#core/kernel/time/time-zone.ts";
+import {
+  createTimeZoneConverter,
+  findStartOfLocalDay,
+  normalizeTimeZone,
+} from "#core/kernel/time/time-zone.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { daysPerWeek, type Week, type WeekBlock } from "../contract.ts";
 import type { WeekStore } from "./week-store.ts";

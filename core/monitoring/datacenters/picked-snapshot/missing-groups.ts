@@ -1,8 +1,8 @@
 import {
-  type RestorableMissingRecords,
   formatLossCounts,
   formatRecordNames,
   type MissingPart,
+  type RestorableMissingRecords,
 } from "#core/inspect/changes/contract.ts";
 import { createRecurringChangeFilter } from "#core/inspect/changes/index.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";

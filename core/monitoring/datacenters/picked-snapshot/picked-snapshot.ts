@@ -4,16 +4,16 @@ import { type ChangedKeys, compareRecords, findChangedKeys } from "#core/engine/
 import type { RestorableMissingRecords } from "#core/inspect/changes/contract.ts";
 import { type LossService, recurringWindowMs } from "#core/inspect/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickedSnapshotInput } from "../contract.ts";
 import { readKeyPresence } from "../key-history/key-presence.ts";
 import type { OutageService } from "../outages/service.ts";
-import { joinSentences, buildPhrase, toNamePhrase } from "../phrase.ts";
+import { buildPhrase, joinSentences, toNamePhrase } from "../phrase.ts";
 import { buildMissingGroups, createRecurringPartTest } from "./missing-groups.ts";
 
 type Deps = {

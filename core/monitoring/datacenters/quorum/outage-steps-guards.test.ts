@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import type { RaftSnapshot } from "../outages/survivors.ts";
-import { buildPeers, groupVotersByState, type RaftServer, toServerStates } from "./quorum.ts";
 import type { OutageSituation } from "../status/situation.ts";
 import { buildOutageSteps } from "./outage-steps.ts";
+import { buildPeers, groupVotersByState, type RaftServer, toServerStates } from "./quorum.ts";
 
 const health = {
   clusterId: "c-1",

@@ -3,12 +3,12 @@ import { formatAndList, formatOrList, pluralize } from "#core/kernel/text/format
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "../contract.ts";
-import { buildPeersStep } from "./peers-step.ts";
 import { joinSentences } from "../phrase.ts";
-import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "./quorum.ts";
 import { describeNewerStale } from "../status/rebuilt.ts";
 import type { OutageSituation } from "../status/situation.ts";
 import { formatStatusTime } from "../status/status-rule.ts";
+import { buildPeersStep } from "./peers-step.ts";
+import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "./quorum.ts";
 
 type Voters = ReturnType<typeof groupVotersByState>;
 

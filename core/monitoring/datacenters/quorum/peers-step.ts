@@ -3,10 +3,12 @@ import type { OutageStep } from "../contract.ts";
 import {
   judgeSurvivors,
   mayDropConfigEntries,
-  pickMostAdvancedSnapshot,
   mergeWithEarlierSighting,
+  pickMostAdvancedSnapshot,
 } from "../outages/survivors.ts";
 import { joinSentences } from "../phrase.ts";
+import type { OutageSituation } from "../status/situation.ts";
+import { formatStatusTime } from "../status/status-rule.ts";
 import {
   groupVotersByState,
   hasOnlyRestartedServers,
@@ -14,8 +16,6 @@ import {
   type Quorum,
   toPeerNames,
 } from "./quorum.ts";
-import type { OutageSituation } from "../status/situation.ts";
-import { formatStatusTime } from "../status/status-rule.ts";
 
 const partitionText = "From here, a network partition looks the same, so check the hosts themselves.";
 

@@ -1,8 +1,8 @@
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
-import { formatElapsedTime, formatRpo } from "#core/kernel/text/time-text.ts";
 import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatElapsedTime, formatRpo } from "#core/kernel/text/time-text.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
 import {
   describeDoubtAfterOutage,
@@ -11,25 +11,20 @@ import {
 } from "#core/monitoring/alerts/index.ts";
 import type { SafeguardName } from "#core/monitoring/protection/names.ts";
 import { assessDatacenterCondition, buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { DatacenterAction, DatacenterStatusView, DatacenterStatusKind } from "../contract.ts";
-import { judgeLargeLoss, judgeOtherLoss, addLossNotice } from "./loss-status.ts";
+import type { DatacenterAction, DatacenterStatusKind, DatacenterStatusView } from "../contract.ts";
+import { buildPhrase, stripFullStop, toPlainText } from "../phrase.ts";
+import { takeStaleSnapshotAction } from "../quorum/outage-steps.ts";
+import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "../quorum/quorum.ts";
+import { addLossNotice, judgeLargeLoss, judgeOtherLoss } from "./loss-status.ts";
 import { listRestoreActions } from "./loss-text.ts";
 import { addLostWritesOffer } from "./offer-status.ts";
-import { buildPhrase, toPlainText, stripFullStop } from "../phrase.ts";
-import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "../quorum/quorum.ts";
 import { buildRestoreOntoNewServersAction } from "./rebuilt.ts";
 import { buildRebuiltStatus } from "./rebuilt-status.ts";
-import { findLeadingLoss, type DatacenterSituation } from "./situation.ts";
+import { type DatacenterSituation, findLeadingLoss } from "./situation.ts";
 import { preferCompleteSnapshot } from "./snapshot-to-restore.ts";
-import { takeStaleSnapshotAction } from "../quorum/outage-steps.ts";
-import { describeRejectedToken, replaceTokenAction } from "./token-text.ts";
-import {
-  type StatusDraft,
-  formatStatusTime,
-  type StatusRule,
-  type StatusRuleResult,
-} from "./status-rule.ts";
+import { formatStatusTime, type StatusDraft, type StatusRule, type StatusRuleResult } from "./status-rule.ts";
 import { buildTextBelowHeadline, splitSentences } from "./status-text.ts";
+import { describeRejectedToken, replaceTokenAction } from "./token-text.ts";
 
 const takeSnapshotAction: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
 export const checkClusterAction = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;

@@ -1,8 +1,9 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
-import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { buildPhrase } from "../phrase.ts";
 import {
   buildLossPhrase,
   createMarkIntendedAction,
@@ -10,8 +11,7 @@ import {
   formatAgentAdvice,
   listRestoreActions,
 } from "./loss-text.ts";
-import { buildPhrase } from "../phrase.ts";
-import { findLeadingLoss, listRecentLosses, type DatacenterSituation } from "./situation.ts";
+import { type DatacenterSituation, findLeadingLoss, listRecentLosses } from "./situation.ts";
 import { formatStatusTime, type StatusRule, type StatusRuleResult } from "./status-rule.ts";
 
 function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: DatacenterSituation): string {

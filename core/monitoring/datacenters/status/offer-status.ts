@@ -1,10 +1,10 @@
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import type { DatacenterAction, OfferKind, DatacenterStatusKind } from "../contract.ts";
+import type { DatacenterAction, DatacenterStatusKind, OfferKind } from "../contract.ts";
 import { shouldKeepProofSnapshots } from "../outages/offers.ts";
 import { buildPhrase } from "../phrase.ts";
 import { findRebuildPreferringStale, isOfferForNewServers, restoreOntoNewServersLabel } from "./rebuilt.ts";
-import { findLeadingLoss, type DatacenterSituation } from "./situation.ts";
-import { type StatusDraft, formatStatusTime } from "./status-rule.ts";
+import { type DatacenterSituation, findLeadingLoss } from "./situation.ts";
+import { formatStatusTime, type StatusDraft } from "./status-rule.ts";
 
 const dangerText = "old values and revoked tokens may be back";
 const offerReasonTexts: Record<OfferKind, string[]> = {

@@ -1,6 +1,6 @@
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
-import { createMarkIntendedAction } from "./loss-text.ts";
 import { buildPhrase } from "../phrase.ts";
+import { createMarkIntendedAction } from "./loss-text.ts";
 import {
   buildRestoreOntoNewServersAction,
   describeNewerStale,
@@ -8,9 +8,9 @@ import {
   restoreOntoNewServersLabel,
 } from "./rebuilt.ts";
 import type { DatacenterSituation } from "./situation.ts";
-import { describeRejectedToken, replaceTokenAction } from "./token-text.ts";
 import type { StatusRuleResult } from "./status-rule.ts";
 import { splitSentences } from "./status-text.ts";
+import { describeRejectedToken, replaceTokenAction } from "./token-text.ts";
 
 /** What the page says about a rebuilt datacenter, or null for any other. */
 export function buildRebuiltStatus(situation: DatacenterSituation): StatusRuleResult | null {

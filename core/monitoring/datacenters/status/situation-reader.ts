@@ -1,11 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { LossService } from "#core/inspect/changes/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
 import type { Safeguard } from "#core/monitoring/protection/contract.ts";
@@ -15,8 +15,8 @@ import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import { createLatestOnlyChoice, getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterStatusRow } from "../contract.ts";
-import { findLastGoodSnapshot, type LastGoodDeps } from "./last-good.ts";
 import type { OutageService } from "../outages/service.ts";
+import { findLastGoodSnapshot, type LastGoodDeps } from "./last-good.ts";
 import { findStaleCandidate } from "./rebuilt.ts";
 import type { DatacenterSituation } from "./situation.ts";
 

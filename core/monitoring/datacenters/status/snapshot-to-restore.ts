@@ -1,7 +1,7 @@
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "../contract.ts";
 import type { DatacenterSituation } from "./situation.ts";
-import { type StatusDraft, formatStatusTime } from "./status-rule.ts";
+import { formatStatusTime, type StatusDraft } from "./status-rule.ts";
 
 /**
  * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest

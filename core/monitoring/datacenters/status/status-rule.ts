@@ -1,5 +1,5 @@
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
-import type { DatacenterAction, Phrase, DatacenterTone, DatacenterStatusKind } from "../contract.ts";
+import type { DatacenterAction, DatacenterStatusKind, DatacenterTone, Phrase } from "../contract.ts";
 import type { DatacenterSituation } from "./situation.ts";
 import type { StatusText } from "./status-text.ts";
 

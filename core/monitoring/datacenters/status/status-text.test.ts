@@ -1,17 +1,18 @@
 import { expect, it } from "vitest";
 import type { Loss } from "#core/inspect/changes/contract.ts";
-import { offerKinds, datacenterStatusKinds } from "../names.ts";
+import { datacenterStatusKinds, offerKinds } from "../names.ts";
+import { judgeDatacenterStatus } from "./datacenter-status.ts";
 import type { DatacenterSituation } from "./situation.ts";
 import {
   createTestAlert,
   createTestLoss,
   createWentBackSituation,
-  protectedSituation,
   missingKeysPart,
-  sampleLargeLoss,
   missingPolicyPart,
-  rejectedTokenSituation,
   newServersSituation,
+  protectedSituation,
+  rejectedTokenSituation,
+  sampleLargeLoss,
   sampleSnapshot,
   toTestTime,
   withAlerts,
@@ -19,7 +20,6 @@ import {
   withHealth,
   withLiveState,
 } from "./situations-for-tests.ts";
-import { judgeDatacenterStatus } from "./datacenter-status.ts";
 
 const error = "Consul responded with 500. It said: rpc error making call.";
 const services = {

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { formatWithinParameter } from "#core/restore/differences/index.ts";
-import { buildChangeRow } from "./change-row.ts";
 import { toPlainText } from "../phrase.ts";
+import { buildChangeRow } from "./change-row.ts";
 
 const toPath = (name: string) => ({
   ...toKeyName(Buffer.from(name)),

@@ -1,5 +1,5 @@
-import { formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import type { TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import type { TimelineRow } from "../contract.ts";
 import { buildPhrase } from "../phrase.ts";

@@ -1,14 +1,14 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { isEnterprise } from "#core/kernel/consul/consul-version.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { TimelineLiveState } from "../contract.ts";
-import { buildLossPhrase } from "../status/loss-text.ts";
 import { joinSentences, toPlainText } from "../phrase.ts";
 import { groupVotersByState, type Quorum, toServerStates } from "../quorum/quorum.ts";
-import { findLeadingLoss, listRecentLosses, type DatacenterSituation } from "../status/situation.ts";
+import { buildLossPhrase } from "../status/loss-text.ts";
+import { type DatacenterSituation, findLeadingLoss, listRecentLosses } from "../status/situation.ts";
 
 type LiveStateText = Pick<TimelineLiveState, "tone" | "title" | "detail">;
 

@@ -1,8 +1,8 @@
 import { readServerBuild } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** The edition rarely changes, and the list of members that names it can be long. */

@@ -1,12 +1,13 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
-import { formatSelectionNames, parseStoredPlanFacts, parseSelections } from "#core/restore/partial/index.ts";
+import { formatSelectionNames, parseSelections, parseStoredPlanFacts } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "../contract.ts";
+import { buildPhrase, joinSentences, stripFullStop, toNamePhrase } from "../phrase.ts";
 import {
   buildLossPhrase,
   createMarkIntendedAction,
@@ -14,7 +15,6 @@ import {
   getLatestDeletionMs,
   pickOfferedSnapshot,
 } from "../status/loss-text.ts";
-import { joinSentences, buildPhrase, toNamePhrase, stripFullStop } from "../phrase.ts";
 import type {
   AlertEntry,
   DrillEntry,

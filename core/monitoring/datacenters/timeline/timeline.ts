@@ -8,21 +8,25 @@ import {
   toSnapshotChange,
   type UnusualChanges,
 } from "#core/inspect/changes/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { createTimeZoneConverter, normalizeTimeZone, type TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
-import { buildChangeRow } from "./change-row.ts";
-import type { TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import {
-  foldRoutineRows,
-  type TimelinePosition,
-  parseTimelineCursor,
-  takeFirstRows,
-  encodeTimelineCursor,
-} from "./folding.ts";
+  createTimeZoneConverter,
+  normalizeTimeZone,
+  type TimeZoneConverter,
+} from "#core/kernel/time/time-zone.ts";
+import type { TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
 import type { OutageService } from "../outages/service.ts";
 import { buildLostWritesRow } from "../outages/timeline-row.ts";
-import type { DatacenterStore, TimelinePeriod, SnapshotEntry } from "../store.ts";
+import type { DatacenterStore, SnapshotEntry, TimelinePeriod } from "../store.ts";
+import { buildChangeRow } from "./change-row.ts";
+import {
+  encodeTimelineCursor,
+  foldRoutineRows,
+  parseTimelineCursor,
+  type TimelinePosition,
+  takeFirstRows,
+} from "./folding.ts";
 import {
   buildAlertRow,
   buildDrillRow,
@@ -32,8 +36,8 @@ import {
   buildRestoreRow,
   buildSnapshotRow,
   buildUncheckedRow,
-  type LatestGoodMarker,
   buildUndoRow,
+  type LatestGoodMarker,
 } from "./timeline-rows.ts";
 
 /** How many snapshots one request reads: six weeks of hourly ones. */

@@ -3,7 +3,7 @@ import { hourMs } from "#core/kernel/time/durations.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
-import type { TimelinePage, TimelineInput, TimelineRow } from "../contract.ts";
+import type { TimelineInput, TimelinePage, TimelineRow } from "../contract.ts";
 import { toPlainText } from "../phrase.ts";
 
 const nowMs = Date.now();

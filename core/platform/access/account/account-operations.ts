@@ -9,9 +9,10 @@ import {
   confirmationView,
   confirmInput,
   confirmTotpInput,
+  currentPasswordInput,
+  emptyOutput,
   endedOtherSessions,
   finishPasskeyInput,
-  emptyOutput,
   passkeyList,
   passkeyOptions,
   passkeyRef,
@@ -21,7 +22,6 @@ import {
   sessionList,
   sessionRef,
   totpBegun,
-  currentPasswordInput,
 } from "../contract.ts";
 import type { AccessService } from "../service.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { idSchema, passwordSchema } from "../users/grant-schemas.ts";
 import { passwordCharsMax } from "../names.ts";
+import { idSchema, passwordSchema } from "../users/grant-schemas.ts";
 import { grantView, signInMethods } from "../users/user-schemas.ts";
 
 /** Browsers bind passkeys to a host name, never to an IP address. */

@@ -1,6 +1,6 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { OwnAccountView, SessionView } from "../contract.ts";
 import type { Passkeys } from "../credentials/passkeys.ts";
 import type { SecondFactor } from "../credentials/second-factor.ts";

@@ -9,8 +9,8 @@ import {
   verifyRegistrationResponse,
 } from "@simplewebauthn/server";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { PasskeySupport, PasskeyView } from "../contract.ts";
 import type { AccessStore } from "../store.ts";
 

@@ -1,10 +1,10 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { Throttle } from "../sign-in/throttle.ts";
+import { type AccessStore, userKeys } from "../store.ts";
 import { newOneTimePassword, oneTimeLifeMs } from "./one-time-password.ts";
 import type { PasswordHasher } from "./password-hash.ts";
-import { type AccessStore, userKeys } from "../store.ts";
-import type { Throttle } from "../sign-in/throttle.ts";
 
 export type Passwords = ReturnType<typeof createPasswords>;
 

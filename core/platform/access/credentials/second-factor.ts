@@ -3,13 +3,13 @@ import { symmetricDecrypt, symmetricEncrypt } from "better-auth/crypto";
 import { Secret, TOTP } from "otpauth";
 import { encode } from "uqr";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { quoteForShell } from "#core/kernel/text/format-text.ts";
-import type { Auth } from "../sign-in/auth.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { TotpBegun } from "../contract.ts";
-import { generateRandomText } from "./one-time-password.ts";
+import type { Auth } from "../sign-in/auth.ts";
 import { type AccessStore, userKeys } from "../store.ts";
+import { generateRandomText } from "./one-time-password.ts";
 
 /** The defaults of authenticator apps. */
 const totpDefaults = { algorithm: "SHA1", digits: 6, period: 30 } as const;

@@ -3,7 +3,7 @@ import { password } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { type SignInProof, recommendedPolicy } from "../contract.ts";
+import { recommendedPolicy, type SignInProof } from "../contract.ts";
 
 type Prove = (r: AccountFixture) => Promise<SignInProof>;
 const newFixture = prepareAccountFixtures();

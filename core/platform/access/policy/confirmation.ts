@@ -1,15 +1,15 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ConfirmationView, SignInProof } from "../contract.ts";
 import type { Passkeys } from "../credentials/passkeys.ts";
 import type { Passwords } from "../credentials/passwords.ts";
-import { needsTwoFactor, type SignInPolicyService } from "./policy.ts";
 import { type SecondFactor, wrongCodeText, wrongRecoveryCodeText } from "../credentials/second-factor.ts";
-import type { AccessStore } from "../store.ts";
 import type { Throttle } from "../sign-in/throttle.ts";
+import type { AccessStore } from "../store.ts";
 import { toSignInMethods } from "../users/users.ts";
+import { needsTwoFactor, type SignInPolicyService } from "./policy.ts";
 
 /** Lets a local user prove their identity again within a session. Users of the identity provider sign in there. */
 export function createConfirmation(deps: {

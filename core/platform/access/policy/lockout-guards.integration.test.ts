@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { listFallbackAdministrators } from "../users/administrators.ts";
 import { recommendedPolicy } from "../contract.ts";
-import { createPolicyOperations } from "./policy-operations.ts";
 import { userKeys } from "../store.ts";
+import { listFallbackAdministrators } from "../users/administrators.ts";
+import { createPolicyOperations } from "./policy-operations.ts";
 
 const newFixture = prepareAccountFixtures();
 

@@ -3,12 +3,12 @@ import { createConflictError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
-import { isLocalUser } from "../users/administrators.ts";
 import type { SignInPolicy } from "../contract.ts";
-import { parseGrants } from "../users/grants.ts";
-import { needsTwoFactor } from "./policy.ts";
 import { type AccessStore, type UserRow, userKeys } from "../store.ts";
+import { isLocalUser } from "../users/administrators.ts";
+import { parseGrants } from "../users/grants.ts";
 import { getUserDisplayName } from "../users/users.ts";
+import { needsTwoFactor } from "./policy.ts";
 
 // Local users can always enroll. If the provider never reports two-factor authentication, its users can do nothing.
 

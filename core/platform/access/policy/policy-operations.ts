@@ -1,9 +1,9 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
+import type { AccessService } from "../service.ts";
 import { assertCallerNotLockedOut, readLockoutWarning } from "./policy-lockout.ts";
 import { savedSignInPolicy, setSignInPolicyInput, signInPolicy } from "./policy-schemas.ts";
-import type { AccessService } from "../service.ts";
 
 const target = () => ({ kind: "policy", id: null, label: "sign-in policy", scopes: [everywhere] });
 

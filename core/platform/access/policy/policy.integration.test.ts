@@ -20,7 +20,7 @@ import {
   oidcClient,
   startOidcProvider,
 } from "#testing/servers/oidc-provider.ts";
-import { oidcCallbackPath, type SignInProof, type Role, type SignInPolicy } from "../contract.ts";
+import { oidcCallbackPath, type Role, type SignInPolicy, type SignInProof } from "../contract.ts";
 
 const baseUrl = "http://localhost:8680";
 const off: SignInPolicy = {

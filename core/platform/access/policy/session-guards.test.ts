@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import { recommendedPolicy, roles, type SignInPolicy } from "../contract.ts";
+import { hasTwoFactorClaim } from "../provider/provider-proof.ts";
 import { toGrantsJson } from "../users/grants.ts";
 import { findUnmetRequirement, needsTwoFactor } from "./policy.ts";
 import { isProviderReportNewlyNeeded } from "./policy-lockout.ts";
-import { hasTwoFactorClaim } from "../provider/provider-proof.ts";
 import { findSessionPolicyError } from "./session-needs.ts";
 
 const inOneDatacenter = (role: string) => [{ role, clusterId: "c-1", datacenter: "dc1" }];

@@ -1,7 +1,7 @@
 import type { SignInPolicy } from "../contract.ts";
+import type { AccessStore } from "../store.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import type { Claims } from "./provider-claims.ts";
-import type { AccessStore } from "../store.ts";
 
 /** The methods of RFC 8176 by what they prove: something that the user knows, has or is. */
 const factors = [

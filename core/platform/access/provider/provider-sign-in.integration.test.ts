@@ -18,10 +18,10 @@ import {
   oidcUsers,
   startOidcProvider,
 } from "#testing/servers/oidc-provider.ts";
+import type { AccessDeps, AccessService } from "../service.ts";
 import { providerCallbackPath } from "../sign-in/auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { fetchDiscoveryDocument, toProviderConfig } from "./provider.ts";
-import type { AccessDeps, AccessService } from "../service.ts";
 
 const baseUrl = "http://127.0.0.1:8680";
 const backTo = `${baseUrl}${providerCallbackPath}`;

@@ -1,18 +1,21 @@
 import { getOAuthState } from "better-auth/api";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
-import type { Proxies } from "#core/kernel/network/proxies.ts";
-import { isLocalUser } from "../users/administrators.ts";
-import { type SignInAttempt, getCurrentSignInAttempt, withSignInAttempt } from "../sign-in/attempt.ts";
-import { type Auth, providerCallbackPath, providerId } from "../sign-in/auth.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { describeProviderProblem, type ProviderProblem, toSafeNextPath } from "../contract.ts";
-import { toGrantsJson } from "../users/grants.ts";
-import type { OidcSettings } from "./oidc-settings.ts";
 import type { SignInPolicyService } from "../policy/policy.ts";
+import { getCurrentSignInAttempt, type SignInAttempt, withSignInAttempt } from "../sign-in/attempt.ts";
+import { type Auth, providerCallbackPath, providerId } from "../sign-in/auth.ts";
+import { toAuthLibraryHeaders, toCookieHeader } from "../sign-in/request-headers.ts";
+import { type AccessStore, type UserRow, userKeys } from "../store.ts";
+import { isLocalUser } from "../users/administrators.ts";
+import { toGrantsJson } from "../users/grants.ts";
+import { type AuditedUser, getUserDisplayName, toAuditedUser } from "../users/users.ts";
+import type { OidcSettings } from "./oidc-settings.ts";
 import { fetchDiscoveryDocument, toProviderAccountId, toProviderConfig } from "./provider.ts";
 import {
   type Claims,
@@ -24,9 +27,6 @@ import {
   resolveGroupGrants,
 } from "./provider-claims.ts";
 import { buildProviderAuthParams, hasTwoFactorClaim, resolveAuthTime } from "./provider-proof.ts";
-import { toAuthLibraryHeaders, toCookieHeader } from "../sign-in/request-headers.ts";
-import { type AccessStore, type UserRow, userKeys } from "../store.ts";
-import { getUserDisplayName, toAuditedUser, type AuditedUser } from "../users/users.ts";
 
 /** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
 type ProviderAttempt = SignInAttempt & {

@@ -3,8 +3,8 @@ import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import { z } from "zod";
 import { describeNetworkFault } from "#core/kernel/network/network-faults.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/network/proxies.ts";
-import { providerId } from "../sign-in/auth.ts";
 import type { ProviderProblem } from "../contract.ts";
+import { providerId } from "../sign-in/auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { type Claims, deriveProviderUserName } from "./provider-claims.ts";
 

@@ -7,10 +7,10 @@ import { twoFactor } from "better-auth/plugins/two-factor";
 import { username } from "better-auth/plugins/username";
 import { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
-import { getCurrentSignInAttempt } from "./attempt.ts";
 import { passwordCharsMax, passwordCharsMin, usernameSchema } from "../contract.ts";
 import type { PasswordHasher } from "../credentials/password-hash.ts";
 import { type SignInPolicyService, sessionMs } from "../policy/policy.ts";
+import { getCurrentSignInAttempt } from "./attempt.ts";
 
 export const authAddressHeader = "x-snapkeep-address";
 /** The identity provider redirects users to this path below the base URL. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type AccessStore, userKeys } from "../store.ts";
 
 const keptMs = 30 * 24 * 3_600_000;

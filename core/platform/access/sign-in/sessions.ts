@@ -1,13 +1,13 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
-import { isLocalUser } from "../users/administrators.ts";
-import type { Auth } from "./auth.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { findStrongestRole } from "../contract.ts";
-import { parseGrants } from "../users/grants.ts";
 import { findUnmetRequirement, type SignInPolicyService } from "../policy/policy.ts";
-import { toAuthLibraryHeaders } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "../store.ts";
+import { isLocalUser } from "../users/administrators.ts";
+import { parseGrants } from "../users/grants.ts";
 import { getUserDisplayName } from "../users/users.ts";
+import type { Auth } from "./auth.ts";
+import { toAuthLibraryHeaders } from "./request-headers.ts";
 
 /** Activity is only saved at this interval, to avoid a write per request. */
 const activityEveryMs = 30_000;

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { codeSchema, type PasskeySupport, passkeyResponse } from "../account/account-schemas.ts";
-import { newUsernameSchema, passwordSchema } from "../users/grant-schemas.ts";
 import { passwordCharsMax } from "../names.ts";
+import { newUsernameSchema, passwordSchema } from "../users/grant-schemas.ts";
 
 export const signInInput = z.object({
   // Phones capitalize the first letter, and user names have no capitals.

@@ -1,14 +1,9 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
-import { type LocalSignIn, listFallbackAdministrators } from "../users/administrators.ts";
-import { type SignInAttempt, withSignInAttempt } from "./attempt.ts";
-import type { Auth } from "./auth.ts";
-import { listKnownAddresses, noteAddress } from "./known-addresses.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Passkeys } from "../credentials/passkeys.ts";
 import type { Passwords } from "../credentials/passwords.ts";
-import { toAuthLibraryHeaders, toCookieHeader } from "./request-headers.ts";
 import {
   hashRecoveryCode,
   type SecondFactor,
@@ -16,6 +11,11 @@ import {
   wrongRecoveryCodeText,
 } from "../credentials/second-factor.ts";
 import type { AccessStore } from "../store.ts";
+import { type LocalSignIn, listFallbackAdministrators } from "../users/administrators.ts";
+import { type SignInAttempt, withSignInAttempt } from "./attempt.ts";
+import type { Auth } from "./auth.ts";
+import { listKnownAddresses, noteAddress } from "./known-addresses.ts";
+import { toAuthLibraryHeaders, toCookieHeader } from "./request-headers.ts";
 import { type Throttle, toClientNetwork } from "./throttle.ts";
 
 export type SignedIn = { caller: UserCaller; setCookies: string[] };

@@ -1,7 +1,7 @@
 import { isIPv6 } from "node:net";
 import ipaddr from "ipaddr.js";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 
 /** Failures for one account from one address. Further guesses from there are blocked without affecting other users. */
 const failuresPerPair = 5;

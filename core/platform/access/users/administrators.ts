@@ -1,5 +1,5 @@
-import { isGlobalAdministrator, parseGrants } from "./grants.ts";
 import type { UserRow } from "../store.ts";
+import { isGlobalAdministrator, parseGrants } from "./grants.ts";
 
 export type LocalSignIn = "all" | "break-glass";
 type LockoutCandidate = Pick<UserRow, "id" | "grantsJson" | "breakGlass" | "disabledAt" | "accounts">;

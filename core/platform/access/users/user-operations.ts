@@ -1,4 +1,4 @@
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import {
   createUserInput,

@@ -1,14 +1,14 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
-import { describeAdministratorLockout, isLocalUser, type LocalSignIn } from "./administrators.ts";
-import { type Auth, providerId } from "../sign-in/auth.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { findStrongestRole, type UserView } from "../contract.ts";
-import { parseGrants, toGrantsJson } from "./grants.ts";
 import type { Passwords } from "../credentials/passwords.ts";
 import type { SecondFactor } from "../credentials/second-factor.ts";
+import { type Auth, providerId } from "../sign-in/auth.ts";
 import { type AccessStore, type UserRow, userKeys } from "../store.ts";
+import { describeAdministratorLockout, isLocalUser, type LocalSignIn } from "./administrators.ts";
+import { parseGrants, toGrantsJson } from "./grants.ts";
 
 /** The sign-in library needs an address per account; `.invalid` can never receive mail. */
 const mailDomain = "snapkeep.invalid";

@@ -1,7 +1,7 @@
 // An approved action runs as its approver, so its own entries don't name who wanted it. The README has the links.
 import type { Database } from "#core/engine/db/index.ts";
-import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } from "./approval-store.ts";
 import type { AuditApproval, AuditEntry } from "../contract.ts";
+import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } from "./approval-store.ts";
 import { createPlanHistory } from "./plan-history-store.ts";
 
 type EntryIds = Pick<AuditEntry, "targetId" | "requestId" | "correlationId">;

@@ -1,15 +1,15 @@
 import { createHash, createHmac } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { plausibleRows } from "#testing/data/audit-log.ts";
+import { firstPreviousHash } from "../contract.ts";
 import {
   computeChainHash,
   createSeals,
   hashedColumns,
-  toCanonicalText,
   toCanonicalFields,
+  toCanonicalText,
   toStorableText,
 } from "./canonical.ts";
-import { firstPreviousHash } from "../contract.ts";
 
 const [row] = plausibleRows(1, Date.UTC(2026, 0, 1));
 

@@ -1,15 +1,15 @@
+import { type BrokenEntry, firstPreviousHash } from "../contract.ts";
 import {
   type CanonicalFields,
+  type ChainLink,
   canonicalVersion,
   computeChainHash,
   getAuditColumn,
   getEntryNumber,
-  type ChainLink,
   type Seals,
   type StoredRow,
   toCanonicalText,
 } from "./canonical.ts";
-import { type BrokenEntry, firstPreviousHash } from "../contract.ts";
 
 /** Yields the rows of a range in order, batch by batch. */
 export type RowBatchReader = (first: number, through: number) => AsyncIterable<readonly StoredRow[]>;

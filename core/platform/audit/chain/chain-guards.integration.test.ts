@@ -9,11 +9,11 @@ import {
   type Intruder,
   openAuditFixture,
 } from "#testing/fixtures/audit-fixture.ts";
-import { createSeals } from "./canonical.ts";
 import { firstPreviousHash } from "../contract.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
-import { checkSegment } from "./segment-check.ts";
 import { createAuditStore } from "../store.ts";
+import { createSeals } from "./canonical.ts";
+import { checkSegment } from "./segment-check.ts";
 
 const seals = createSeals(testChainKey);
 /** The hash of an entry in another copy of the database, which signs with the same key. */

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { computeChainHash, getEntryNumber, type Seals, toCanonicalText } from "./canonical.ts";
 import { firstPreviousHash } from "../contract.ts";
-import type { AuditStore, AuditBounds, ChainHead } from "../store.ts";
+import type { AuditBounds, AuditStore, ChainHead } from "../store.ts";
+import { computeChainHash, getEntryNumber, type Seals, toCanonicalText } from "./canonical.ts";
 
 const batchRows = 2_000;
 

@@ -1,7 +1,10 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import type { BrokenEntry } from "../contract.ts";
 import { formatSegmentFileName, hashSegmentBytes, readAuditArchive } from "../outside/archive-file.ts";
+import type { FolderFiles } from "../outside/folder-files.ts";
+import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
 import {
   computeChainHash,
   getEntryNumber,
@@ -9,9 +12,6 @@ import {
   type StoredRow,
   toCanonicalText,
 } from "./canonical.ts";
-import type { BrokenEntry } from "../contract.ts";
-import type { FolderFiles } from "../outside/folder-files.ts";
-import type { AuditStore, AuditBounds, SegmentRow } from "../store.ts";
 
 /** The archive files in this folder, by their first entry, and how many only other hosts have. */
 export type ArchiveFileCounts = { here: number[]; elsewhere: number };

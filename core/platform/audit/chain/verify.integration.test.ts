@@ -9,10 +9,10 @@ import {
   openAuditFixture,
 } from "#testing/fixtures/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
-import { computeChainHash, createSeals, getAuditColumn, toCanonicalText } from "./canonical.ts";
 import { firstPreviousHash } from "../contract.ts";
 import { buildStoredRowSql } from "../reading/row-sql.ts";
 import { parseStoredRow } from "../reading/rows.ts";
+import { computeChainHash, createSeals, getAuditColumn, toCanonicalText } from "./canonical.ts";
 
 let fixture: AuditFixture;
 let anchorFile: string;

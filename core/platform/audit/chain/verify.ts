@@ -1,20 +1,20 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Anchor, KnownAnchors } from "../outside/anchors.ts";
-import { getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
-import { diagnoseBrokenEntry, verifyChainLines, isIntact, type RowBatchReader } from "./chain-check.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { type BrokenEntry, type ChainReport, firstPreviousHash } from "../contract.ts";
+import type { Anchor, KnownAnchors } from "../outside/anchors.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
-import { isUndecodable, describeAuditReadError } from "./read-error.ts";
+import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
+import { getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
+import { diagnoseBrokenEntry, isIntact, type RowBatchReader, verifyChainLines } from "./chain-check.ts";
+import { describeAuditReadError, isUndecodable } from "./read-error.ts";
 import {
   type ArchiveFileCounts,
+  type ChainWalk,
   checkSegment,
   createAnchorMismatchFinding,
   type NoteUnread,
-  type ChainWalk,
 } from "./segment-check.ts";
-import type { AuditStore, AuditBounds, SegmentRow } from "../store.ts";
 
 /** About 15 ms of work on a slow processor, so that other requests aren't delayed. */
 const batchRows = 250;

@@ -1,10 +1,10 @@
 import { postgresqlDialect } from "#core/engine/db/index.ts";
 import { type CanonicalFields, getAuditColumn, getEntryNumber, hashedColumns } from "../chain/canonical.ts";
-import { type AuditPageDirection, normalizeSearchText, auditSql } from "../reading/filter-sql.ts";
-import { type AuditDialect, searchedColumns } from "./dialect.ts";
-import { buildWhereClauses, type AuditEntryRange } from "../reading/page-sql.ts";
+import { type AuditPageDirection, auditSql, normalizeSearchText } from "../reading/filter-sql.ts";
+import { type AuditEntryRange, buildWhereClauses } from "../reading/page-sql.ts";
 import { buildOwnOrIntentSql, buildStoredRowSql } from "../reading/row-sql.ts";
 import { parseStoredRow } from "../reading/rows.ts";
+import { type AuditDialect, searchedColumns } from "./dialect.ts";
 
 const buildHexSql = (text: string): string => `encode(convert_to(coalesce(${text}, ''), 'UTF8'), 'hex')`;
 /** The keys of `terms.ts` for the entry `"row"`. */

@@ -1,8 +1,8 @@
 import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "../chain/canonical.ts";
-import { parseSearchTerms, auditSql } from "../reading/filter-sql.ts";
-import { type AuditDialect, searchedColumns } from "./dialect.ts";
+import { auditSql, parseSearchTerms } from "../reading/filter-sql.ts";
 import { buildWhereClauses } from "../reading/page-sql.ts";
+import { type AuditDialect, searchedColumns } from "./dialect.ts";
 
 const appendedColumns = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
 /** A view whose trigger adds the row and moves the head. It is defined in the migration. */

@@ -1,16 +1,16 @@
 import { appendFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { createLogger } from "#core/kernel/logger.ts";
 import { systemClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { createLogger } from "#core/kernel/logger.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { createAnchors, readAnchors } from "./anchors.ts";
 import { createSeals } from "../chain/canonical.ts";
-import { createFolderFiles } from "./folder-files.ts";
-import { type AuditStore, createAuditStore, type SegmentRow } from "../store.ts";
 import { verifyAuditChain } from "../chain/verify.ts";
+import { type AuditStore, createAuditStore, type SegmentRow } from "../store.ts";
+import { createAnchors, readAnchors } from "./anchors.ts";
+import { createFolderFiles } from "./folder-files.ts";
 
 const seals = createSeals(testChainKey);
 const otherHash = "a".repeat(64);

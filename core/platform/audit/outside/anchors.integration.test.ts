@@ -7,8 +7,8 @@ import {
   type Intruder,
   openAuditFixture,
 } from "#testing/fixtures/audit-fixture.ts";
-import type { AnchorSettings } from "./anchors.ts";
 import type { AuditService } from "../service.ts";
+import type { AnchorSettings } from "./anchors.ts";
 
 let fixture: AuditFixture;
 let audit: AuditService;

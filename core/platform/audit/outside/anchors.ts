@@ -1,16 +1,16 @@
 import { open, readFile } from "node:fs/promises";
 import path from "node:path";
 import { z } from "zod";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import type { Logger } from "#core/kernel/logger.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
-import { noteFailure } from "#core/kernel/workers/round-state.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import type { Seals } from "../chain/canonical.ts";
-import type { FolderFiles } from "./folder-files.ts";
 import type { AuditStore, SegmentRow } from "../store.ts";
+import type { FolderFiles } from "./folder-files.ts";
 
 const anchor = z.object({ at: z.string(), entry: z.number().int().positive(), hash: z.string().length(64) });
 /** An earlier head of the chain, stored outside the database, where an attacker with the database can't change it. */

@@ -1,7 +1,7 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditEntry } from "../contract.ts";
 import { toAuditEntry } from "../reading/rows.ts";
 import type { AuditStore } from "../store.ts";

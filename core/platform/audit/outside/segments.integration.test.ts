@@ -15,11 +15,11 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { readAuditArchive, verifyAuditArchiveFile } from "./archive-file.ts";
 import { createSeals } from "../chain/canonical.ts";
+import { createAuditStore } from "../store.ts";
+import { readAuditArchive, verifyAuditArchiveFile } from "./archive-file.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { createSegments } from "./segments.ts";
-import { createAuditStore } from "../store.ts";
 
 let fixture: AuditFixture;
 const size = 10;

@@ -1,10 +1,15 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Clock } from "#core/kernel/time/clock.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { makePrivateFolder } from "#core/kernel/files/owner.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
+import { getAuditColumn, type Seals, type StoredRow, toCanonicalText } from "../chain/canonical.ts";
+import { createRowBatchReader } from "../chain/verify.ts";
+import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "../contract.ts";
+import { storedTimeToIso, toStoredTime } from "../reading/rows.ts";
+import type { AuditStore, SegmentRow } from "../store.ts";
 import {
   checkAuditArchive,
   findFirstChangedEntry,
@@ -13,12 +18,7 @@ import {
   readAuditArchive,
   writeAuditArchive,
 } from "./archive-file.ts";
-import { getAuditColumn, type Seals, type StoredRow, toCanonicalText } from "../chain/canonical.ts";
-import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "../contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import { storedTimeToIso, toStoredTime } from "../reading/rows.ts";
-import type { AuditStore, SegmentRow } from "../store.ts";
-import { createRowBatchReader } from "../chain/verify.ts";
 import { mapWithBreaks } from "./with-breaks.ts";
 
 /** Small enough not to delay other writes. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { findActuallyRestoredSnapshot, readSnapshotActivity } from "./activity.ts";
 import type { AuditEntry } from "../contract.ts";
+import { findActuallyRestoredSnapshot, readSnapshotActivity } from "./activity.ts";
 
 const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
   ({

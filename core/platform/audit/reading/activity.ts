@@ -1,7 +1,7 @@
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ActivityEvent, AuditEntry } from "../contract.ts";
-import { activityMax } from "./reads.ts";
 import type { AuditService } from "../service.ts";
+import { activityMax } from "./reads.ts";
 
 /**
  * Old versions logged a rollback as another restore of the same snapshot. Entries are never changed, so readers get the

@@ -1,8 +1,8 @@
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditCluster, AuditEntry } from "../contract.ts";
+import type { AuditStore } from "../store.ts";
 import { auditSql } from "./filter-sql.ts";
 import { buildOwnOrIntentSql } from "./row-sql.ts";
-import type { AuditStore } from "../store.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect">;
 

@@ -1,5 +1,5 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
-import { entryParameterSql, type AuditSql, auditSql } from "./filter-sql.ts";
+import { type AuditSql, auditSql, entryParameterSql } from "./filter-sql.ts";
 import { buildStoredRowSql } from "./row-sql.ts";
 
 /** The distinct values of an indexed column. Jumps from value to value in the index instead of reading all of it. */

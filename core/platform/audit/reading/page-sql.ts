@@ -1,17 +1,17 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { countMax } from "../contract.ts";
 import {
-  buildBeyondCursorSql,
-  buildTimeConditions,
-  buildUnindexedCondition,
-  buildUpToCursorSql,
   type AuditCondition,
   type AuditCursor,
   type AuditPageDirection,
   type AuditQueryFilter,
-  joinConditionsWithAnd,
   type AuditSql,
   auditSql,
+  buildBeyondCursorSql,
+  buildTimeConditions,
+  buildUnindexedCondition,
+  buildUpToCursorSql,
+  joinConditionsWithAnd,
   toUnindexed,
 } from "./filter-sql.ts";
 import { buildStoredRowSql } from "./row-sql.ts";

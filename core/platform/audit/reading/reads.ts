@@ -2,7 +2,6 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
 import { getAuditColumn, type StoredRow } from "../chain/canonical.ts";
-import { listAuditClusters, loadEntryClusterLookup } from "./clusters.ts";
 import {
   type AuditCluster,
   type AuditEntry,
@@ -13,6 +12,9 @@ import {
   countMax,
   firstPreviousHash,
 } from "../contract.ts";
+import { needsSearch, searchAuditLog } from "../search/search.ts";
+import type { AuditStore } from "../store.ts";
+import { listAuditClusters, loadEntryClusterLookup } from "./clusters.ts";
 import {
   type AuditCursor,
   type AuditQueryFilter,
@@ -29,17 +31,15 @@ import {
   buildSingleEntrySql,
 } from "./lookups-sql.ts";
 import {
+  type AuditQueryPlan,
   buildBatchEndCursorSql,
   buildEntryPageSql,
   buildMatchCountsSql,
-  buildRowsByEntrySql,
   buildMatchTotalSql,
-  type AuditQueryPlan,
+  buildRowsByEntrySql,
   toAuditQueryPlan,
 } from "./page-sql.ts";
 import { toAuditEntry } from "./rows.ts";
-import { needsSearch, searchAuditLog } from "../search/search.ts";
-import type { AuditStore } from "../store.ts";
 import { listAuditTokens } from "./tokens.ts";
 
 const facetValuesMax = 200;

@@ -1,6 +1,6 @@
 import type { AuditToken } from "../contract.ts";
-import { auditSql } from "./filter-sql.ts";
 import type { AuditStore } from "../store.ts";
+import { auditSql } from "./filter-sql.ts";
 
 /** Every API token that entries can be by. Its row stays when it is revoked, and when its creator is removed. */
 export function listAuditTokens({

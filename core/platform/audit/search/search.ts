@@ -1,21 +1,21 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import { countMax } from "../contract.ts";
-import { resolveFileNameTerm } from "./file-term.ts";
 import { type AuditPageDirection, type AuditQueryFilter, parseSearchTerms } from "../reading/filter-sql.ts";
 import {
+  type AuditEntryRange,
+  type AuditQueryPlan,
   buildEntryRangeSql,
   buildFilterEntriesSql,
-  type AuditQueryPlan,
-  type AuditEntryRange,
 } from "../reading/page-sql.ts";
 import type { AuditStore } from "../store.ts";
+import { resolveFileNameTerm } from "./file-term.ts";
 import {
-  type SearchableNames,
   type AuditSearchTerm,
+  type SearchableNames,
   toActionSearchKey,
-  toClusterSearchKey,
   toAuditSearchTerms,
+  toClusterSearchKey,
 } from "./terms.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;

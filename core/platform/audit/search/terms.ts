@@ -1,7 +1,7 @@
 import type { AuditCluster, AuditOutcome, AuditToken, SentenceFacts } from "../contract.ts";
 import { normalizeSearchText, parseSearchTerms } from "../reading/filter-sql.ts";
-import { actionSynonyms, outcomesByWord } from "./synonyms.ts";
 import { buildAuditSentence, getActionWording } from "../sentences/sentence.ts";
+import { actionSynonyms, outcomesByWord } from "./synonyms.ts";
 
 /** An entry matches a term if it has its text, or one of its keys, outcomes or IDs. */
 export type AuditSearchTerm = {

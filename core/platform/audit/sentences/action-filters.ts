@@ -1,8 +1,8 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { AuditFacets } from "../contract.ts";
+import { blankEntry } from "../search/terms.ts";
 import { getActionWording } from "./sentence.ts";
 import { auditTargetTexts } from "./target-text.ts";
-import { blankEntry } from "../search/terms.ts";
 
 /** Labels for the groups of actions whose prefix isn't the word that users read. */
 const groupLabels = new Map([

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
+import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
-import { auditActionTexts } from "./action-text.ts";
 import { auditOutcomes, formatAuditEdit } from "../contract.ts";
+import { auditActionTexts } from "./action-text.ts";
 import { formatAuditSentence } from "./sentence.ts";
 import type { SentenceEntry } from "./target-text.ts";
 

@@ -1,6 +1,6 @@
+import type { AuditOutcome, SentenceFacts, SentencePart } from "../contract.ts";
 import { auditActionTexts, isExpiry, type Wording } from "./action-text.ts";
-import type { AuditOutcome, SentencePart, SentenceFacts } from "../contract.ts";
-import { type SentenceEntry, auditTargetTexts, toNamePart, toPlainPart } from "./target-text.ts";
+import { auditTargetTexts, type SentenceEntry, toNamePart, toPlainPart } from "./target-text.ts";
 import { pastTenses, type Verb } from "./verbs.ts";
 
 /** The parts of Snapkeep that act without a user. */

@@ -1,5 +1,5 @@
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import type { AuditApproval, AuditCluster, SentencePart, SentenceFacts } from "../contract.ts";
+import type { AuditApproval, AuditCluster, SentenceFacts, SentencePart } from "../contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and
 // show a label of an unknown form as it is.

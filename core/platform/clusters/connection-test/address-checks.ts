@@ -4,15 +4,15 @@ import {
   mayDifferByAddress,
   readDatacenters,
 } from "#core/engine/consul/index.ts";
-import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
+import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
 import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";
 import { createRoutingCheck } from "../servers/misrouting.ts";
-import { createConnectionWarning, createConnectionPass } from "./check.ts";
+import { createConnectionPass, createConnectionWarning } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";
 
 /** The datacenters that an address lists, or its failure. */

@@ -1,9 +1,9 @@
-import { type ConsulClient, readAutopilot, readAgentClock, readLeader } from "#core/engine/consul/index.ts";
+import { type ConsulClient, readAgentClock, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toServersFromAutopilot } from "../servers/answering.ts";
-import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
+import { createConnectionBlocker, createConnectionPass, createConnectionWarning } from "./check.ts";
 
 const clockSlackMs = 30_000;
 

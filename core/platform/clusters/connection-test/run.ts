@@ -17,7 +17,7 @@ import {
   checkServers,
   checkVersion,
 } from "./agent-checks.ts";
-import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
+import { createConnectionBlocker, createConnectionPass, createConnectionWarning } from "./check.ts";
 import { createDeadline } from "./deadline.ts";
 import { checkOtherDatacenters, checkToken } from "./token-checks.ts";
 

@@ -7,12 +7,12 @@ import {
   readTokenSelf,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
-import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ConnectionCheck } from "../contract.ts";
-import { createConnectionBlocker, createConnectionWarning, createConnectionPass } from "./check.ts";
+import { createConnectionBlocker, createConnectionPass, createConnectionWarning } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";
 
 /** An agent accepts 200 connections from one host, and the saved cluster can be using 160. */

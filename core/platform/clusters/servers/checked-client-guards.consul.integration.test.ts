@@ -1,8 +1,8 @@
 import { Readable } from "node:stream";
 import { expect, it, onTestFinished } from "vitest";
 import { sendArchive } from "#core/engine/consul/index.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { connectTo, prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";

@@ -2,8 +2,8 @@
 // or staging gets production's catalog, and its own DNS then resolves consul.service.consul to production.
 
 import {
-  areKnownToShareNoServer,
   areDisjointServerIds,
+  areKnownToShareNoServer,
   haveSameServer,
   type RaftServers,
   toServerIds,

@@ -1,10 +1,10 @@
 import { type ConsulClient, readDatacenters, statusTimeoutMs } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { areKnownToShareNoServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";

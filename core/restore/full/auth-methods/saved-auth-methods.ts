@@ -12,12 +12,12 @@ import {
   readAuthMethod,
   writeAuthMethod,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
-import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { AuthMethodsCheck, SavedAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";

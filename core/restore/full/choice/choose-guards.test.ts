@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
-import { type RestoreCandidate, type CandidateChoiceOptions, chooseSnapshot } from "./choose.ts";
+import { type CandidateChoiceOptions, chooseSnapshot, type RestoreCandidate } from "./choose.ts";
 
 /** The counts, or only the keys, by the hours before the latest snapshot. */
 type History = Record<number, number | LastingRecordCounts>;

@@ -1,12 +1,12 @@
 import {
-  type TimedCounts,
-  type LowerCountExplanation,
   hasUsualCount,
   isLargeFall,
+  type LowerCountExplanation,
+  type TimedCounts,
   withoutExplained,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { findDepletedCounts, type DepletedCount } from "./lacks.ts";
+import { type DepletedCount, findDepletedCounts } from "./lacks.ts";
 
 /** A snapshot with its counts. One that can't be restored still shows what the datacenter had. */
 export type RestoreCandidate = TimedCounts & { id: string; isRestorable: boolean };

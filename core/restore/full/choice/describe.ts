@@ -1,6 +1,6 @@
 import { describeLostCounts } from "#core/inspect/changes/index.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import type { RestoreCandidate, RestoreCandidateChoice } from "./choose.ts";
 import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
 

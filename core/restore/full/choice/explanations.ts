@@ -1,8 +1,8 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import {
-  type TimedCounts,
   type LowerCountExplanation,
   type StoredLoss,
+  type TimedCounts,
   toCountName,
 } from "#core/inspect/changes/index.ts";
 import { estimateRemovedByUndo, parseStoredPlanFacts } from "#core/restore/partial/index.ts";

@@ -1,3 +1,3 @@
 // The parts that need no database, for `snapkeep restore`.
-export { type RestoreCandidate, chooseSnapshot, missedForMs } from "./choose.ts";
+export { chooseSnapshot, missedForMs, type RestoreCandidate } from "./choose.ts";
 export { createLatestOnlyChoice, describeSnapshotChoice, getSuggestedSnapshot } from "./describe.ts";

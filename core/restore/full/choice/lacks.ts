@@ -1,4 +1,4 @@
-import { type TimedCounts, lostRecordsMin, hasUsualCount, isLargeFall } from "#core/inspect/changes/index.ts";
+import { hasUsualCount, isLargeFall, lostRecordsMin, type TimedCounts } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 
 /** A record type that is depleted in the latest snapshot. `forMs`: since the first depleted snapshot. */

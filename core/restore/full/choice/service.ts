@@ -3,7 +3,7 @@ import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts"
 import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { type RestoreCandidate, chooseSnapshot, missedForMs } from "./choose.ts";
+import { chooseSnapshot, missedForMs, type RestoreCandidate } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
 import { describeSnapshotChoice } from "./describe.ts";
 import { explainCounts } from "./explanations.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { userWith } from "#testing/runtime.ts";
-import { createPreflightWarning, createPassedCheck } from "../preflight/check-result.ts";
+import { createPassedCheck, createPreflightWarning } from "../preflight/check-result.ts";
 import { decideTokenPlan } from "./token-plan.ts";
 
 const by = (role: "administrator" | "restorer", datacenter: string | null = null) =>

@@ -1,6 +1,6 @@
 import { type ConsulClient, findWriteRestriction } from "#core/engine/consul/index.ts";
 import { findServiceAddressWarning } from "#core/platform/clusters/index.ts";
-import { type PreflightCheckResult, createPreflightBlocker, createPreflightWarning } from "./check-result.ts";
+import { createPreflightBlocker, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
 /** Whether the restore can change where the target's addresses lead. */
 export function checkServiceAddresses(addresses: readonly string[]): PreflightCheckResult[] {

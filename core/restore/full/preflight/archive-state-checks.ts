@@ -4,12 +4,12 @@ import type { ErrorReason } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
 import type { RestoreImpact } from "../contract.ts";
 import {
-  type PreflightCheckResult,
+  createPassedCheck,
   createPreflightBlocker,
   createPreflightWarning,
   formatPreflightDuration,
   formatUtcMoment,
-  createPassedCheck,
+  type PreflightCheckResult,
 } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 

@@ -5,7 +5,7 @@ import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
-import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./check-result.ts";
+import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /**

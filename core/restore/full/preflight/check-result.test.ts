@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { preflightCheckResult, createPreflightWarning, wasAccepted } from "./check-result.ts";
+import { createPreflightWarning, preflightCheckResult, wasAccepted } from "./check-result.ts";
 
 const words = { detail: "", todo: "", accept: "" };
 const unhealthy = (title: string, extent: number) =>

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
-import { type PreflightCheckView, type PreflightCheckName, preflightCheckView } from "../contract.ts";
+import { type PreflightCheckName, type PreflightCheckView, preflightCheckView } from "../contract.ts";
 import { workloadImpact } from "./workloads.ts";
 
 /** A preflight check, plus the fields that are stored with it but never shown. */

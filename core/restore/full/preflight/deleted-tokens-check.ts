@@ -3,8 +3,8 @@ import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
+import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { isEmptyDatacenter } from "./empty-target.ts";
-import { type PreflightCheckResult, createPreflightWarning } from "./check-result.ts";
 import { type AdministratorToken, isTokenExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
 const getTokenRecords = ({ records }: ArchiveOutline) => records.filter(({ kind }) => kind === "acl-token");

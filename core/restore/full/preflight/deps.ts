@@ -1,9 +1,9 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { FindSnapshotToRestore } from "../choice/service.ts";
 import type { RestoreImpact } from "../contract.ts";

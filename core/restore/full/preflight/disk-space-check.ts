@@ -1,5 +1,5 @@
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
-import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./check-result.ts";
+import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
 export type DiskSpaceQuestion = {
   /** In the archive store. null: unknown. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { PreflightCheckName } from "../contract.ts";
+import { createPreflightBlocker, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { markExpectedWarnings, type TargetAndSnapshot } from "./empty-target.ts";
-import { type PreflightCheckResult, createPreflightBlocker, createPreflightWarning } from "./check-result.ts";
 
 const words = { detail: "", todo: "", accept: "" };
 const warned = (name: PreflightCheckName, reason = "gone") =>

@@ -4,7 +4,7 @@
 import { type ArchiveOutline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
-import { type PreflightCheckResult, createPreflightWarning } from "./check-result.ts";
+import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** The reason of a warning if the cluster of the snapshot may still be running beside the target. */

@@ -1,6 +1,6 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { describeLostCounts, findLargeCountFalls } from "#core/inspect/changes/index.ts";
-import { type PreflightCheckResult, createPreflightWarning } from "./check-result.ts";
+import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
 /**
  * Warns if a restore would leave less than half of the datacenter's current records, by the rule for large losses.

@@ -4,7 +4,7 @@ import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-ind
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Comparison, DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import { type ComparisonService, toKeyRow } from "#core/inspect/comparisons/index.ts";
-import { type RestoreImpact, type ImpactGroup, impactGroups } from "../contract.ts";
+import { type ImpactGroup, impactGroups, type RestoreImpact } from "../contract.ts";
 
 type KindChanges = Pick<KindCounts, "kind" | "typeName" | "added" | "changed" | "removed">;
 type KeyChange = Pick<DifferenceRow, "label" | "name" | "change" | "before" | "after" | "closed">;

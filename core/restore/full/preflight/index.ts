@@ -2,13 +2,13 @@
 
 export { checkServiceAddresses } from "./address-checks.ts";
 export { checkSnapshotAge, createUnreadableTargetCheck } from "./archive-state-checks.ts";
-export { buildDeletedTokenSteps } from "./deleted-tokens-check.ts";
+export { formatWarningWithName, type PreflightCheckResult } from "./check-result.ts";
 export { checkAclAccess, checkSnapshotContents } from "./compatibility-checks.ts";
+export { buildDeletedTokenSteps } from "./deleted-tokens-check.ts";
+export { decidePeeringAndCaSteps } from "./external-system-checks.ts";
 export { findLateImpact, withDeletedTokens } from "./late-impact.ts";
-export { type PreflightCheckResult, formatWarningWithName } from "./check-result.ts";
 export { checkAgainstLiveData } from "./live-data-checks.ts";
 export { otherTrustDomain } from "./origin-check.ts";
-export { decidePeeringAndCaSteps } from "./external-system-checks.ts";
 export { checkReplicatedRecords } from "./primary-check.ts";
 export { describeReplacedRecords, type RemovedCounts, toReplacedCounts } from "./replaced-counts.ts";
 export { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";

@@ -1,8 +1,8 @@
 // A preflight can be half an hour old, and a rollback has none. Only the safety snapshot shows what a restore has replaced.
-import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/changes/index.ts";
+import { type ArchiveOutline, loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { checkDeletedTokens } from "./deleted-tokens-check.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
+import { checkDeletedTokens } from "./deleted-tokens-check.ts";
 import { findAdministrators } from "./snapshot-facts.ts";
 import { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
 

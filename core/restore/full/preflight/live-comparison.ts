@@ -1,24 +1,24 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { verifyStoredArchive } from "#core/backup/snapshots/index.ts";
 import {
-  loadIndexOutline,
   type ArchiveOutline,
+  loadIndexOutline,
   readOutlineWithoutWorkloads,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertArchiveUnchanged } from "#core/engine/consul/index.ts";
 import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
-import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import type { AppError } from "#core/kernel/errors.ts";
+import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { RestoreImpact } from "../contract.ts";
 import { createDamagedArchiveBlocker, createUnreadableTargetCheck } from "./archive-state-checks.ts";
+import { createPassedCheck } from "./check-result.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { isEmptyDatacenter } from "./empty-target.ts";
 import { countImpact, readImpact } from "./impact.ts";
-import { createPassedCheck } from "./check-result.ts";
 import { checkAgainstLiveData } from "./live-data-checks.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 

@@ -1,9 +1,9 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
-import { checkDeletedTokens } from "./deleted-tokens-check.ts";
-import { checkFewerRecords } from "./fewer-records-check.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
-import { checkRollbackPossible } from "./load-check.ts";
+import { checkDeletedTokens } from "./deleted-tokens-check.ts";
 import { checkLostPeerings } from "./external-system-checks.ts";
+import { checkFewerRecords } from "./fewer-records-check.ts";
+import { checkRollbackPossible } from "./load-check.ts";
 import type { AdministratorToken } from "./snapshot-facts.ts";
 import { findWorkloadImpact } from "./workloads.ts";
 import { checkAffectedWorkloads } from "./workloads-check.ts";

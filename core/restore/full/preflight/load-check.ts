@@ -2,10 +2,10 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { Inspection, LoadFault } from "#core/engine/archive/contract.ts";
 import { describeLoadFaults, judgeLoad, judgeOwnLoad } from "#core/engine/archive/loadable/index.ts";
 import {
-  type PreflightCheckResult,
+  createPassedCheck,
   createPreflightBlocker,
   createPreflightWarning,
-  createPassedCheck,
+  type PreflightCheckResult,
 } from "./check-result.ts";
 
 /** The problems that were found when the archive's index was created. */

@@ -8,14 +8,14 @@ import {
   createArchivedFactsCollector,
   createDatacenterNameWarning,
   createReplacedNodesWarning,
+  type DatacenterAccess,
   findReplacedNodes,
   findStrandedClients,
   matchReplacedNodes,
-  type DatacenterAccess,
 } from "#core/restore/new-servers/index.ts";
 import type { OriginContext } from "#core/restore/origin/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
-import { type PreflightCheckResult, createPreflightWarning } from "./check-result.ts";
+import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { checkMissingNodes } from "./target-checks.ts";
 

@@ -6,7 +6,7 @@ import type { Origin } from "#core/restore/origin/contract.ts";
 import { createOriginWarning, type OriginContext } from "#core/restore/origin/index.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import { describeCopyWarning } from "../copy/warnings.ts";
-import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./check-result.ts";
+import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */

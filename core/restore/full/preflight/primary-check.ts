@@ -1,6 +1,6 @@
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { type PreflightCheckResult, createPreflightWarning, createPassedCheck } from "./check-result.ts";
+import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
 /**
  * Warns about records that belong to another datacenter. A restore replaces them by the snapshot's version, until

@@ -6,8 +6,8 @@ import { areServersOfOtherCluster, findOrigin } from "#core/restore/origin/index
 import { withSourceServers } from "../copy/source-servers.ts";
 import { checkServiceAddresses, createSharedServersWarning } from "./address-checks.ts";
 import { checkDrillResult } from "./archive-state-checks.ts";
-import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
 import { checkSnapshotContents } from "./compatibility-checks.ts";
+import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";

@@ -1,19 +1,19 @@
 import {
   type ConsulClient,
   hasConsulErrorText,
-  readAgentNodes,
   readAclPermissions,
+  readAgentNodes,
 } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import {
-  type PreflightCheckResult,
+  createPassedCheck,
   createPreflightBlocker,
   createPreflightWarning,
-  createPassedCheck,
+  type PreflightCheckResult,
 } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { readTokenInUse } from "./token-access-checks.ts";

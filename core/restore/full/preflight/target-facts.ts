@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { PreflightView, PreflightCheckView } from "../contract.ts";
+import type { PreflightCheckView, PreflightView } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
 import { checkMaySkipSafety } from "../without-safety.ts";
 

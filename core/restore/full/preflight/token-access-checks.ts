@@ -14,10 +14,10 @@ import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import {
   aclsDisabledReason,
-  type PreflightCheckResult,
+  createPassedCheck,
   createPreflightBlocker,
   createPreflightWarning,
-  createPassedCheck,
+  type PreflightCheckResult,
 } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 

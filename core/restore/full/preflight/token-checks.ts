@@ -3,8 +3,8 @@ import type { ReportedPrimary } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TokenCheck } from "../contract.ts";
-import type { PreflightDeps, PreflightTarget } from "./deps.ts";
 import { checkAclAccess } from "./compatibility-checks.ts";
+import type { PreflightDeps, PreflightTarget } from "./deps.ts";
 import { findTokenBySecret, hasValidToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 

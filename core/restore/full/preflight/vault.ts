@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { parseVaultStoragePath, vaultMarks } from "#core/engine/archive/index.ts";
 import { createVaultWarning } from "#core/engine/consul/index.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
-import { type PreflightCheckResult, createPreflightWarning } from "./check-result.ts";
+import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
 /** Matches both marks and few other keys, so that one search is enough. */
 const markPattern = "*core/?e*";

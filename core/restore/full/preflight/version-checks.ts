@@ -2,10 +2,10 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import {
   downgradeMode,
   findUnknownRecords,
+  firstVersionWithoutTokenRules,
   hasDowngradeMode,
   isEnterpriseKind,
   isEnterpriseType,
-  firstVersionWithoutTokenRules,
 } from "#core/engine/archive/loadable/index.ts";
 import {
   type ConsulVersion,
@@ -14,13 +14,13 @@ import {
   parseConsulVersion,
 } from "#core/kernel/consul/consul-version.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
-import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
 import {
-  type PreflightCheckResult,
+  createPassedCheck,
   createPreflightBlocker,
   createPreflightWarning,
-  createPassedCheck,
+  type PreflightCheckResult,
 } from "./check-result.ts";
+import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 export type VersionQuestion = {

@@ -1,6 +1,6 @@
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
-import { type PreflightCheckResult, createPreflightWarning } from "./check-result.ts";
+import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import type { WorkloadImpact } from "./workloads.ts";
 
 const manual = "/manual/integrations#workloads";

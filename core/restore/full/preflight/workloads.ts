@@ -3,8 +3,8 @@ import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { isRecordFields } from "#core/engine/archive/index.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { isTokenExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** A number of tokens or instances, and the names of their services. */

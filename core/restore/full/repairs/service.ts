@@ -1,15 +1,15 @@
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { createConflictError, nullIfExpected } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import {
   areStillStranded,
   buildNodeRepairPlan,
+  type DatacenterAccess,
   findStaleNodes,
   hasSameAddress,
   type ReplacedNode,
   repairStaleNodes,
-  type DatacenterAccess,
 } from "#core/restore/new-servers/index.ts";
 import {
   type NodeRepairPlan,

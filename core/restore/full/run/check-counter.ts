@@ -1,4 +1,4 @@
-import { type CheckCounts, readHealthCheckCounts, readChecksIndex } from "#core/engine/consul/index.ts";
+import { type CheckCounts, readChecksIndex, readHealthCheckCounts } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 

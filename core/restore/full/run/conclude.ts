@@ -1,15 +1,15 @@
-import { type SendArchiveOutcome, readPrimary } from "#core/engine/consul/index.ts";
+import { readPrimary, type SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {
-  verdictDataTexts,
+  type FailedRestoreComparison,
   type RestoreComparison,
   type RestoreVerification,
   type RestoreVerificationInput,
-  verifyRestoredData,
   sleepOrThrowOnAbort,
-  type FailedRestoreComparison,
+  verdictDataTexts,
+  verifyRestoredData,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import type { LateImpact } from "../preflight/late-impact.ts";
@@ -17,7 +17,7 @@ import { readPreviousToken } from "../repairs/previous-token.ts";
 import { toRestoreRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
-import type { RestoreRunDeps, RunningRestore, RestoreSecrets } from "./deps.ts";
+import type { RestoreRunDeps, RestoreSecrets, RunningRestore } from "./deps.ts";
 import { withDoubts } from "./doubts.ts";
 import { endRestore } from "./end.ts";
 import { readLateImpact } from "./late-impact.ts";
@@ -25,13 +25,13 @@ import { createMonitoring } from "./monitoring.ts";
 import {
   createNotComparedOutcome,
   createStillProvenOutcome,
-  toComparedOutcome,
   isProvenBefore,
   mayServersDiffer,
+  toComparedOutcome,
 } from "./outcome-text.ts";
 import {
-  type StoredRemovedCounts,
   countRecordsRemovedByRestore,
+  type StoredRemovedCounts,
   summarizeRemovedRecords,
 } from "./removed.ts";
 import { repairAndStoreSnapshot } from "./repair.ts";

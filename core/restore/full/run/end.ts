@@ -1,6 +1,6 @@
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
-import { redactHiddenOrigin, formatStoredLabel } from "#core/restore/origin/index.ts";
+import { formatStoredLabel, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/check-result.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";

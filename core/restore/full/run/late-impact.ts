@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { loadIndexOutline, type ArchiveOutline } from "#core/engine/archive/changes/index.ts";
+import { type ArchiveOutline, loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { type PreflightCheckResult, preflightCheckResult } from "../preflight/check-result.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
-import { type PreflightCheckResult, preflightCheckResult } from "../preflight/check-result.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
 import { findWorkloadImpactInChecks } from "../preflight/workloads-check.ts";
 import type { RestoreRecord } from "../store.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
 import type { RestoreRecord } from "../store.ts";
-import { toComparedOutcome, toFailedRunOutcome, isProvenBefore } from "./outcome-text.ts";
+import { isProvenBefore, toComparedOutcome, toFailedRunOutcome } from "./outcome-text.ts";
 
 const doubted = { verdictJson: JSON.stringify({ mayServersDiffer: true }) };
 

@@ -1,15 +1,15 @@
 import { z } from "zod";
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import {
   describeFailedComparison,
   describeRestoreProof,
-  type RestoreComparison,
-  isProvenUnchanged,
-  type RestoreProof,
   type FailedRestoreComparison,
+  isProvenUnchanged,
+  type RestoreComparison,
+  type RestoreProof,
 } from "#core/restore/verdict/index.ts";
 import type { PreflightCheckName } from "../contract.ts";
 import { preflightNames } from "../names.ts";

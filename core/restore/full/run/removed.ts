@@ -4,14 +4,14 @@ import { compareRecords } from "#core/engine/archive/changes/index.ts";
 import { readInThread } from "#core/engine/archive/thread/index.ts";
 import { lossKinds } from "#core/inspect/changes/names.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 import { isEmptyDatacenter } from "../preflight/empty-target.ts";
 import {
-  replacedCountKinds,
   describeReplacedRecords,
+  replacedCountKinds,
   toReplacedCounts,
 } from "../preflight/replaced-counts.ts";
 import type { RestoreRecord } from "../store.ts";

@@ -1,7 +1,7 @@
 import { type ConsulClient, readTokenSelf } from "#core/engine/consul/index.ts";
 import { shortenAccessorId } from "#core/kernel/consul/consul-token.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { RestoreVerification, FailedRestoreComparison } from "#core/restore/verdict/index.ts";
+import type { FailedRestoreComparison, RestoreVerification } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import type { RestoreSecrets } from "./deps.ts";
 import { parseAcceptedWarningNames } from "./outcome-text.ts";

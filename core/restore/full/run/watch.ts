@@ -1,12 +1,12 @@
 import {
   type ConsulClient,
-  readHealthCheckCounts,
   readAutopilot,
+  readHealthCheckCounts,
   readLeader,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { sleepOrThrowOnAbort } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import type { CheckCounter } from "./check-counter.ts";

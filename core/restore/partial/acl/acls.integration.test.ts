@@ -12,7 +12,7 @@ import {
   partialRestoreWords,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import { type RestorableKind, type PartialRestoreSelection, selectionsMax } from "../contract.ts";
+import { type PartialRestoreSelection, type RestorableKind, selectionsMax } from "../contract.ts";
 
 // Each result is judged by requests with the applications' own tokens.
 

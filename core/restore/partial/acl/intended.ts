@@ -2,8 +2,8 @@ import type { SelectedSnapshotData, WantedRecord } from "../planning/plan-archiv
 import { getKindEndpoint } from "../records/index.ts";
 import type { PlanChoice } from "../selection/selection.ts";
 import { toAclSet } from "./acl-set.ts";
-import type { LiveAcls } from "./live-acls.ts";
 import { findAclDependencies } from "./dependencies.ts";
+import type { LiveAcls } from "./live-acls.ts";
 
 /**
  * Takes the policies and roles whose deletion was marked as intended out of a snapshot, unless they are selected or exist

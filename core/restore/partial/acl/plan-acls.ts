@@ -8,8 +8,8 @@ import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import type { SelectedSnapshotData, WantedRecord } from "../planning/plan-archive.ts";
 import {
   type ComparedPlanRecord,
-  needsRecordWrite,
   type LeftOutRecord,
+  needsRecordWrite,
   toLeftOutRecord,
 } from "../planning/plan-record.ts";
 import { getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";

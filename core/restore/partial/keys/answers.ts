@@ -1,13 +1,13 @@
 import {
   describeNetworkFault,
   hasConsulErrorText,
-  isRefusedBeforeWork,
   isNeverConnected,
   isRateLimited,
+  isRefusedBeforeWork,
   stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isNameRefused } from "./keys.ts";

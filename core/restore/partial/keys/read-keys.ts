@@ -1,8 +1,8 @@
 import {
   type ConsulClient,
-  toConsulResponseError,
   hasConsulErrorText,
   isBareStatus,
+  toConsulResponseError,
 } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";

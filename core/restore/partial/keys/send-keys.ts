@@ -2,9 +2,9 @@ import { setTimeout as wait } from "node:timers/promises";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type KeyChangeOutcome, toKeyChangeOutcome } from "./answers.ts";
-import { sendKeysOnce } from "./send-once.ts";
 import { type KeyChange, settleTransaction } from "./key-changes.ts";
 import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
+import { sendKeysOnce } from "./send-once.ts";
 
 /** The pauses before each retry. Consul elects a new leader within seconds. */
 const waitsMs = [500, 1_000, 2_000, 4_000];

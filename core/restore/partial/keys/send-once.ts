@@ -1,6 +1,6 @@
 import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import {
   type KeyWriteAnswer,
   toConnectionFailureAnswer,

@@ -6,7 +6,7 @@ import { writeSourceEntry } from "#core/restore/origin/index.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadPlanResults } from "../plan-files/results.ts";
-import { type StoredPlanFacts, parseSelections, toFactsJson } from "../rows.ts";
+import { parseSelections, type StoredPlanFacts, toFactsJson } from "../rows.ts";
 import { findNamesMissingFromLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 import type { PartialRestoreOutcome } from "./outcome.ts";

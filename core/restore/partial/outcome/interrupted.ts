@@ -5,13 +5,13 @@ import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
-import { type PartialRestoreProgress, parseStoredPlanFacts, parseSelections } from "../rows.ts";
+import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts } from "../rows.ts";
 import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { settleUnansweredWrites } from "../writing/settle-open.ts";
 import { buildPartialRestoreEnd, type PartialRestoreEndDeps } from "./end.ts";
-import { addRemainingWork } from "./remaining-work.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
+import { addRemainingWork } from "./remaining-work.ts";
 
 /** The token and signals of a plan's requests, and where they report waiting for a rate limit. */
 type ReadingOptions = Pick<PlanConnection, "token" | "signal"> & {

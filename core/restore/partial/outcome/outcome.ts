@@ -1,5 +1,5 @@
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PartialRestoreCounts, PartialRestoreState } from "../contract.ts";
 import { countWrites } from "../names.ts";
 import type { PlanWriteEnd } from "../writing/run.ts";

@@ -1,4 +1,4 @@
-import { parseStoredPlanFacts, parseSelections } from "../rows.ts";
+import { parseSelections, parseStoredPlanFacts } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 
 /**

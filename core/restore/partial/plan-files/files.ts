@@ -1,8 +1,8 @@
 import { constants, createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { type PlanFileRange, parseStoredRecord, type StoredRecord } from "./plan-item.ts";
 

@@ -1,12 +1,12 @@
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { PartialRestoreCounts } from "../contract.ts";
 import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreStore } from "../store.ts";
 import { countResults } from "../writing/run.ts";
 import type { PartialRestoreFiles } from "./files.ts";
-import { loadPlanResults, type ItemResultName } from "./results.ts";
+import { type ItemResultName, loadPlanResults } from "./results.ts";
 
 const sweepEveryMs = 3_600_000;
 

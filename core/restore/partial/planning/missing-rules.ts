@@ -1,4 +1,4 @@
-import { hasConsulErrorText, type AclPermission, readAclPermissions } from "#core/engine/consul/index.ts";
+import { type AclPermission, hasConsulErrorText, readAclPermissions } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";

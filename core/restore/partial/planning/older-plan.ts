@@ -4,7 +4,7 @@ import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import type { StoredPlanFacts } from "../rows.ts";
-import { type PlanChoice, keyToLatin1, toPlanChoice } from "../selection/selection.ts";
+import { keyToLatin1, type PlanChoice, toPlanChoice } from "../selection/selection.ts";
 import { isLockOnEitherSide } from "./plan.ts";
 import { readSelectedSnapshotData } from "./plan-archive.ts";
 import { readSelectedLiveKeys } from "./plan-live.ts";

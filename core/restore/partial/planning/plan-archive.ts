@@ -22,7 +22,7 @@ import type { StoredPlanValue } from "../plan-files/plan-item.ts";
 import { unwrapSnapshotEntry } from "../records/config-entry.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { extractIntentions, hasWildcard, type Intention } from "../records/wildcards.ts";
-import { type PlanChoice, keyToLatin1, toListedKeyName } from "../selection/selection.ts";
+import { keyToLatin1, type PlanChoice, toListedKeyName } from "../selection/selection.ts";
 import { createKeysBelowCollector, type KeysBelow } from "./keys-below.ts";
 
 export type SnapshotKeyToRestore = { value: StoredPlanValue; bytes: number; digest: string; isLock: boolean };

@@ -15,8 +15,8 @@ import type { PlanFileAppender } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import { getKindEndpoint, getLiveRecordVersion } from "../records/index.ts";
 import type { Deletions } from "../selection/selection.ts";
-import type { ListCheck } from "./list-check.ts";
 import { findForwarding } from "./forwarding.ts";
+import type { ListCheck } from "./list-check.ts";
 import { createSelectionTooLargeError } from "./plan-archive.ts";
 
 type Sources = { reading: PlanConnection; listCheck: ListCheck };

@@ -2,10 +2,10 @@ import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isClearInLists, shortenKeyPrefix, toListPath } from "../keys/keys.ts";
 import { type LiveKvEntry, parseKvEntry } from "../keys/kv-json.ts";
 import { isLock } from "../keys/locks.ts";
-import { isPermissionDenied, isPathRefused, type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
+import { isPathRefused, isPermissionDenied, type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PlanValueSink } from "../plan-files/files.ts";
 import type { StoredPlanValue } from "../plan-files/plan-item.ts";
-import { type PlanChoice, keyToLatin1, latin1ToKey } from "../selection/selection.ts";
+import { keyToLatin1, latin1ToKey, type PlanChoice } from "../selection/selection.ts";
 import {
   createSelectionTooLargeError,
   hashPlanValue,

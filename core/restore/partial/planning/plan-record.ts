@@ -12,7 +12,7 @@ import {
   type LiveRecord,
 } from "../records/index.ts";
 import { describeIntentionEffect } from "../records/intention.ts";
-import { getPlainText, type PlainFields, omitFields } from "../records/kind.ts";
+import { getPlainText, omitFields, type PlainFields } from "../records/kind.ts";
 import { findUnwrittenFields } from "../records/unknown-fields.ts";
 import { appendMissingAclRules } from "./missing-rules.ts";
 import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";

@@ -5,8 +5,8 @@ import {
   toRecordName,
 } from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
-import { nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import { findAclDependencies, findLostPolicies } from "../acl/dependencies.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
@@ -20,14 +20,14 @@ import { filterEntryItemsByName } from "../records/entry-items.ts";
 import { findDifferingFields, getKindEndpoint, getWriteOrder } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
-import type { ListCheck } from "./list-check.ts";
 import { describeForwardingReason, findForwarding } from "./forwarding.ts";
+import type { ListCheck } from "./list-check.ts";
 import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";
 import {
   type ComparedPlanRecord,
   compareRecord,
-  needsRecordWrite,
   type LeftOutRecord,
+  needsRecordWrite,
   toLeftOutRecord,
   toRecordItem,
 } from "./plan-record.ts";

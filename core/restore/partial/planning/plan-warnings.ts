@@ -1,9 +1,9 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { formatAclTokenLabel, shortenTokenDescription } from "#core/engine/archive/names.ts";
 import { createUnknownAgentWarning, createVaultWarning, isVaultActive } from "#core/engine/consul/index.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import {
   createArchivedFactsCollector,
@@ -13,8 +13,8 @@ import { createOriginWarning, type OriginContext } from "#core/restore/origin/in
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { getAclLinkIds } from "../records/acl.ts";
-import { fetchRecord } from "../records/consul-requests.ts";
 import { getOrCreateAuthRoute } from "../records/auth-writes.ts";
+import { fetchRecord } from "../records/consul-requests.ts";
 import { getPlainText } from "../records/kind.ts";
 import type { PlanChoice } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";

@@ -5,7 +5,7 @@ import type { PlanConnection } from "../keys/read-keys.ts";
 import type { StoredRecord, Surroundings } from "../plan-files/plan-item.ts";
 import { configEntry } from "../records/config-entry.ts";
 import { findDifferingFields } from "../records/differences.ts";
-import { getPlainList, type PlainFields, omitFields } from "../records/kind.ts";
+import { getPlainList, omitFields, type PlainFields } from "../records/kind.ts";
 import {
   extractIntentions,
   findNewerDenies,

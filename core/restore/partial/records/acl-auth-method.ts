@@ -1,8 +1,8 @@
 import { hasConsulErrorText, sendAuthMethod } from "#core/engine/consul/index.ts";
-import { getAclWriteRights, fetchRecordIfExists } from "./acl.ts";
+import { fetchRecordIfExists, getAclWriteRights } from "./acl.ts";
 import { buildBindingRulesPath } from "./acl-binding-rule.ts";
-import { fetchRecordList, getModifyIndex } from "./consul-requests.ts";
 import { getOrCreateAuthRoute, sendRouted, withRouteChecks } from "./auth-writes.ts";
+import { fetchRecordList, getModifyIndex } from "./consul-requests.ts";
 import {
   acceptedResponse,
   getPlainText,

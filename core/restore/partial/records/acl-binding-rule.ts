@@ -1,6 +1,6 @@
 import { getAclWriteRights, toVariables } from "./acl.ts";
-import { generateUnusedId, getModifyIndex } from "./consul-requests.ts";
 import { sendRouted, withRouteChecks } from "./auth-writes.ts";
+import { generateUnusedId, getModifyIndex } from "./consul-requests.ts";
 import { fetchMatchingRecord } from "./find-same.ts";
 import { getPlainText, type KindEndpoint, type PlainFields, pickSetFields } from "./kind.ts";
 import { pickUnknownFields } from "./unknown-fields.ts";

@@ -1,5 +1,5 @@
 import { getAclWriteRights, permissionFields, toPermissions } from "./acl.ts";
-import { generateUnusedId, getModifyIndex, fetchRecord, sendRecordRequest } from "./consul-requests.ts";
+import { fetchRecord, generateUnusedId, getModifyIndex, sendRecordRequest } from "./consul-requests.ts";
 import { fetchMatchingRecord } from "./find-same.ts";
 import { getPlainText, type KindEndpoint, type PlainFields, pickSetFields } from "./kind.ts";
 import { pickUnknownFields } from "./unknown-fields.ts";

@@ -1,5 +1,5 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
-import { hasConsulErrorText, isBareStatus, type AclPermission } from "#core/engine/consul/index.ts";
+import { type AclPermission, hasConsulErrorText, isBareStatus } from "#core/engine/consul/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { fetchRecord } from "./consul-requests.ts";
 import { getPlainList, getPlainText, isPlainFields, type PlainFields, pickSetFields } from "./kind.ts";

@@ -1,9 +1,9 @@
 import {
-  toConsulResponseError,
   hasConsulErrorText,
   isRefusedBeforeWork,
   parseUnknownFields,
   stripForwardingPrefix,
+  toConsulResponseError,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/text/clean-text.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -11,9 +11,9 @@ import {
   type ConsulResponse,
   isPlainFields,
   isZero,
-  type PlainJsonValue,
   type KindEndpoint,
   type PlainFields,
+  type PlainJsonValue,
 } from "./kind.ts";
 
 /**

@@ -1,16 +1,16 @@
-import { hasConsulErrorText, type AclPermission } from "#core/engine/consul/index.ts";
+import { type AclPermission, hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { getModifyIndex, fetchRecord, sendRecordRequest } from "./consul-requests.ts";
+import { fetchRecord, getModifyIndex, sendRecordRequest } from "./consul-requests.ts";
 import {
   type ConsulResponse,
   computeRecordMark,
   getPlainList,
   getPlainText,
   isPlainFields,
-  type PlainJsonValue,
   type KindEndpoint,
-  type PlainFields,
   omitFields,
+  type PlainFields,
+  type PlainJsonValue,
   withoutNulls,
 } from "./kind.ts";
 import {

@@ -1,6 +1,6 @@
 import { toCanonicalField } from "#core/engine/archive/compare/index.ts";
 import { toEntryItemName } from "#core/engine/archive/index.ts";
-import { getPlainList, isPlainFields, type PlainJsonValue, type PlainFields } from "./kind.ts";
+import { getPlainList, isPlainFields, type PlainFields, type PlainJsonValue } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function findDifferingFields(a: PlainFields, b: PlainFields): string[] {

@@ -2,7 +2,7 @@ import { listEntryItemNames, toEntryItemKind } from "#core/engine/archive/index.
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import { configEntry, unwrapSnapshotEntry } from "./config-entry.ts";
-import { filterEntryItemsByName, narrowToItem, addEntryItems } from "./entry-items.ts";
+import { addEntryItems, filterEntryItemsByName, narrowToItem } from "./entry-items.ts";
 import {
   type ConsulResponse,
   casAttemptsMax,
@@ -12,8 +12,8 @@ import {
   isCasFailure,
   type KindEndpoint,
   type LiveRecord,
-  type PlainFields,
   omitFields,
+  type PlainFields,
 } from "./kind.ts";
 import { shouldUseOldApi, toWritableEntry } from "./old-intentions.ts";
 

@@ -39,6 +39,6 @@ export function getWriteOrder(kind: RestorableKind, identity: string): number {
   );
 }
 
-export { findDifferingFields } from "./differences.ts";
 export { adaptToConsulVersion } from "./adapt-to-version.ts";
+export { findDifferingFields } from "./differences.ts";
 export { type ConsulResponse, getLiveRecordVersion, hasVersion, type LiveRecord } from "./kind.ts";

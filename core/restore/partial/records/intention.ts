@@ -1,6 +1,12 @@
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { isPermissionDenied, type PlanConnection } from "../keys/read-keys.ts";
-import { generateUnusedId, fetchRecordList, getModifyIndex, fetchRecord, sendRecordRequest } from "./consul-requests.ts";
+import {
+  fetchRecord,
+  fetchRecordList,
+  generateUnusedId,
+  getModifyIndex,
+  sendRecordRequest,
+} from "./consul-requests.ts";
 import {
   computeRecordMark,
   getPlainList,

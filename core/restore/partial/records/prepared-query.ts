@@ -1,7 +1,13 @@
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { generateUnusedId, fetchRecordList, getModifyIndex, fetchRecord, sendRecordRequest } from "./consul-requests.ts";
+import {
+  fetchRecord,
+  fetchRecordList,
+  generateUnusedId,
+  getModifyIndex,
+  sendRecordRequest,
+} from "./consul-requests.ts";
 import { fetchMatchingRecord } from "./find-same.ts";
 import { getPlainText, type KindEndpoint, type PlainFields, pickSetFields } from "./kind.ts";
 import { pickUnknownFields } from "./unknown-fields.ts";

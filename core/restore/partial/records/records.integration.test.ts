@@ -6,7 +6,7 @@ import {
   openPartialRestoreFixture,
   type PartialRestoreFixture,
 } from "#testing/fixtures/partial-restore-fixture.ts";
-import type { RestorableKind, PartialRestoreSelection } from "../contract.ts";
+import type { PartialRestoreSelection, RestorableKind } from "../contract.ts";
 
 type Fields = Record<string, unknown>;
 const rules = 'key_prefix "shop/" { policy = "read" }';

@@ -1,5 +1,5 @@
 import { findDifferingFields } from "./differences.ts";
-import { isZero, type PlainFields, omitFields } from "./kind.ts";
+import { isZero, omitFields, type PlainFields } from "./kind.ts";
 
 /** Consul sets them itself with every write. */
 const consulFields = [

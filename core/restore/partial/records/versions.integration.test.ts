@@ -9,7 +9,7 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
-import { restorableKinds, type PartialRestoreSelection } from "../contract.ts";
+import { type PartialRestoreSelection, restorableKinds } from "../contract.ts";
 
 let fixture: PartialRestoreFixture;
 beforeAll(async () => {

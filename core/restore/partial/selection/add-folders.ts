@@ -1,10 +1,10 @@
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { PlanInput } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import { assertPlanReadable, parseStoredPlanFacts, parseSelections } from "../rows.ts";
+import { assertPlanReadable, parseSelections, parseStoredPlanFacts } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { parseListedChoice } from "./listed-choice.ts";
-import { type PlanChoice, isDirectSelection } from "./selection.ts";
+import { isDirectSelection, type PlanChoice } from "./selection.ts";
 
 export type ResolvePlanChoice = (input: PlanInput) => Promise<PlanChoice>;
 

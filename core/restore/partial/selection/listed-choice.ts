@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type PartialRestoreSelection, selection } from "../contract.ts";
-import { type PlanChoice, keyToLatin1, latin1ToKey, toBulkChoice } from "./selection.ts";
+import { keyToLatin1, latin1ToKey, type PlanChoice, toBulkChoice } from "./selection.ts";
 
 const listedChoice = z.object({
   selections: z.array(selection).readonly(),

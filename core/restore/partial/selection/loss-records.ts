@@ -1,11 +1,11 @@
 import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
 import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
 import { listEntryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
-import type { PartialRestore, PlannedSelection, PartialRestoreSelection } from "../contract.ts";
+import type { PartialRestore, PartialRestoreSelection, PlannedSelection } from "../contract.ts";
 
 type ExactRecords = {
   /** The hashes of the keys' names. */

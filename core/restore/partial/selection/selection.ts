@@ -7,8 +7,8 @@ import {
 import { findRecordOwner, type OtherRecord } from "#core/engine/archive/index.ts";
 import { isNamespacedKeyId } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isAclKind, type PlannedSelection, type PartialRestoreSelection } from "../contract.ts";
-import { allRecords, type SnapshotConfigEntry, type LossRecords } from "./loss-records.ts";
+import { isAclKind, type PartialRestoreSelection, type PlannedSelection } from "../contract.ts";
+import { allRecords, type LossRecords, type SnapshotConfigEntry } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const keyToLatin1 = (key: Uint8Array): string =>

@@ -1,4 +1,4 @@
-import { type OperationRunContext, defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { chooseDisclosure, formatKeyLabel, judgeValueRead } from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createPlanTargetLoaders, type PlanTargetDeps } from "../targets.ts";

@@ -12,13 +12,13 @@ import {
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type Disclosure, toFieldDifference, toKeyValue } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { AppError, createConflictError, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   canShowItemValues,
-  type PlanItemValues,
   type LiveItem,
+  type PlanItemValues,
   type PlannedValues,
   type RestorableKind,
 } from "../contract.ts";
@@ -29,7 +29,7 @@ import type { PartialRestoreFiles, PlanValueReader } from "../plan-files/files.t
 import { findPlanItem } from "../plan-files/items.ts";
 import type { PlanItem, StoredPlanValue } from "../plan-files/plan-item.ts";
 import { findDifferingFields, toComparable } from "../records/differences.ts";
-import { type PlainJsonValue, type PlainFields, withoutNulls } from "../records/kind.ts";
+import { type PlainFields, type PlainJsonValue, withoutNulls } from "../records/kind.ts";
 import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { createPlanClient } from "../writing/planned-servers.ts";

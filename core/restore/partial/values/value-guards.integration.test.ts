@@ -1,9 +1,9 @@
 import path from "node:path";
 import { beforeEach, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { createExecute } from "#core/runtime/execution/execute.ts";
 import {
   type ApprovalFixture,

@@ -2,16 +2,16 @@ import type { KeyChangeOutcome } from "../keys/answers.ts";
 import { createKeyChunker } from "../keys/chunks.ts";
 import { toApplyChange } from "../keys/key-changes.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { type ItemResult, type PlanJournal, openPlanJournal } from "../plan-files/results.ts";
+import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
+import { createPlanWriter } from "./plan-writer.ts";
 import { putRecord } from "./put-record.ts";
 import {
-  type PlanWriteEnd,
-  matchedText,
   changedSincePlanText,
+  matchedText,
   type PartialRestoreRunDeps,
+  type PlanWriteEnd,
   unknownIndexText,
 } from "./run.ts";
-import { createPlanWriter } from "./plan-writer.ts";
 
 /**
  * Writes a plan to the datacenter: keys in transactions, then the other records one by one. Ends early if Snapkeep

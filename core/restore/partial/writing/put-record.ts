@@ -1,6 +1,6 @@
 import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PlanValueReader } from "../plan-files/files.ts";
@@ -17,7 +17,7 @@ import {
   type LiveRecord,
 } from "../records/index.ts";
 import { acceptedResponse, casAttemptsMax, isCasFailure } from "../records/kind.ts";
-import { matchedText, changedSinceRestoreText, changedSincePlanText, unknownIndexText } from "./run.ts";
+import { changedSincePlanText, changedSinceRestoreText, matchedText, unknownIndexText } from "./run.ts";
 
 export type RecordResult = ItemResult & {
   /** Consul doesn't respond, or other servers do, so each further record would fail, too. */

@@ -1,6 +1,6 @@
 import { describeWriteNotArrived } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
+import { cleanText } from "#core/kernel/text/clean-text.ts";
 import {
   type KeyChange,
   type SettledKeyState,
@@ -11,11 +11,11 @@ import {
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PlanValueReader } from "../plan-files/files.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { type ItemResult, type PlanJournal, openPlanJournal } from "../plan-files/results.ts";
+import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
 import { settleRecord } from "./put-record.ts";
 import {
-  changedSinceRestoreText,
   changedSincePlanText,
+  changedSinceRestoreText,
   type PartialRestoreRunDeps,
   unknownIndexText,
 } from "./run.ts";

@@ -2,16 +2,16 @@ import type { KeyChangeOutcome } from "../keys/answers.ts";
 import { createKeyChunker } from "../keys/chunks.ts";
 import { toUndoChange } from "../keys/key-changes.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
-import { type ItemResult, type PlanJournal, openPlanJournal } from "../plan-files/results.ts";
+import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
+import { createPlanWriter } from "./plan-writer.ts";
 import { undoRecord } from "./put-record.ts";
 import {
-  type PlanWriteEnd,
   changedSinceRestoreText,
   type PartialRestoreRunDeps,
+  type PlanWriteEnd,
   unknownIndexText,
 } from "./run.ts";
 import { settleUnknownResults } from "./settle-open.ts";
-import { createPlanWriter } from "./plan-writer.ts";
 
 type AppliedItem = PlanItem & { applied: ItemResult };
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Loss, datacenterLosses, loss } from "#core/inspect/changes/contract.ts";
+import { datacenterLosses, type Loss, loss } from "#core/inspect/changes/contract.ts";
 import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { releasedRemoval, toRemoval } from "./removal.ts";

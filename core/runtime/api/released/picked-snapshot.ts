@@ -6,8 +6,8 @@ import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
 import {
-  type createDatacenterOperations,
   buildPhrase,
+  type createDatacenterOperations,
   stripFolderPrefix,
   toNamePhrase,
 } from "#core/monitoring/datacenters/index.ts";

@@ -3,8 +3,8 @@ import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/c
 import type { RunState } from "#core/backup/schedules/names.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { formatAndList, formatShortList } from "#core/kernel/text/format-text.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { type AlertView, alertList } from "#core/monitoring/alerts/contract.ts";
 import { joinSentences, stripFullStop } from "#core/monitoring/datacenters/index.ts";
 import type { Services } from "../../services.ts";

@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
+import { FactList, type LabeledValue } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";

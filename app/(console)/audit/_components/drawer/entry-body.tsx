@@ -3,7 +3,7 @@
 import { lazy, Suspense } from "react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
+import { FactList, type LabeledValue } from "#app/_ui/layout/facts.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";

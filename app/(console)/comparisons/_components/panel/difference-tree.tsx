@@ -12,7 +12,7 @@ import {
 } from "react";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
-import type { EntryCheckboxState, DifferenceListEntry } from "../../_lib/entries.ts";
+import type { DifferenceListEntry, EntryCheckboxState } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 import { TreeLine } from "./tree-line.tsx";
 import type { DifferenceEntriesState } from "./use-entries.ts";

@@ -11,7 +11,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { OutlineRow } from "#core/restore/differences/contract.ts";
 import { toggleFolders, toggleItem } from "../../_lib/difference-choice.ts";
 import { type DifferenceListEntry, getEntryCheckboxState, listEntryFolders } from "../../_lib/entries.ts";
-import type { UpdateCompareParams, CompareParams } from "../../_lib/params.ts";
+import type { CompareParams, UpdateCompareParams } from "../../_lib/params.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
 import type { DifferenceRestoreState } from "../use-restore.ts";
 import { DifferenceTree } from "./difference-tree.tsx";

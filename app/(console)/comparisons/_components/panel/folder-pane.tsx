@@ -3,7 +3,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
-import { formatFolderChangeCounts, describeDifferenceFolder } from "../../_lib/difference-text.ts";
+import { describeDifferenceFolder, formatFolderChangeCounts } from "../../_lib/difference-text.ts";
 import { countFolderRows, type DifferenceListEntry } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 

@@ -7,7 +7,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
 import type { Comparison, ValueDifference } from "#core/inspect/comparisons/contract.ts";
-import { type ValueColumnHeadings, describeLockChanges } from "../../_lib/value-text.ts";
+import { describeLockChanges, type ValueColumnHeadings } from "../../_lib/value-text.ts";
 import { revealDifference } from "../../actions.ts";
 import { valueDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";

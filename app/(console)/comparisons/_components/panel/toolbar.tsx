@@ -13,10 +13,10 @@ import { pluralize } from "#core/kernel/text/format-text.ts";
 import { changeTitles } from "../../_lib/difference-text.ts";
 import { sumDifferences } from "../../_lib/kinds.ts";
 import {
-  type UpdateCompareParams,
   type CompareParams,
   type ListedChange,
   listedChanges,
+  type UpdateCompareParams,
 } from "../../_lib/params.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
 import css from "./panel.module.css";

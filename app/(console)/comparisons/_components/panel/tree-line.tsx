@@ -18,7 +18,7 @@ import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { describeDifferenceFolder, describeDifferenceRow } from "../../_lib/difference-text.ts";
-import { type EntryCheckboxState, countFolderRows, type DifferenceListEntry } from "../../_lib/entries.ts";
+import { countFolderRows, type DifferenceListEntry, type EntryCheckboxState } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 import type { DifferenceEntriesState } from "./use-entries.ts";
 

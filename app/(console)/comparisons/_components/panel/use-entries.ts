@@ -6,7 +6,7 @@ import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.t
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
 import { type DifferenceListEntry, toDifferenceEntries } from "../../_lib/entries.ts";
-import { toGroupSections, toDifferenceSections } from "../../_lib/sections.ts";
+import { toDifferenceSections, toGroupSections } from "../../_lib/sections.ts";
 import { formatMinute } from "../../_lib/side-text.ts";
 import { folderRowsQuery } from "../../queries.ts";
 import type { LoadedDifferences } from "../use-differences.ts";

@@ -2,9 +2,9 @@
 
 import { IconArrowBackUp, IconHistory } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
 import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
+import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
@@ -18,7 +18,7 @@ import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { TextDiffSwitch } from "#app/_ui/values/text-diff-switch.tsx";
 import type { DifferenceListEntry } from "../../_lib/entries.ts";
 import { getDefaultRestoreTarget } from "../../_lib/live-datacenter.ts";
-import { describeValuesOfBothSides, buildValueColumnHeadings } from "../../_lib/value-text.ts";
+import { buildValueColumnHeadings, describeValuesOfBothSides } from "../../_lib/value-text.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
 import type { DifferenceRestoreState } from "../use-restore.ts";
 import { KeyDifferencePane } from "./key-difference.tsx";

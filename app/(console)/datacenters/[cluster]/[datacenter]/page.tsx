@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { readSearchParams, type PageSearchProps } from "#app/_server/read-url.ts";
+import { type PageSearchProps, readSearchParams } from "#app/_server/read-url.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { approvalsQuery } from "#app/(console)/schedules/index.ts";
 import { DatacenterView } from "../../_components/datacenter-view.tsx";

@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { buildTimelineHref, datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { buildTimelineHref, datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";

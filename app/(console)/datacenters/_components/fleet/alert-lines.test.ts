@@ -5,8 +5,8 @@ import {
   groupLinesByDatacenter,
   isAlertCoveredByStatus,
   isSharedAlertGroup,
-  type OverviewAlertLine,
   needsStatusLine,
+  type OverviewAlertLine,
 } from "./alert-lines.ts";
 
 const action = { kind: "link", label: "Open", href: "/" } as const;

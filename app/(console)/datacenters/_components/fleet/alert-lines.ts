@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { AlertGroup, FleetRow, DatacenterStatusKind } from "#core/monitoring/datacenters/contract.ts";
+import type { AlertGroup, DatacenterStatusKind, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 
 /** What the overview says about one cause. `alerts` are those that its button silences. */
 export type OverviewAlertLine = AlertView & { alerts: readonly AlertView[] };

@@ -1,6 +1,6 @@
 import { datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { createEnumParam, textParam } from "#app/_client/url/url-params.ts";
-import type { FleetRow, DatacenterTone } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterTone, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type SafeguardName, safeguardNames } from "#core/monitoring/protection/names.ts";
 
 /** The tones of statuses, worst first, with their names in the address and on the page. */

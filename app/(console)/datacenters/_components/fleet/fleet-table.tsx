@@ -7,19 +7,19 @@ import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type SafeguardName, safeguardLabels, safeguardNames } from "#core/monitoring/protection/names.ts";
 import { AlertLine, DatacenterStatusLine } from "./alert-line.tsx";
 import { groupLinesByDatacenter, needsStatusLine } from "./alert-lines.ts";
 import { buildFleetColumns } from "./columns.tsx";
 import {
+  type FleetStatusFilter,
   fleetParams,
+  fleetStatusFilters,
   isSafeguardMissing,
   matchesStatusFilter,
-  type FleetStatusFilter,
-  fleetStatusFilters,
 } from "./filters.ts";
 import css from "./fleet-table.module.css";
 import { KeyNote } from "./key-note.tsx";

@@ -2,8 +2,8 @@
 
 import { IconEye } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { isSameValue } from "#app/_ui/values/value-pair.ts";
 import { keyValueQuery, StoredValue } from "#app/(console)/_contents/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";

@@ -1,8 +1,8 @@
 "use client";
 
 import { IconCamera, IconCheck, IconPlayerStop, IconRestore } from "@tabler/icons-react";
-import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";

@@ -19,19 +19,19 @@ import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { listRestorePhases } from "../../_lib/step-phases.tsx";
 import { restoreDetailQuery } from "../../queries.ts";
-import { ApprovalPanel } from "./approval-panel.tsx";
+import { EarlierPreflight } from "../preflight/used-preflight.tsx";
 import { AuthMethodsPanel } from "../repairs/auth-methods-panel.tsx";
-import { RecordComparisonPanel } from "./record-comparison-panel.tsx";
-import { TargetStatePanel } from "./target-state-panel.tsx";
-import { LogPanel } from "./log-panel.tsx";
-import { RemovedNote } from "./removed-note.tsx";
 import { RepairsPanel } from "../repairs/repairs-panel.tsx";
+import { NoRollbackNote } from "../rollback/rollback-offer.tsx";
+import { ApprovalPanel } from "./approval-panel.tsx";
+import { LogPanel } from "./log-panel.tsx";
+import { RestoreMonitoringPanel } from "./monitoring-panel.tsx";
+import { RecordComparisonPanel } from "./record-comparison-panel.tsx";
+import { RemovedNote } from "./removed-note.tsx";
 import { RestoreFactsPanel } from "./restore-facts.tsx";
 import { RestoreRequestView } from "./restore-request.tsx";
-import { NoRollbackNote } from "../rollback/rollback-offer.tsx";
-import { RestoreMonitoringPanel } from "./monitoring-panel.tsx";
-import { EarlierPreflight } from "../preflight/used-preflight.tsx";
 import { RestoreResultPanel } from "./restore-result-panel.tsx";
+import { TargetStatePanel } from "./target-state-panel.tsx";
 
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
 export function RestoreDetailView({ id }: { id: string }) {

@@ -1,7 +1,7 @@
 "use client";
 
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { type LabeledValue, FactList } from "#app/_ui/layout/facts.tsx";
+import { FactList, type LabeledValue } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
 import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";

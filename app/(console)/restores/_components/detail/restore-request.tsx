@@ -1,7 +1,7 @@
 "use client";
 
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ApprovalRail } from "#app/_ui/restores/approval-rail.tsx";
@@ -14,9 +14,9 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
 import { approveRestore, cancelRestore, declineRestore } from "../../actions.ts";
-import { RestoreFactsPanel } from "./restore-facts.tsx";
-import { NoRollbackNote } from "../rollback/rollback-offer.tsx";
 import { UsedPreflight } from "../preflight/used-preflight.tsx";
+import { NoRollbackNote } from "../rollback/rollback-offer.tsx";
+import { RestoreFactsPanel } from "./restore-facts.tsx";
 
 const tokenPlanTexts: Record<TokenPlan, (cluster: string) => string> = {
   source: (cluster) =>

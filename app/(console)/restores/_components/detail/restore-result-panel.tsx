@@ -12,12 +12,12 @@ import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { describeRestoreResult } from "../../_lib/result-text.ts";
 import { relabelOutcomeDatacenter } from "../../_lib/stored-text.ts";
 import { useOutageAlert } from "../../_lib/use-outage-alert.ts";
-import { describeRestoreResult } from "../../_lib/result-text.ts";
 import { checkAgain } from "../../actions.ts";
-import { NextAction } from "./next-action.tsx";
 import { RollbackOffer } from "../rollback/rollback-offer.tsx";
+import { NextAction } from "./next-action.tsx";
 
 /** Shows the state of the restore, what that means for the data, and what the user can do next. */
 export function RestoreResultPanel({ row }: { row: RestoreDetail }) {

@@ -9,7 +9,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import type { RestoreImpact, PreflightView } from "#core/restore/full/contract.ts";
+import type { PreflightView, RestoreImpact } from "#core/restore/full/contract.ts";
 import {
   changesOnlyKeys,
   describeHiddenLosses,

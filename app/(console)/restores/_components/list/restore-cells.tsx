@@ -1,9 +1,9 @@
 "use client";
 
 import { Button } from "@mantine/core";
+import { useCan, useViewer } from "#app/_client/session/use-viewer.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
-import { useCan, useViewer } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { formatForeignSourceSuffix } from "#app/_ui/restores/foreign-source.ts";
 import { formatTimeLeft } from "#app/_ui/restores/job-text.ts";

@@ -1,5 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { createStateColumn, datacenterColumn, createStartTimeColumn } from "#app/_ui/lists/job-columns.tsx";
+import { createStartTimeColumn, createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";

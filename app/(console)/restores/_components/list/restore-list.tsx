@@ -5,23 +5,23 @@ import { useQuery } from "@tanstack/react-query";
 import { restoresQuery } from "#app/_client/shared-data/restore-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
-import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { EmptyJobList } from "#app/_ui/lists/empty-job-list.tsx";
-import { SnapshotFilterNote } from "#app/_ui/lists/snapshot-filter-note.tsx";
+import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import { SnapshotFilterNote } from "#app/_ui/lists/snapshot-filter-note.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
 import { mergePages } from "../../_lib/merge-pages.ts";
+import { WaitingRequestAction } from "./restore-cells.tsx";
 import {
   getRestoreCreationTime,
   isPartialRestoreRow,
   type ListedRestore,
   restoreColumns,
 } from "./restore-columns.tsx";
-import { WaitingRequestAction } from "./restore-cells.tsx";
 
 const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
 

@@ -11,7 +11,7 @@ import { LocalTimes, WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { buildManualCheckHref } from "#core/kernel/text/manual-links.ts";
 import type { PreflightCheckView } from "#core/restore/full/contract.ts";
-import { needsUserDecision, isExpandedByDefault, suggestCheckAction } from "../../_lib/preflight-text.ts";
+import { isExpandedByDefault, needsUserDecision, suggestCheckAction } from "../../_lib/preflight-text.ts";
 import classes from "../restores.module.css";
 
 export type CheckActions = {

@@ -4,12 +4,12 @@ import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { isPreflightOutdated } from "../../_lib/preflight-text.ts";
-import { type CheckActions, CheckLine } from "./check-line.tsx";
 import classes from "../restores.module.css";
+import { type CheckActions, CheckLine } from "./check-line.tsx";
 
 /** What prevents the restore: a failed or outdated preflight, and its blockers. */
 export function PreflightBlockers({

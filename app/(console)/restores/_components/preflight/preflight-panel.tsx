@@ -13,8 +13,8 @@ import {
   needsUserDecision,
 } from "../../_lib/preflight-text.ts";
 import { formatRestoreSourceFacts, formatRestoreTargetFacts } from "../../_lib/source-and-target-text.ts";
-import { type AcceptedWarningsInfo, type CheckActions, CheckLine, CheckWarning } from "./check-line.tsx";
 import classes from "../restores.module.css";
+import { type AcceptedWarningsInfo, type CheckActions, CheckLine, CheckWarning } from "./check-line.tsx";
 
 type Props = CheckActions & {
   preflight: PreflightView | undefined;

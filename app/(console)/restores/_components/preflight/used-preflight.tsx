@@ -6,9 +6,9 @@ import { useState } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { preflightQuery } from "../../queries.ts";
-import type { AcceptedWarningsInfo } from "./check-line.tsx";
-import { RestoreSourceAndTarget } from "../review/source-and-target.tsx";
 import { ImpactPanel } from "../impact/impact-panel.tsx";
+import { RestoreSourceAndTarget } from "../review/source-and-target.tsx";
+import type { AcceptedWarningsInfo } from "./check-line.tsx";
 import { PreflightBlockers } from "./preflight-blockers.tsx";
 import { PreflightPanel } from "./preflight-panel.tsx";
 

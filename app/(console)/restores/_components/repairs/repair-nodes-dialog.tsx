@@ -4,8 +4,8 @@ import { Checkbox } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -14,11 +14,11 @@ import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../../actions.ts";
-import { RestoreReasonField } from "../review/restore-confirmation-fields.tsx";
-import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
 import classes from "../restores.module.css";
-import { OneTimeToken } from "../tokens/token-action-dialog.tsx";
+import { RestoreReasonField } from "../review/restore-confirmation-fields.tsx";
 import { useRunOnce } from "../review/use-review.ts";
+import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
+import { OneTimeToken } from "../tokens/token-action-dialog.tsx";
 
 type Props = { row: RestoreDetail; opened: boolean; onClose: () => void };
 

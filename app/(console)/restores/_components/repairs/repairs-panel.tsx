@@ -2,8 +2,8 @@
 
 import { IconKey, IconTool } from "@tabler/icons-react";
 import { lazy } from "react";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";

@@ -3,8 +3,8 @@
 import { IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { lazy, type Ref, Suspense, useState } from "react";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
@@ -14,23 +14,23 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import {
-  type RestoreConfirmationDraft,
   describeMissingConfirmation,
   describeMissingRestoreInput,
   explainPreflightBlocker,
   includesRepairs,
   listWarningsToConfirm,
   needsSourceToken,
+  type RestoreConfirmationDraft,
   toStartRestoreInput,
 } from "../../_lib/confirm-draft.ts";
 import { estimateSafetySnapshotBytes, hasBlocker, hasTokenBlocker } from "../../_lib/preflight-text.ts";
 import { requestRestore, startRestore } from "../../actions.ts";
-import { RestoreConfirmationFields, SafetySnapshotField } from "./restore-confirmation-fields.tsx";
-import { StartRestoreButtons } from "./start-restore-buttons.tsx";
 import classes from "../restores.module.css";
 import { SaveTokenCheckbox } from "../tokens/save-token-checkbox.tsx";
-import type { ReviewState } from "./use-review.ts";
 import { useTokenCluster } from "../tokens/use-token-cluster.ts";
+import { RestoreConfirmationFields, SafetySnapshotField } from "./restore-confirmation-fields.tsx";
+import { StartRestoreButtons } from "./start-restore-buttons.tsx";
+import type { ReviewState } from "./use-review.ts";
 
 const SourceTokenField = lazy(() =>
   import("../tokens/source-token-field.tsx").then((module) => ({ default: module.SourceTokenField })),

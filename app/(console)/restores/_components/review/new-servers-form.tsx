@@ -12,9 +12,9 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import {
+  draftToClusterInput,
   fetchCluster,
   toClusterDraft,
-  draftToClusterInput,
   updateCluster,
 } from "#app/(console)/_cluster-settings/index.ts";
 import { testConnection, useAddressChangeBlocker } from "#app/(console)/clusters/index.ts";

@@ -16,19 +16,19 @@ import { restoreStages } from "#app/_ui/restores/restore-text.ts";
 import { ErrorNote, ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { LazyDrillSteps, type DrillOfferState, useDrillOffer } from "#app/(console)/drills/index.ts";
+import { type DrillOfferState, LazyDrillSteps, useDrillOffer } from "#app/(console)/drills/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { emptyConfirmationDraft } from "../../_lib/confirm-draft.ts";
 import { hasBlocker, isTargetEmpty } from "../../_lib/preflight-text.ts";
-import { ConfirmRail } from "./confirm-rail.tsx";
-import { RestoreSourceAndTarget } from "./source-and-target.tsx";
 import { ImpactPanel } from "../impact/impact-panel.tsx";
 import { PreflightBlockers } from "../preflight/preflight-blockers.tsx";
 import { PreflightPanel } from "../preflight/preflight-panel.tsx";
 import classes from "../restores.module.css";
-import { type ReviewParams, type ReviewState, useRestoreReview } from "./use-review.ts";
+import { ConfirmRail } from "./confirm-rail.tsx";
 import { SnapshotChoiceNote } from "./snapshot-choice-note.tsx";
+import { RestoreSourceAndTarget } from "./source-and-target.tsx";
+import { type ReviewParams, type ReviewState, useRestoreReview } from "./use-review.ts";
 
 const NewServersForm = lazy(() =>
   import("./new-servers-form.tsx").then((module) => ({ default: module.NewServersForm })),

@@ -3,10 +3,10 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
+import { useCanAll } from "#app/_client/session/use-can-all.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
-import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";

@@ -4,29 +4,33 @@ import { Button } from "@mantine/core";
 import { useTimeout } from "@mantine/hooks";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import {
-  type RestoreConfirmationDraft,
   describeMissingRestoreInput,
   emptyConfirmationDraft,
+  type RestoreConfirmationDraft,
   toRollbackInput,
 } from "../../_lib/confirm-draft.ts";
-import { estimateSafetySnapshotBytes, hasTokenBlocker, needsUserDecision } from "../../_lib/preflight-text.ts";
+import {
+  estimateSafetySnapshotBytes,
+  hasTokenBlocker,
+  needsUserDecision,
+} from "../../_lib/preflight-text.ts";
 import { returnToSafety } from "../../actions.ts";
-import { RestoreConfirmationFields, SafetySnapshotField } from "../review/restore-confirmation-fields.tsx";
 import { ImpactPanel } from "../impact/impact-panel.tsx";
-import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
+import { RestoreConfirmationFields, SafetySnapshotField } from "../review/restore-confirmation-fields.tsx";
 import { useRestoreReview } from "../review/use-review.ts";
+import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
 import { useTokenCluster } from "../tokens/use-token-cluster.ts";
 
 type Props = {

@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { explainFixedToken } from "#core/platform/clusters/names.ts";
 
 /** The cluster whose token a restore can replace. `whyNot`: why this user's restore can't, or null. */

@@ -5,8 +5,8 @@ import { retentionRuleLabels } from "#app/_ui/retention/rule-text.ts";
 import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import css from "../retention.module.css";
 
 type Props = { preview: RetentionPreview; isChanged: boolean };

@@ -2,8 +2,8 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { findConflict } from "#app/_client/forms/outdated-form.ts";
-import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
@@ -14,8 +14,8 @@ import {
   findEffectiveEntry,
   findSharedTimeZone,
   pickChangedParts,
-  type SettingsDraft,
   type ScheduleSettingsTarget,
+  type SettingsDraft,
   toSettingsDraft,
   withSharedTimeZone,
 } from "../../_lib/settings-draft.ts";

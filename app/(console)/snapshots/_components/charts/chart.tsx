@@ -6,8 +6,8 @@ import { computeTimeTicks, createLinearScale, findMinMax } from "#app/_ui/text/c
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { isDayStart } from "#app/_ui/text/time-range.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import { formatUtcMinute } from "#core/kernel/text/time-text.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import classes from "./charts.module.css";
 import { LanePlot } from "./lane-plot.tsx";
 import { type ChartLane, measures } from "./lanes.ts";

@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import { isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";

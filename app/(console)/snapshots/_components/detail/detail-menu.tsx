@@ -8,20 +8,20 @@ import {
   IconPinnedOff,
   IconTrash,
 } from "@tabler/icons-react";
-import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
+import { useAccessDecider } from "#app/_client/session/viewer.tsx";
 import {
   explainNoArchive,
   explainNotRestorable,
-  isSnapshotInProgress,
   isArchiveExpected,
+  isSnapshotInProgress,
 } from "#app/_client/shared-data/snapshot-state.ts";
-import { useAccessDecider } from "#app/_client/session/viewer.tsx";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { buildNewCopyHref } from "#core/restore/full/names.ts";
-import { usePin } from "../../_lib/use-snapshot-actions.tsx";
 import { useCopyRestoreBlocker } from "../../_lib/use-copy-restore-blocker.ts";
+import { usePin } from "../../_lib/use-snapshot-actions.tsx";
 
 type Props = { row: SnapshotDetail; onNote: () => void; onDelete: () => void };
 

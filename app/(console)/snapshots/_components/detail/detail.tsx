@@ -6,12 +6,12 @@ import { useRouter } from "next/navigation";
 import { lazy, useState } from "react";
 import { isGoneError } from "#app/_client/requests/api.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
-import {
-  shouldHighlightStaleness,
-  isSnapshotInProgress,
-  isArchiveExpected,
-} from "#app/_client/shared-data/snapshot-state.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
+import {
+  isArchiveExpected,
+  isSnapshotInProgress,
+  shouldHighlightStaleness,
+} from "#app/_client/shared-data/snapshot-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";

@@ -2,13 +2,13 @@
 
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import {
-  shouldHighlightStaleness,
-  isSnapshotInProgress,
-  isArchiveExpected,
-  isSnapshotRestorable,
-} from "#app/_client/shared-data/snapshot-state.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import {
+  isArchiveExpected,
+  isSnapshotInProgress,
+  isSnapshotRestorable,
+  shouldHighlightStaleness,
+} from "#app/_client/shared-data/snapshot-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
@@ -21,9 +21,9 @@ import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import { pluralize } from "#core/kernel/text/format-text.ts";
-import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import { getOriginalFileName } from "../../_lib/original-file-name.ts";
+import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
 import { snapshotCopiesQuery } from "../../queries.ts";
 import classes from "./detail.module.css";
 

@@ -2,10 +2,10 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
-import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
+import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";

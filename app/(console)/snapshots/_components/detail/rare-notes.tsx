@@ -2,9 +2,9 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";

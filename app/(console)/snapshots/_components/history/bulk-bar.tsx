@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { IconDownload, IconGitCompare, IconPinned, IconTrash } from "@tabler/icons-react";
-import { isSnapshotInProgress, isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
+import { isArchiveExpected, isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";

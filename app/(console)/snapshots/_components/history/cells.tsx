@@ -21,12 +21,12 @@ import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly, snapshotMeasures } from "#core/backup/snapshots/names.ts";
-import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
 import { snapshotModeLabels } from "../../_lib/modes-and-states.ts";
+import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
 import { DrillMark } from "../drill-mark.tsx";
-import { UnloadableArchiveMark } from "../unloadable-archive-mark.tsx";
 import { RecordChangeCounts } from "../record-changes.tsx";
 import { RemoteArchiveMark } from "../remote-archive-mark.tsx";
+import { UnloadableArchiveMark } from "../unloadable-archive-mark.tsx";
 import type { HistoryColumnKey } from "./columns.ts";
 import classes from "./history-table.module.css";
 

@@ -2,7 +2,7 @@
 
 import { IconCheck } from "@tabler/icons-react";
 import popup from "#app/_ui/popups/popup.module.css";
-import { type HistoryColumn, type ColumnChoices, historyColumns, isHistoryColumnEnabled } from "./columns.ts";
+import { type ColumnChoices, type HistoryColumn, historyColumns, isHistoryColumnEnabled } from "./columns.ts";
 import classes from "./filters.module.css";
 
 type Props = { choices: ColumnChoices; onChoices: (choices: ColumnChoices) => void; close: () => void };

@@ -3,11 +3,11 @@
 import { IconCamera, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
-import { useCan } from "#app/_client/session/use-viewer.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";

@@ -15,12 +15,12 @@ import { describeDayGroup, groupSnapshotsByDay } from "../../_lib/day-groups.ts"
 import {
   assumedWidth,
   type ColumnChoices,
-  historyColumns,
   type HistoryColumn,
+  historyColumns,
   listVisibleColumns,
 } from "./columns.ts";
 import classes from "./history-table.module.css";
-import { type SnapshotRowHandlers, RowMenu } from "./row-menu.tsx";
+import { RowMenu, type SnapshotRowHandlers } from "./row-menu.tsx";
 import { toColumn } from "./to-column.ts";
 import type { SnapshotRowSelection } from "./use-selection.ts";
 

@@ -4,12 +4,12 @@ import { IconCircleX } from "@tabler/icons-react";
 import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
+import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
-import { useUrlState } from "#app/_client/url/use-url-state.ts";
-import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { worstStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
+import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
@@ -21,10 +21,10 @@ import { defaultSort } from "#core/backup/snapshots/names.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import {
-  historyFilterParams,
+  emptyHistoryFilters,
   type HistoryFilters,
   hasHistoryFilter,
-  emptyHistoryFilters,
+  historyFilterParams,
   toSnapshotListInput,
 } from "../../_lib/filters.ts";
 import { parseHistoryTimeRange } from "../../_lib/range.ts";

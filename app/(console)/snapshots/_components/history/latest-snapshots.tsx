@@ -2,9 +2,9 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { useRef } from "react";
-import { latestSnapshotsQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { useWidth } from "#app/_client/browser/use-width.ts";
+import { latestSnapshotsQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";

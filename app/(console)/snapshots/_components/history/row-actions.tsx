@@ -8,14 +8,14 @@ import {
   IconRestore,
   IconTrash,
 } from "@tabler/icons-react";
-import { buildRestoreOptionsHref } from "#app/_client/url/restore-url.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import {
   explainNoArchive,
   explainNotRestorable,
-  isSnapshotInProgress,
   isArchiveExpected,
+  isSnapshotInProgress,
 } from "#app/_client/shared-data/snapshot-state.ts";
-import { useCan } from "#app/_client/session/use-viewer.ts";
+import { buildRestoreOptionsHref } from "#app/_client/url/restore-url.ts";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";

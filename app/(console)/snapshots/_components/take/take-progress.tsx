@@ -5,8 +5,8 @@ import { IconFolderOpen, IconPlayerStop, IconRefresh } from "@tabler/icons-react
 import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useEffect } from "react";
-import { isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { FactList } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";

@@ -16,8 +16,8 @@ import { startUploads } from "../../_lib/upload-runner.ts";
 import {
   addFiles,
   closeUploadDialog,
-  isUploadInProgress,
   isReadyToUpload,
+  isUploadInProgress,
   type UploadItem,
   useUploads,
 } from "../../_lib/upload-store.ts";
