@@ -14,9 +14,9 @@ const onBoth = [
   "core/**/{store,copy-list}-guards",
   "core/backup/{deletion,retention,self,destinations/expiry,destinations/local-archives}/*guards",
   "core/**/{state,cleanup,temporary,hold}-guards",
-  "core/{platform/access,platform/approvals,runtime/api,runtime/callers}/*guards",
+  "core/{platform/access,platform/approvals,runtime/api,runtime/callers}/**/*guards",
   "core/**/{access,viewer,provider-change}-guards",
-  "core/platform/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
+  "core/platform/audit/**/{feeds,hosts,odd-texts,pages,segments,service,verify}",
   "core/backup/snapshots/history/{large-history,trends}",
   "core/runtime/database/moved-database",
   // Only its first story, unless TEST_LONG is set.
@@ -26,11 +26,11 @@ const onBoth = [
 /** CI runs these on SQLite, and `npm test -- --long` repeats them on PostgreSQL. */
 const repeatedOnPostgresql = [
   "core/**/*guards",
-  "core/platform/access/policy",
+  "core/platform/access/policy/policy",
   "core/inspect/changes/{changes,growth}",
   "core/inspect/changes/losses/large",
   "core/inspect/changes/search/ages",
-  "core/platform/clusters/seen",
+  "core/platform/clusters/saved-datacenters",
   "core/backup/destinations/{local-archives/remote-only,copying/copies,coverage/coverage,listing/reconcile,expiry/rules,ownership/second-instance}",
   "core/monitoring/datacenters/**/{fleet,page,year}",
   "core/monitoring/evidence/year",
@@ -46,7 +46,7 @@ const repeatedOnPostgresql = [
 const onBothDrivers = [
   "core/engine/db/*",
   "core/runtime/database/{damaged-*,data-folder,disk-reserve,full-disk-start,locked-*}.integration",
-  "core/platform/audit/{odd-texts,pages,service,verify}.integration",
+  "core/platform/audit/**/{odd-texts,pages,service,verify}.integration",
   "core/backup/self/{part-guards,series.integration}",
   "testing/released-data",
 ].map((name) => `${name}.test.ts`);
@@ -56,7 +56,7 @@ const quick = [
   "core/**/*guards",
   // These use Consul and no database, so they run only once.
   "core/**/*guards.consul",
-  "core/backup/snapshots/taking/{take,take-under-way}",
+  "core/backup/snapshots/taking/{take,take-in-progress}",
   "server/{download,upload}",
   "core/restore/full/restore",
   "core/restore/partial/keys/keys",

@@ -13,11 +13,11 @@ vi.mock(import("#core/kernel/rounds.ts"), async (load) => {
 // Alerts have a second timer, which would add their statements to the points of the current actor.
 vi.mock(import("#core/monitoring/alerts/alert-checker.ts"), async (load) => {
   const real = await load();
-  const createWatch: typeof real.createAlertChecker = (deps) => ({
+  const createAlertChecker: typeof real.createAlertChecker = (deps) => ({
     ...real.createAlertChecker(deps),
     onChange: () => undefined,
   });
-  return { createWatch };
+  return { createAlertChecker };
 });
 
 beforeAll(() => {

@@ -33,15 +33,7 @@ export function createDestinationView(deps: {
   detectSharedLoss: (record: DestinationRecord) => Promise<SharedLoss | null>;
   findMount: (folder: string) => Promise<{ type: string } | null>;
 }) {
-  const {
-    store,
-    drivers,
-    listingTimes,
-    managed,
-    backups,
-    detectSharedLoss: detectSharedLoss,
-    findMount,
-  } = deps;
+  const { store, drivers, listingTimes, managed, backups, detectSharedLoss, findMount } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
     const {
       sealedConfig: _,

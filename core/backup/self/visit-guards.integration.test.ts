@@ -28,7 +28,7 @@ const image = {
   keyMark: null,
   lastEntry: 0,
   read: async () => content,
-  damage: async () => null,
+  findDamage: async () => null,
 };
 const unwantedFile = `${filesPrefix}restores/checks/r-1~0123456789abcdef`;
 const yesterday = daysAgo(1);

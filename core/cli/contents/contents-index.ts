@@ -84,7 +84,7 @@ async function isIndexForArchive(index: ContentsIndex, archive: ArchiveFile): Pr
   return meta !== null && lastIndex === facts.lastIndex && meta.sizeBytes === stateBytes;
 }
 
-/** Secrets in this index are fingerprinted with `runKey`, so they can only be compared within this run. */
+/** Secrets in this index are fingerprinted with `runFingerprintKey`, so they can only be compared within this run. */
 export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenedIndex> {
   const chunks: Uint8Array[] = [];
   const indexing = createIndexing(runFingerprintKey, {

@@ -191,7 +191,7 @@ export type OperationEndpoint = readonly [
  */
 export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context> = {
   name: string;
-  /** If unset, `withoutEndpoint` in core/runtime/api/endpoints.ts must have the reason. */
+  /** If unset, `operationsWithoutEndpoint` in core/runtime/api/endpoints.ts must have the reason. */
   api?: OperationEndpoint;
   input: Input;
   output: Output;

@@ -7,7 +7,7 @@ const proofMs = 30 * dayMs;
 
 /**
  * Whether the destinations prove that a copied database was only moved, so that it lacks no pin. Each check of a marker,
- * a listing or the backups calls `doubtMove` if it finds something newer. This verifies that those checks have run.
+ * a listing or the backups calls `ruleOutMove` if it finds something newer. This verifies that those checks have run.
  */
 export async function checkDatabaseWasOnlyMoved({
   oldDatabase,

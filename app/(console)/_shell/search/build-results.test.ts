@@ -5,7 +5,7 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { buildSearchResults } from "./build-results.ts";
 
 type Sources = Partial<Parameters<typeof buildSearchResults>[2]>;
-const actions = { setScheme: vi.fn(), take: vi.fn(), signOut: vi.fn() };
+const actions = { setScheme: vi.fn(), openTakeDialog: vi.fn(), signOut: vi.fn() };
 const search = (typed: string, datacenters: DatacenterHealth[], sources: Sources = {}, times?: Times) =>
   buildSearchResults(typed, datacenters, { may: () => true, actions, ...sources }, times);
 

@@ -63,7 +63,7 @@ export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props)
   const sections = useQuery(docsSearchQuery(debouncedText.slice(0, searchCharsMax)));
   const { setColorScheme } = useMantineColorScheme();
   // Mantine's function is new in each render, but each of them does the same.
-  const [actions] = useState({ setScheme: setColorScheme, take: openTakeDialog, signOut: signOutAndReload });
+  const [actions] = useState({ setScheme: setColorScheme, openTakeDialog, signOut: signOutAndReload });
   const times = useTimes();
   const results = useMemo(() => {
     const snapshotOptions = (snapshots.data?.rows ?? []).map((row) => ({

@@ -53,7 +53,7 @@ export function createCoverage(deps: {
   detectSharedLoss: (destination: DestinationRecord) => Promise<SharedLoss | null>;
   clock: Clock;
 }) {
-  const { store, drivers, detectSharedLoss: detectSharedLoss, clock } = deps;
+  const { store, drivers, detectSharedLoss, clock } = deps;
 
   /** @param includesProviderText include the error messages of the storage providers. */
   return async (reach: Reach, includesProviderText: boolean): Promise<AssessedCoverage> => {

@@ -35,7 +35,7 @@ export type CopyRetentionDeps = SharedHoldDeps & {
 
 /** Decides which copies to create, and deletes expired ones. */
 export function createCopyRetention(deps: CopyRetentionDeps) {
-  const { store, locks, drivers, snapshots, deletion, verifyOtherCopy: verifyOtherCopy, clock, log } = deps;
+  const { store, locks, drivers, snapshots, deletion, verifyOtherCopy, clock, log } = deps;
   const lastCheckMsById = new Map<string, number>();
   /** The destinations that were checked since a snapshot was last deleted. */
   const upToDate = new Set<string>();

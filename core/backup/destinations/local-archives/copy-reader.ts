@@ -23,7 +23,7 @@ export function createCopyReader(deps: {
   /** Saves the state of a copy that could not be read. */
   checkCopy: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<void>;
 }): OtherCopiesReader {
-  const { store, drivers, signal, log, checkCopy: checkCopy } = deps;
+  const { store, drivers, signal, log, checkCopy } = deps;
   return async (snapshotId, put, exceptId) => {
     const faults: string[] = [];
     const copies = (await store.listBySnapshot(snapshotId)).filter(

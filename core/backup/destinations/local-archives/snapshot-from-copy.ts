@@ -12,7 +12,7 @@ export function createSnapshotFromCopyAdder(deps: {
   findDestination: (id: string) => Promise<DestinationRecord>;
   findCopy: (id: string) => Promise<CopyRecord>;
 }) {
-  const { drivers, snapshots, findDestination: findDestination, findCopy } = deps;
+  const { drivers, snapshots, findDestination, findCopy } = deps;
 
   return async function bringBack(
     id: string,

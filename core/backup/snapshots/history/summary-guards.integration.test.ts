@@ -14,7 +14,7 @@ import { readLatestSnapshots } from "./summary.ts";
 
 const newFixture = prepareDeletionFixtures();
 
-it.each(["lastAttempts", "lastVerified"] as const)(
+it.each(["findLatestAttempts", "findLatestVerified"] as const)(
   "a first snapshot that finishes right after the query %s doesn't look like a failed attempt",
   async (query) => {
     const { db, clock, addSnapshots } = await newFixture();

@@ -163,9 +163,9 @@ describe("an instance", () => {
     expect([await write(instance), gaveUp]).toEqual(["ok", []]);
   });
 
-  it.each<[string, "begin" | "persist", (db: Database) => Promise<unknown>]>([
-    ["a transaction", "begin", (db) => db.transaction((tx) => tx.setting.create({ data }))],
-    ["a read", "persist", (db) => db.prisma.setting.count()],
+  it.each<[string, "beginTransaction" | "runAcrossOutages", (db: Database) => Promise<unknown>]>([
+    ["a transaction", "beginTransaction", (db) => db.transaction((tx) => tx.setting.create({ data }))],
+    ["a read", "runAcrossOutages", (db) => db.prisma.setting.count()],
   ])("starts %s only through its lease, which waits during an outage", async (_, way, work) => {
     vi.spyOn(lease, way).mockRejectedValueOnce(new Error("The lease has ended."));
     expect(await refusal(work(instance))).toContain("The lease has ended.");

@@ -52,7 +52,7 @@ export async function chooseLastGoodSnapshot(
   return chosen;
 }
 
-/** Applies `chooseLastGood` to a datacenter. It only needs queries if Snapkeep took the latest snapshot for a loss. */
+/** Applies `chooseLastGoodSnapshot` to a datacenter. It only needs queries if Snapkeep took the latest snapshot for a loss. */
 export async function findLastGoodSnapshot(
   { snapshots, losses }: LastGoodDeps,
   dc: Datacenter,

@@ -20,7 +20,14 @@ it.each([
   await fixture.addPartialRestore(scope);
 
   const store = createDatacenterStore(fixture.db);
-  for (const list of ["snapshots", "changes", "alerts", "drills", "restores", "partialRestores"] as const)
+  for (const list of [
+    "listSnapshots",
+    "listChangeSummaries",
+    "listAlerts",
+    "listDrills",
+    "listRestores",
+    "listPartialRestores",
+  ] as const)
     expect(await store[list](dc1, period, 10), list).toHaveLength(Number(isShown));
   expect(await store.countSnapshots(dc1, period)).toBe(Number(isShown));
   expect((await store.findNextChangeSummary(dc1, period.from)) !== null).toBe(isShown);

@@ -54,7 +54,7 @@ export function checkOtherAddresses(
   {
     reachedAddress,
     datacenter,
-    awaitInTime: awaitInTime,
+    awaitInTime,
   }: { reachedAddress: string; datacenter: string; awaitInTime: DeadlineWaiter },
 ): Promise<ConnectionCheck>[] {
   const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
