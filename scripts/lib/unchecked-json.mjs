@@ -1,5 +1,5 @@
 /** What can stand before `JSON.parse`: a schema, a conversion, or a declaration as `unknown`. */
-const checks = /(\.parse\(|\.safeParse\(|parseAs\(\s*\w+,|String\(|: unknown =[^;]*)\s*$/;
+const checks = /(\.parse\(|\.safeParse\(|parseConsulResponse\(\s*\w+,|String\(|: unknown =[^;]*)\s*$/;
 
 /**
  * Finds the calls of `JSON.parse` whose result gets a type without a check. It returns `any`, so that needs no `as`.

@@ -62,7 +62,13 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
   } as ConditionContext;
 }
 
-export const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({
+type Sources = ConditionContext["ask"];
+
+/** Only the names of the answers are typed, so that a renamed method can't leave its answer behind. */
+export const asked = <Source extends keyof Sources>(
+  source: Source,
+  answers: { [Name in keyof Sources[Source]]?: unknown },
+): Change => ({
   ask: { [source]: { ...nobodyAsked[source], ...answers } },
 });
 

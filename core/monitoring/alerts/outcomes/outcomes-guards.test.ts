@@ -19,9 +19,9 @@ import { buildAlertMessage } from "../notifications/alert-message.ts";
 import { judgeAlertOutcome } from "./outcomes.ts";
 
 const workers = (states: Record<string, string>) =>
-  asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
+  asked("supervisor", { listWorkerStates: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
 const diskIs = (change: object): Change => ({
-  ask: { copyStore: { destinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
+  ask: { copyStore: { listDestinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
 });
 const noDisk = asked("copyStore", {});
 const pending = asked("alertStore", { hasPendingCopies: gives(true) });
@@ -38,7 +38,7 @@ const listed = (change: object) => ({
 const expiring = (hours: number, lifetimeMs: number) => [{ ...dc, validUntil: ago(-hours), lifetimeMs }];
 const live = (checkedAt: string, losses: object[] = [], large: object | null = null) => ({
   facts: good(2),
-  ...asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
+  ...asked("losses", { readState: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
 });
 const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
 const outageIsOpen = asked("alertStore", {
@@ -53,7 +53,7 @@ const unclearEnds: Row["ends"] = {
     { ...unclear, ...live(ago(2)) },
     "stays",
   ],
-  "an answer isn't understood, but the live check works": [{ ...unclear, ...live(ago(0)) }, "works"],
+  "an answer isn't understood, but the deletion check works": [{ ...unclear, ...live(ago(0)) }, "works"],
   "an answer isn't understood, but a snapshot is verified": [unclear, "works"],
   "an answer isn't understood, and that snapshot isn't searched yet": [
     { ...unclear, ...asked("losses", { isSearched: gives(false) }) },
@@ -71,12 +71,12 @@ const outageEnds: Row["ends"] = {
   "the records aren't checked yet": [live(ago(2)), "stays"],
   ...unclearEnds,
   "an answer isn't understood, and records are missing": [{ ...unclear, ...live(ago(0), wipe) }, "stays"],
-  "the live check is off": [{ facts: good(2) }, "works"],
-  "the live check is off, and all servers are new": [
+  "the deletion check is off": [{ facts: good(2) }, "works"],
+  "the deletion check is off, and all servers are new": [
     { facts: good(2), health: { newServersSince: ago(0.1) } },
     "stays",
   ],
-  "the live check is off, and the servers were replaced long ago": [
+  "the deletion check is off, and the servers were replaced long ago": [
     { facts: good(2), health: { newServersSince: ago(9) } },
     "works",
   ],
@@ -127,12 +127,12 @@ function endedLoss(written: object[], change: object = {}): Change {
     ...change,
   };
   const ownWrites = { readRestoredItems: () => Readable.from(written) };
-  return { ask: { ...asked("losses", { ofAlert: gives(loss) }).ask, ownWrites } };
+  return { ask: { ...asked("losses", { findByAlertKey: gives(loss) }).ask, ownWrites } };
 }
 const settled = (change: object) => asked("restoreStore", { find: gives({ ...restore[0], ...change }) });
 const lossRow = (loss: object): Row => ({
   fault: asked("losses", {
-    alerting: gives([
+    listAlerting: gives([
       {
         ...dc,
         id: "l-1",
@@ -159,7 +159,7 @@ const lossRow = (loss: object): Row => ({
     "only the keys were restored": [endedLoss(allWritten.slice(0, -1)), "names exist again"],
     "the old values are gone": [endedLoss([], { isRestorable: false }), "deleted or is damaged"],
     "only the counts are back": [endedLoss([], { parts: [] }), "names and values weren't compared"],
-    "it is marked": [asked("losses", { ofAlert: gives({ markedBy: "ada" }) }), "ada marked"],
+    "it is marked": [asked("losses", { findByAlertKey: gives({ markedBy: "ada" }) }), "ada marked"],
     "it is forgotten": [{}, "no message"],
   },
 });
@@ -211,12 +211,12 @@ const table: Record<ConditionName, Row[]> = {
     },
   ],
   drill: [
-    { fault: asked("drillStore", { newestEnded: gives({ id: "d-1", state: "failed" }) }), ends: works },
+    { fault: asked("drillStore", { findLatestFinished: gives({ id: "d-1", state: "failed" }) }), ends: works },
   ],
   proof: [{ fault: oldProof, ends: { ...works, "the schedule is removed": [noDrills, "stays"] } }],
   restore: [
     {
-      fault: asked("restoreStore", { unsettled: gives(restore) }),
+      fault: asked("restoreStore", { listUnsettled: gives(restore) }),
       ends: {
         "it has succeeded": [
           settled({ state: "succeeded" }),
@@ -226,7 +226,7 @@ const table: Record<ConditionName, Row[]> = {
         "the data was the same": [settled({ verdict: "both" }), "makes no difference"],
         "a later restore has run": [settled({}), "still unknown, but a later restore"],
         "a week passes": [
-          asked("restoreStore", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
+          asked("restoreStore", { listUnsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
           "no message",
         ],
       },
@@ -234,7 +234,7 @@ const table: Record<ConditionName, Row[]> = {
   ],
   repairs: [
     {
-      fault: asked("restoreStore", { withOpenRepairs: gives(restore) }),
+      fault: asked("restoreStore", { listWithOpenRepairs: gives(restore) }),
       ends: {
         "they are done": [asked("alertStore", {}), "works"],
         "a user dismisses them": [{}, "ada dismissed"],
@@ -263,7 +263,7 @@ const table: Record<ConditionName, Row[]> = {
   ],
   approval: [
     {
-      fault: asked("restoreStore", { waiting: gives(restore) }),
+      fault: asked("restoreStore", { listWaiting: gives(restore) }),
       ends: {
         "it is approved": [{}, "ada approved"],
         "it expires": [asked("alertStore", {}), "no longer pending"],
@@ -319,7 +319,7 @@ const table: Record<ConditionName, Row[]> = {
     },
     { fault: { own: { unlisted: 1 } }, canWait: true, ends: works },
     {
-      fault: asked("oldDatabase", { view: gives({ snapshots: 1, since: ago(1) }) }),
+      fault: asked("oldDatabase", { readView: gives({ snapshots: 1, since: ago(1) }) }),
       canWait: true,
       ends: { "they are released": [{}, "ada released"] },
     },
@@ -332,11 +332,11 @@ const table: Record<ConditionName, Row[]> = {
   ],
   "audit-feed": [
     {
-      fault: asked("audit", { feeds: { failing: () => [{ name: "siem", fault: { since: ago(1) } }] } }),
+      fault: asked("audit", { feeds: { listFailures: () => [{ name: "siem", fault: { since: ago(1) } }] } }),
       ends: {
         ...works,
         "the receiver is removed": [
-          asked("audit", { feeds: { failing: () => [], has: () => false } }),
+          asked("audit", { feeds: { listFailures: () => [], has: () => false } }),
           "was removed",
         ],
       },
@@ -354,7 +354,7 @@ const table: Record<ConditionName, Row[]> = {
     { fault: { own: { tokens: expiring(1, dayMs) } }, ends: works },
     { fault: rejected, ends: { ...works, ...unclearEnds, "the servers die": [down, "stays"] } },
   ],
-  settings: [{ fault: asked("managed", { doubt: () => "A field is unknown." }), canWait: true, ends: works }],
+  settings: [{ fault: asked("managed", { getSettingsFileWarning: () => "A field is unknown." }), canWait: true, ends: works }],
   workers: [
     {
       fault: workers({ copies: "hangs", retention: "fails" }),

@@ -63,7 +63,7 @@ const copyFoldersStep: OutageStep = {
   text: "A restarted server has its data, but gives no snapshot until there is a leader. Copy its data folder before you change anything. The copy may have writes that no snapshot has, and you can create an archive from it.",
   action: {
     kind: "link",
-    label: "An archive from a dead server",
+    label: "An archive from a data folder",
     href: "/manual/dead-server",
   },
 };
