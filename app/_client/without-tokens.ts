@@ -5,9 +5,11 @@ export const withoutTokens = (
   selections: readonly PartialRestoreSelection[],
   accessorIds: readonly string[],
 ): PartialRestoreSelection[] =>
-  selections.flatMap((selection): PartialRestoreSelection[] => {
-    if (accessorIds.length === 0 || !("kind" in selection) || selection.kind !== "acl-token")
-      return [selection];
-    if ("identity" in selection) return accessorIds.includes(selection.identity) ? [] : [selection];
-    return [{ ...selection, except: [...new Set([...(selection.except ?? []), ...accessorIds])] }];
-  });
+  selections
+    .map((selection): PartialRestoreSelection | null => {
+      if (accessorIds.length === 0 || !("kind" in selection) || selection.kind !== "acl-token")
+        return selection;
+      if ("identity" in selection) return accessorIds.includes(selection.identity) ? null : selection;
+      return { ...selection, except: [...new Set([...(selection.except ?? []), ...accessorIds])] };
+    })
+    .filter((selection) => selection !== null);

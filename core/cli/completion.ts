@@ -21,9 +21,11 @@ type Named = readonly [name: string, { readonly summary: string }];
 
 const commands: Named[] = Object.entries(commandTable);
 /** The commands that have actions, such as `token`, each with its list of actions. */
-const parents = Object.entries(commandTable).flatMap(([name, command]): [string, Named[]][] =>
-  "actions" in command ? [[name, Object.entries(command.actions)]] : [],
-);
+const parents = Object.entries(commandTable)
+  .map(([name, command]): [string, Named[]] | null =>
+    "actions" in command ? [name, Object.entries(command.actions)] : null,
+  )
+  .filter((entry) => entry !== null);
 const help: CommandFlag = { type: "boolean", text: "flags and examples" };
 const listFlagsWithHelp = (action: CommandAction): [string, CommandFlag][] =>
   Object.entries({ ...action.flags, help });

@@ -123,14 +123,16 @@ const instanceKey = text.refine((value) => value === undefined || value.length >
 
 /** @throws AppError with the variable and the file. */
 function readFileSecrets(source: Variables): Variables {
-  const secretEntries = fileSecrets.flatMap((name) => {
-    const file = source[`${name}_FILE`]?.trim();
-    if (file === undefined) return [];
-    if (source[name] !== undefined) return [[`${name}_FILE`, undefined]];
-    const secret = readSecretFile(`${name}_FILE`, file);
-    // The instance key can be any bytes. Without one of them, it wouldn't open what it has encrypted.
-    return [[name, instanceKeys.includes(name) ? readFileSync(file, "utf8") : secret]];
-  });
+  const secretEntries = fileSecrets
+    .map((name) => {
+      const file = source[`${name}_FILE`]?.trim();
+      if (file === undefined) return null;
+      if (source[name] !== undefined) return [`${name}_FILE`, undefined];
+      const secret = readSecretFile(`${name}_FILE`, file);
+      // The instance key can be any bytes. Without one of them, it wouldn't open what it has encrypted.
+      return [name, instanceKeys.includes(name) ? readFileSync(file, "utf8") : secret];
+    })
+    .filter((entry) => entry !== null);
   return { ...source, ...Object.fromEntries(secretEntries) };
 }
 

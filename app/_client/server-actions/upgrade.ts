@@ -41,12 +41,14 @@ const shouldSaveField = ({ element, isText }: FormField): boolean =>
   isText || element.closest("form:not(:has([data-variant^=danger]))") !== null;
 
 const captureFields = (scope: Element): KeptField[] =>
-  readFormFields(scope).flatMap((field, index, fields) => {
-    const { label, value } = field;
-    if (!shouldSaveField(field) || (isSecret(field) && value === "")) return [];
-    const nth = fields.slice(0, index).filter((earlierField) => earlierField.label === label).length;
-    return { label, nth, value: isSecret(field) ? null : value };
-  });
+  readFormFields(scope)
+    .map((field, index, fields) => {
+      const { label, value } = field;
+      if (!shouldSaveField(field) || (isSecret(field) && value === "")) return null;
+      const nth = fields.slice(0, index).filter((earlierField) => earlierField.label === label).length;
+      return { label, nth, value: isSecret(field) ? null : value };
+    })
+    .filter((field) => field !== null);
 
 /** Saves the input in the console for the next page of this tab, without secrets. */
 export function saveInputForReload(): void {

@@ -101,7 +101,9 @@ export function openManual(root: string) {
         .flatMap((file) => splitIntoSections(file, read(file))),
 
     chapters(): Chapter[] {
-      const names = files.flatMap((file) => /^docs\/([^/]+)\.md$/.exec(file)?.[1] ?? []);
+      const names = files
+        .map((file) => /^docs\/([^/]+)\.md$/.exec(file)?.[1])
+        .filter((name) => name !== undefined);
       return Object.entries(pageNamesByChapter).map(([title, pageNames]) => ({
         title,
         pages: pageNames

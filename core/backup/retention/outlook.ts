@@ -77,10 +77,12 @@ export function createOutlook(deps: OutlookDeps) {
     const { first } =
       hasHolds && before <= until ? forecastDeletions(rows, rules, forecastOptions) : earlyForecast;
     const byId = new Map(rows.map((row) => [row.id, row]));
-    const upcomingDeletions = first.flatMap(({ id, at }) => {
-      const row = byId.get(id);
-      return row === undefined ? [] : [{ row, at }];
-    });
+    const upcomingDeletions = first
+      .map(({ id, at }) => {
+        const row = byId.get(id);
+        return row === undefined ? null : { row, at };
+      })
+      .filter((entry) => entry !== null);
     const goodTimes = rows.filter(({ state }) => state === "verified").map(({ takenAt }) => takenAt);
     const beginsAt = retention.computeGracePeriodEnd(rules).getTime();
     return {

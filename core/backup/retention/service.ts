@@ -73,18 +73,18 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       clusters.readNames(),
       snapshots.listDatacenters(),
     ]);
-    return snapshotDatacenters.flatMap(({ clusterId, datacenter }) => {
-      const clusterName = names.get(clusterId);
-      if (clusterName === undefined) return [];
-      return [
-        {
+    return snapshotDatacenters
+      .map(({ clusterId, datacenter }) => {
+        const clusterName = names.get(clusterId);
+        if (clusterName === undefined) return null;
+        return {
           clusterId,
           clusterName,
           datacenter,
           retention: findApplicableSetting(retentions, { clusterId, datacenter }),
-        },
-      ];
-    });
+        };
+      })
+      .filter((dc) => dc !== null);
   }
 
   /** @returns a function that reads all snapshots of one of these datacenters, with what the rules need to know. */
@@ -149,19 +149,19 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const lastRuns = await store.findLastRuns(snapshotDatacenters);
       const usedRetentionIds = new Set(snapshotDatacenters.map(({ retention }) => retention?.id));
       return {
-        retentions: (await store.list()).flatMap((record) => {
-          const clusterName = names.get(record.clusterId);
-          const isShown = usedRetentionIds.has(record.id) || isPartlyInReach(reach, record);
-          return clusterName === undefined || !isShown
-            ? []
-            : [
-                {
+        retentions: (await store.list())
+          .map((record) => {
+            const clusterName = names.get(record.clusterId);
+            const isShown = usedRetentionIds.has(record.id) || isPartlyInReach(reach, record);
+            return clusterName === undefined || !isShown
+              ? null
+              : {
                   ...toRetention(record, clusterName),
                   fixed: managed.getManagedReason(record.id),
                   beginsAt: computeGracePeriodEnd(record).toISOString(),
-                },
-              ];
-        }),
+                };
+          })
+          .filter((retention) => retention !== null),
         places: snapshotDatacenters.map(({ retention, ...dc }) => ({
           ...dc,
           retentionId: retention?.enabled ? retention.id : null,

@@ -36,11 +36,13 @@ export function simulateRetentionYear(
     }),
   );
   const reasons = planRetention(candidates, { ...rules, timeZone: table.timeZone }, now);
-  const keptSnapshots = candidates.flatMap(({ id, takenAt }) => {
-    const keepReasons = reasons.get(id) ?? [];
-    const by = ruleNames.filter((rule) => keepReasons.some((reason) => reason.by === rule));
-    return keepReasons.length === 0 ? [] : [{ at: new Date(takenAt).toISOString(), by }];
-  });
+  const keptSnapshots = candidates
+    .map(({ id, takenAt }) => {
+      const keepReasons = reasons.get(id) ?? [];
+      const by = ruleNames.filter((rule) => keepReasons.some((reason) => reason.by === rule));
+      return keepReasons.length === 0 ? null : { at: new Date(takenAt).toISOString(), by };
+    })
+    .filter((snapshot) => snapshot !== null);
   return { runs, keptRuns: keptSnapshots.length + leftOut, kept: keptSnapshots };
 }
 

@@ -165,20 +165,20 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       const visibleDatacenters = assignSchedules(records, names).filter((dc) => isPartlyInReach(reach, dc));
       const describeCronCached = memoizeByKey((cron: string) => cron, describeCron);
       const usedScheduleIds = new Set(visibleDatacenters.map(({ schedule }) => schedule?.id));
-      const schedules = records.flatMap((record) => {
-        const clusterName = names.get(record.clusterId);
-        // A cluster's schedule is visible to all users with access to one of its datacenters.
-        const isShown = usedScheduleIds.has(record.id) || isPartlyInReach(reach, record);
-        return clusterName === undefined || !isShown
-          ? []
-          : [
-              {
+      const schedules = records
+        .map((record) => {
+          const clusterName = names.get(record.clusterId);
+          // A cluster's schedule is visible to all users with access to one of its datacenters.
+          const isShown = usedScheduleIds.has(record.id) || isPartlyInReach(reach, record);
+          return clusterName === undefined || !isShown
+            ? null
+            : {
                 ...toSchedule(record, clusterName),
                 words: describeCronCached(record.cron),
                 fixed: managed.getManagedReason(record.id),
-              },
-            ];
-      });
+              };
+        })
+        .filter((schedule) => schedule !== null);
       return { schedules, places: await loadLastAndNextRuns(visibleDatacenters) };
     },
 

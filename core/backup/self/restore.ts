@@ -74,10 +74,13 @@ function verifyListedFiles(
   sums: ReadonlyMap<string, string>,
   withArchives: boolean,
 ): string[] {
-  const listed = list.split("\n").flatMap((line) => {
-    const [, sum, name] = /^([0-9a-f]{64}) {2}(.+)$/.exec(line) ?? [];
-    return sum === undefined || name === undefined ? [] : [{ sum, name }];
-  });
+  const listed = list
+    .split("\n")
+    .map((line) => {
+      const [, sum, name] = /^([0-9a-f]{64}) {2}(.+)$/.exec(line) ?? [];
+      return sum === undefined || name === undefined ? null : { sum, name };
+    })
+    .filter((entry) => entry !== null);
   if (!listed.some(({ name }) => name === databaseName))
     throw createInvalidBackupError(file, "it is incomplete or has no database");
   const filesToRestore = listed.filter(({ name }) => withArchives || !name.startsWith(`${archivesName}/`));

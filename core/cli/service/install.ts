@@ -172,11 +172,13 @@ function checkFolderOwners({ folders }: ServiceHost, user: string): string | nul
 }
 
 function checkOtherFolders({ folders }: ServiceHost, user: string): string[] {
-  return [...new Set(folders.others)].flatMap((folder) => {
-    if (!existsSync(folder))
-      return [`${folder} doesn't exist. Mount or create it, then restart the service.`];
-    return isUnwritableBy(user, folder)
-      ? [`The user ${user} can't write to ${folder}. Change its owner.`]
-      : [];
-  });
+  return [...new Set(folders.others)]
+    .map((folder) => {
+      if (!existsSync(folder))
+        return `${folder} doesn't exist. Mount or create it, then restart the service.`;
+      return isUnwritableBy(user, folder)
+        ? `The user ${user} can't write to ${folder}. Change its owner.`
+        : null;
+    })
+    .filter((warning) => warning !== null);
 }

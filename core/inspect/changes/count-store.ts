@@ -116,12 +116,14 @@ export function createCountStore({ prisma, dialect }: Database) {
       const datacenterRows = parseTransientJson<[Datacenter, [string, string] | null, string | null][]>(
         row?.json ?? "[]",
       );
-      return datacenterRows.flatMap(([dc, latestVerified, sampleJson]) => {
-        if (latestVerified === null) return [];
-        const counts = storedCounts.readOr(latestVerified[1], null);
-        const sample = storedCounts.readOr(sampleJson, null);
-        return counts === null || sample === null ? [] : [{ dc, id: latestVerified[0], counts, sample }];
-      });
+      return datacenterRows
+        .map(([dc, latestVerified, sampleJson]) => {
+          if (latestVerified === null) return null;
+          const counts = storedCounts.readOr(latestVerified[1], null);
+          const sample = storedCounts.readOr(sampleJson, null);
+          return counts === null || sample === null ? null : { dc, id: latestVerified[0], counts, sample };
+        })
+        .filter((row) => row !== null);
     },
     async readRecordCounts(id: string): Promise<LastingRecordCounts | null> {
       const row = await prisma.snapshotChange.findUnique({ where: { id }, select: { countsJson: true } });

@@ -101,9 +101,11 @@ export function createChangeStore({ prisma, dialect }: Database) {
         take: limit,
         select: { id: true, clusterId: true, datacenter: true, takenAt: true },
       });
-      return snapshots.flatMap(({ clusterId, datacenter, ...rest }) =>
-        clusterId === null || datacenter === null ? [] : [{ ...rest, clusterId, datacenter }],
-      );
+      return snapshots
+        .map(({ clusterId, datacenter, ...rest }) =>
+          clusterId === null || datacenter === null ? null : { ...rest, clusterId, datacenter },
+        )
+        .filter((snapshot) => snapshot !== null);
     },
     /** The previous good snapshot. */
     findPreviousGood: ({ id, clusterId, datacenter, takenAt }: UncomparedSnapshot) =>
@@ -181,9 +183,11 @@ export function createChangeStore({ prisma, dialect }: Database) {
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
         ...(limit === undefined ? {} : { take: limit }),
       });
-      return groups.flatMap(({ clusterId, datacenter }) =>
-        clusterId === null || datacenter === null ? [] : [{ clusterId, datacenter }],
-      );
+      return groups
+        .map(({ clusterId, datacenter }) =>
+          clusterId === null || datacenter === null ? null : { clusterId, datacenter },
+        )
+        .filter((dc) => dc !== null);
     },
     /** The good ones of these snapshots. */
     async filterGoodIds(ids: string[]): Promise<ReadonlySet<string>> {

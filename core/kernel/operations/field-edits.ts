@@ -37,15 +37,17 @@ export function listFieldEdits({ changes }: { changes: AuditChanges | null }): E
   if (changes?.before == null || changes.after === null) return [];
   const before = new Map(flatten(changes.before, []));
   const after = new Map(flatten(changes.after, []));
-  return [...new Set([...after.keys(), ...before.keys()])].flatMap((field): Edit[] => {
-    const oldValue = before.get(field);
-    const newValue = after.get(field);
-    const label = field.split(".").map(toFieldLabel).join(" ").trim();
-    if (oldValue === undefined && newValue === changedSecretText)
-      return [{ field, label, before: null, after: changedSecretText }];
-    const isSame = JSON.stringify(oldValue ?? "") === JSON.stringify(newValue ?? "");
-    return isSame ? [] : [{ field, label, before: formatValue(oldValue), after: formatValue(newValue) }];
-  });
+  return [...new Set([...after.keys(), ...before.keys()])]
+    .map((field): Edit | null => {
+      const oldValue = before.get(field);
+      const newValue = after.get(field);
+      const label = field.split(".").map(toFieldLabel).join(" ").trim();
+      if (oldValue === undefined && newValue === changedSecretText)
+        return { field, label, before: null, after: changedSecretText };
+      const isSame = JSON.stringify(oldValue ?? "") === JSON.stringify(newValue ?? "");
+      return isSame ? null : { field, label, before: formatValue(oldValue), after: formatValue(newValue) };
+    })
+    .filter((edit) => edit !== null);
 }
 
 const toFieldLabel = (name: string): string =>

@@ -88,11 +88,12 @@ function toEncodingsPattern(letter: string): string {
  */
 function listBase64Forms(secret: string): string[] {
   const bytes = Buffer.from(secret);
-  return [0, 1, 2].flatMap((before) => {
-    const text = Buffer.concat([Buffer.alloc(before), bytes]).toString("base64");
-    const stablePart = text.slice([0, 2, 3][before], Math.floor(((before + bytes.length) * 4) / 3));
-    return stablePart.length < 2 * lettersLeast ? [] : [stablePart];
-  });
+  return [0, 1, 2]
+    .map((before) => {
+      const text = Buffer.concat([Buffer.alloc(before), bytes]).toString("base64");
+      return text.slice([0, 2, 3][before], Math.floor(((before + bytes.length) * 4) / 3));
+    })
+    .filter((stablePart) => stablePart.length >= 2 * lettersLeast);
 }
 
 /** The secret parts of a URL: everything after the host, and the user name and password. */

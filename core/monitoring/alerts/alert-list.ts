@@ -118,11 +118,13 @@ async function readSentNotifications(
         ?.flatMap((relatedAlert) => Object.entries(parseLatestMessages(relatedAlert))),
     );
   return (alert) =>
-    [...collectLatestMessages(alert)].flatMap(([channelId, { at: time }]) => {
-      const delivery = sent.find(
-        (candidate) => candidate.channelId === channelId && candidate.at.toISOString() === time,
-      );
-      if (delivery === undefined) return [];
-      return [{ channelName: delivery.channelName, at: time, state: delivery.state }];
-    });
+    [...collectLatestMessages(alert)]
+      .map(([channelId, { at: time }]) => {
+        const delivery = sent.find(
+          (candidate) => candidate.channelId === channelId && candidate.at.toISOString() === time,
+        );
+        if (delivery === undefined) return null;
+        return { channelName: delivery.channelName, at: time, state: delivery.state };
+      })
+      .filter((delivery) => delivery !== null);
 }

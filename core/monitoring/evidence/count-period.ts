@@ -52,9 +52,11 @@ async function* readSnapshots(store: EvidenceStore, span: ReportSpan, scope: Sco
       ...stored
         .filter(([, , , , , , isOnlyRecord]) => isOnlyRecord)
         .map(([id, name, , , at]) => [id, name, at] as const),
-      ...runs.flatMap(([id, name, , , , , , , at, isOnly]) =>
-        isOnly && at !== null && isWithin(at, span) ? [[id, name, at] as const] : [],
-      ),
+      ...runs
+        .map(([id, name, , , , , , , at, isOnly]) =>
+          isOnly && at !== null && isWithin(at, span) ? ([id, name, at] as const) : null,
+        )
+        .filter((run) => run !== null),
     ].map(([clusterId, datacenter, at]) => ({ clusterId, datacenter, ms: Date.parse(at) }));
     yield { slice, runs, stored, good };
   }

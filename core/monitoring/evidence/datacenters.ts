@@ -118,10 +118,12 @@ async function readSettings(store: EvidenceStore, end: Date) {
           ? null
           : `${describeCron(schedule.cron)}, ${schedule.timeZone}${schedule.enabled ? "" : " (off)"}`,
       retention: rules === undefined ? null : `${describeKeepRules(rules)}${rules.enabled ? "" : " (off)"}`,
-      copies: destinations.flatMap(({ id, name }) => {
-        const counts = tally.copies.get(id);
-        return counts === undefined ? [] : [{ destination: name, ...counts }];
-      }),
+      copies: destinations
+        .map(({ id, name }) => {
+          const counts = tally.copies.get(id);
+          return counts === undefined ? null : { destination: name, ...counts };
+        })
+        .filter((row) => row !== null),
     };
   };
 }

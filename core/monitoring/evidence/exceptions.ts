@@ -102,14 +102,16 @@ const rules: Record<ExceptionKind, Rule> = {
 
 /** Judges a period by the figures of its report, so that each exception can be looked up there. */
 export function judgeReportPeriod(figures: Figures): Pick<EvidenceReport, "verdict" | "exceptions"> {
-  const exceptions = exceptionKinds.flatMap((kind) => {
-    const counts = new Map<string, number>();
-    for (const { name, count } of rules[kind].find(figures))
-      if (count > 0) counts.set(name, (counts.get(name) ?? 0) + count);
-    const where = [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
-    const total = where.reduce((sum, { count }) => sum + count, 0);
-    return total === 0 ? [] : [{ kind, text: rules[kind].text(total, figures), where }];
-  });
+  const exceptions = exceptionKinds
+    .map((kind) => {
+      const counts = new Map<string, number>();
+      for (const { name, count } of rules[kind].find(figures))
+        if (count > 0) counts.set(name, (counts.get(name) ?? 0) + count);
+      const where = [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
+      const total = where.reduce((sum, { count }) => sum + count, 0);
+      return total === 0 ? null : { kind, text: rules[kind].text(total, figures), where };
+    })
+    .filter((exception) => exception !== null);
   if (exceptions.length > 0) return { verdict: "exceptions", exceptions };
   return { verdict: figures.datacenters.some(wasCovered) ? "passed" : "empty", exceptions };
 }

@@ -64,8 +64,10 @@ export function listDaysWithoutSnapshot(
   const first = toDayNumber(from.getTime());
   const last = toDayNumber(end.getTime() - 1);
   const covered = [first - 1, ...days.filter((day) => day >= first && day <= last), last + 1];
-  return covered.flatMap((day, at) => {
-    const next = covered[at + 1] ?? day;
-    return next > day + 1 ? [{ from: formatDayNumber(day + 1), to: formatDayNumber(next - 1) }] : [];
-  });
+  return covered
+    .map((day, at) => {
+      const next = covered[at + 1] ?? day;
+      return next > day + 1 ? { from: formatDayNumber(day + 1), to: formatDayNumber(next - 1) } : null;
+    })
+    .filter((range) => range !== null);
 }

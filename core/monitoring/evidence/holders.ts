@@ -86,16 +86,18 @@ function buildRecordedHistories(
   users: readonly UserView[],
   formatRoles: FormatRoles,
 ): Map<string, RoleHistory> {
-  const parsed = changes.flatMap(({ at, targetId, changesJson }) => {
-    const { data } = recordedChange.safeParse(parseIfJson(changesJson ?? "null"));
-    return data === undefined ? [] : [{ ...data, id: targetId, sinceMs: at.getTime() }];
-  });
+  const parsed = changes
+    .map(({ at, targetId, changesJson }) => {
+      const { data } = recordedChange.safeParse(parseIfJson(changesJson ?? "null"));
+      return data === undefined ? null : { ...data, id: targetId, sinceMs: at.getTime() };
+    })
+    .filter((change) => change !== null);
   // Old versions recorded a new user without the ID.
   const ids = new Map([
     ...users.map(({ name, id }) => [name, id] as const),
-    ...parsed.flatMap(({ id, before }) =>
-      id === null || before === null ? [] : [[before.name, id] as const],
-    ),
+    ...parsed
+      .map(({ id, before }) => (id === null || before === null ? null : ([before.name, id] as const)))
+      .filter((entry) => entry !== null),
   ]);
   const toHolder = (userRecord: z.output<typeof record>) =>
     userRecord === null

@@ -20,9 +20,11 @@ export function renderStandardsSection({ datacenters, notNeeded }: EvidenceRepor
 }
 
 function buildAssumedRpoRows(datacenters: EvidenceReport["datacenters"]): Row[] {
-  const assumed = datacenters.flatMap(({ objectiveAssumedUntil: until, ...dc }) =>
-    until === null ? [] : { until, label: formatEvidenceLabel(dc) },
-  );
+  const assumed = datacenters
+    .map(({ objectiveAssumedUntil: until, ...dc }) =>
+      until === null ? null : { until, label: formatEvidenceLabel(dc) },
+    )
+    .filter((note) => note !== null);
   return [...groupBy(assumed, ({ until }) => formatReportDay(until))].map(([until, group]) => [
     `No RPO is recorded before ${until}. The time until then is judged by the first known RPO.`,
     formatShortList(group.map(({ label }) => label)),
@@ -31,13 +33,15 @@ function buildAssumedRpoRows(datacenters: EvidenceReport["datacenters"]): Row[] 
 
 function buildRpoChangeRows(datacenters: EvidenceReport["datacenters"]): Row[] {
   const changes = datacenters.flatMap(({ objectives, ...dc }) =>
-    objectives.flatMap(({ from, minutes }, position) => {
-      const before = objectives[position - 1]?.minutes ?? minutes;
-      const text = `The RPO changed from ${formatReportMinutes(before)} to ${formatReportMinutes(minutes)} on ${formatReportDay(from)}.`;
-      return before === minutes
-        ? []
-        : { from, text, label: `${formatEvidenceLabel(dc)} at ${formatReportTime(from).slice(-5)}` };
-    }),
+    objectives
+      .map(({ from, minutes }, position) => {
+        const before = objectives[position - 1]?.minutes ?? minutes;
+        const text = `The RPO changed from ${formatReportMinutes(before)} to ${formatReportMinutes(minutes)} on ${formatReportDay(from)}.`;
+        return before === minutes
+          ? null
+          : { from, text, label: `${formatEvidenceLabel(dc)} at ${formatReportTime(from).slice(-5)}` };
+      })
+      .filter((change) => change !== null),
   );
   changes.sort((a, b) => a.from.localeCompare(b.from));
   return [...groupBy(changes, ({ text }) => text)].map(([text, group]) => [

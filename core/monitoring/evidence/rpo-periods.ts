@@ -25,19 +25,21 @@ export function judgeRpoPeriods(
   const sinceMs = since.getTime();
   const endMs = end.getTime();
   const changesMs = listRpoChangeTimes(records);
-  const objectives = gapsMinutes.flatMap((longestGapMinutes, at) => {
-    const minutes = records[at]?.minutes ?? currentMinutes;
-    const fromMs = Math.max(sinceMs, changesMs[at - 1] ?? sinceMs);
-    const untilMs = Math.min(endMs, changesMs[at] ?? endMs);
-    if (minutes === null || fromMs >= untilMs) return [];
-    return {
-      from: new Date(fromMs).toISOString(),
-      until: new Date(untilMs).toISOString(),
-      minutes,
-      longestGapMinutes,
-      isMet: longestGapMinutes * minuteMs <= computeOverdueAgeMs(minutes),
-    };
-  });
+  const objectives = gapsMinutes
+    .map((longestGapMinutes, at) => {
+      const minutes = records[at]?.minutes ?? currentMinutes;
+      const fromMs = Math.max(sinceMs, changesMs[at - 1] ?? sinceMs);
+      const untilMs = Math.min(endMs, changesMs[at] ?? endMs);
+      if (minutes === null || fromMs >= untilMs) return null;
+      return {
+        from: new Date(fromMs).toISOString(),
+        until: new Date(untilMs).toISOString(),
+        minutes,
+        longestGapMinutes,
+        isMet: longestGapMinutes * minuteMs <= computeOverdueAgeMs(minutes),
+      };
+    })
+    .filter((period) => period !== null);
   const recordedMs = records[0]?.sinceMs ?? endMs;
   const isAssumed = objectives.length > 0 && recordedMs > sinceMs + firstCheckMs;
   return { objectives, objectiveAssumedUntil: isAssumed ? new Date(recordedMs).toISOString() : null };

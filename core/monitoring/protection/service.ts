@@ -67,9 +67,11 @@ export function createProtectionService(deps: {
         status,
         protection: resolveProtection(settings, status),
       }));
-      const scheduled = protectedDatacenters.flatMap(({ status: { datacenter }, protection }) =>
-        protection?.schedule?.enabled ? [{ scheduleId: protection.schedule.id, datacenter }] : [],
-      );
+      const scheduled = protectedDatacenters
+        .map(({ status: { datacenter }, protection }) =>
+          protection?.schedule?.enabled ? { scheduleId: protection.schedule.id, datacenter } : null,
+        )
+        .filter((entry) => entry !== null);
       const runs = new Map((await store.listLatestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
       const lastDeliveries = await store.readLastDeliveries(settings.channels.map(({ id }) => id));
       const { offHostIds, latest } = await readCopies(protectedDatacenters, now);

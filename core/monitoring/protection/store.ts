@@ -32,10 +32,12 @@ export function createProtectionStore({ prisma, dialect }: Database) {
     /** The marks of one cluster, with the names that users read. */
     async listNotNeededSafeguards(clusterId: string) {
       const clusterMarks = (await readMarks())[clusterId];
-      return safeguardNames.flatMap((name) => {
-        const mark = clusterMarks?.[name];
-        return mark === undefined ? [] : { safeguard: safeguardLabels[name], ...mark };
-      });
+      return safeguardNames
+        .map((name) => {
+          const mark = clusterMarks?.[name];
+          return mark === undefined ? null : { safeguard: safeguardLabels[name], ...mark };
+        })
+        .filter((mark) => mark !== null);
     },
     putMarks: (marks: NotNeededMarks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(marks)),
 

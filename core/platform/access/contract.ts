@@ -121,10 +121,12 @@ export function computeReach(rights: CallerRoles, permission: Permission): Reach
 /** The scopes that a role of each list covers. */
 function intersectGrants(grants: readonly Grant[], other: readonly Grant[]): Grant[] {
   return grants.flatMap((a) =>
-    other.flatMap((b) => {
-      if (isRoleValidInScope(a, b)) return [b];
-      return isRoleValidInScope(b, a) ? [a] : [];
-    }),
+    other
+      .map((b) => {
+        if (isRoleValidInScope(a, b)) return b;
+        return isRoleValidInScope(b, a) ? a : null;
+      })
+      .filter((grant) => grant !== null),
   );
 }
 
@@ -132,9 +134,11 @@ function intersectGrants(grants: readonly Grant[], other: readonly Grant[]): Gra
 export function toReachFilter(reach: Reach) {
   if (reach === null) return {};
   // A role for all clusters has no such condition.
-  const scopes = reach.flatMap(({ clusterId, datacenter }) =>
-    clusterId === null ? [] : [{ clusterId, ...(datacenter === null ? {} : { datacenter }) }],
-  );
+  const scopes = reach
+    .map(({ clusterId, datacenter }) =>
+      clusterId === null ? null : { clusterId, ...(datacenter === null ? {} : { datacenter }) },
+    )
+    .filter((scope) => scope !== null);
   // Prisma ignores an empty OR inside an AND, so every row would match.
   return scopes.length === 0 ? { clusterId: { in: [] } } : { OR: scopes };
 }

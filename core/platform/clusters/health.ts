@@ -61,10 +61,11 @@ export function createHealthMonitor(deps: HealthDeps) {
       const current = await clusters.list();
       const names = new Map(current.map(({ id, name }) => [id, name]));
       const datacenters = lastReadings
-        .flatMap((reading) => {
+        .map((reading) => {
           const clusterName = names.get(reading.clusterId);
-          return clusterName === undefined ? [] : [{ ...reading, clusterName }];
+          return clusterName === undefined ? null : { ...reading, clusterName };
         })
+        .filter((reading) => reading !== null)
         .sort(compareDatacenters);
       const checkedAt = getLastRoundMs() === 0 ? null : new Date(getLastRoundMs()).toISOString();
       return {

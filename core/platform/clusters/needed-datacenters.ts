@@ -24,9 +24,9 @@ export async function readNeededDatacenters(
     listScheduled(),
     seen.readRemovedKeys(),
   ]);
-  const scheduledDatacenters = schedules.flatMap(({ clusterId, datacenter }) =>
-    datacenter === null ? [] : [{ clusterId, datacenter }],
-  );
+  const scheduledDatacenters = schedules
+    .map(({ clusterId, datacenter }) => (datacenter === null ? null : { clusterId, datacenter }))
+    .filter((dc) => dc !== null);
   const wholeClusters = new Set(
     schedules.filter(({ datacenter }) => datacenter === null).map(({ clusterId }) => clusterId),
   );

@@ -31,19 +31,19 @@ export function matchReplacedNodes(
   live: readonly LiveNode[],
   { nodes }: Pick<ArchivedNodeFacts, "nodes">,
 ): ReplacedNode[] {
-  const replaced = live.flatMap(({ name, id, address }) => {
-    const archivedNode = nodes.get(name.toLowerCase());
-    if (archivedNode === undefined || id === "" || archivedNode.id === id) return [];
-    return [
-      {
+  const replaced = live
+    .map(({ name, id, address }) => {
+      const archivedNode = nodes.get(name.toLowerCase());
+      if (archivedNode === undefined || id === "" || archivedNode.id === id) return null;
+      return {
         name,
         oldId: archivedNode.id,
         oldAddress: archivedNode.address,
         id,
         address,
         hasServiceAddress: archivedNode.hasServiceAddress,
-      },
-    ];
-  });
+      };
+    })
+    .filter((node) => node !== null);
   return replaced.sort((a, b) => compareNames(a.name, b.name));
 }

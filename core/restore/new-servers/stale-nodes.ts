@@ -89,11 +89,13 @@ export function matchStaleNodes(
   const liveNodes =
     members?.filter(({ isAlive }) => isAlive) ??
     replaced.filter((node) => findCatalogNode(node)?.ID === node.oldId);
-  const stale = liveNodes.flatMap((live) => {
-    const listed = findCatalogNode(live);
-    // Consul itself gives the name of a node without an ID to a member.
-    if (listed === undefined || listed.ID === "" || live.id === "") return [];
-    return listed.ID === live.id && listed.Address === live.address ? [] : [{ listed, live }];
-  });
+  const stale = liveNodes
+    .map((live) => {
+      const listed = findCatalogNode(live);
+      // Consul itself gives the name of a node without an ID to a member.
+      if (listed === undefined || listed.ID === "" || live.id === "") return null;
+      return listed.ID === live.id && listed.Address === live.address ? null : { listed, live };
+    })
+    .filter((pair) => pair !== null);
   return stale.sort((a, b) => compareNames(a.live.name, b.live.name));
 }

@@ -31,9 +31,9 @@ function matchRoute(
   const matchedPattern = best.find(({ endpoint }) => endpoint.method === method);
   if (matchedPattern === undefined) return { allowed: best.map(({ endpoint }) => endpoint.method) };
   const params = Object.fromEntries(
-    matchedPattern.parts.flatMap((part, i) =>
-      isParameter(part) ? [[part.slice(1, -1), decodePathPart(parts[i] ?? "")]] : [],
-    ),
+    matchedPattern.parts
+      .map((part, i) => (isParameter(part) ? [part.slice(1, -1), decodePathPart(parts[i] ?? "")] : null))
+      .filter((entry) => entry !== null),
   );
   return { endpoint: matchedPattern.endpoint, params };
 }

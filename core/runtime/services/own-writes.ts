@@ -22,11 +22,13 @@ export function createOwnWritesReader(
   plans: PartialRestoreFiles,
 ) {
   async function listDeletingPlans(dc: Datacenter, since: Date, until: Date) {
-    return (await partialRestoreStore.listInEffect(dc, since, until)).flatMap((row) => {
-      const { id, snapshotId, appliedAt: at } = row;
-      const count = parseStoredPlanFacts(row).counts.delete;
-      return at === null || count === 0 ? [] : [{ id, snapshotId, at, count }];
-    });
+    return (await partialRestoreStore.listInEffect(dc, since, until))
+      .map((row) => {
+        const { id, snapshotId, appliedAt: at } = row;
+        const count = parseStoredPlanFacts(row).counts.delete;
+        return at === null || count === 0 ? null : { id, snapshotId, at, count };
+      })
+      .filter((write) => write !== null);
   }
 
   return {
@@ -38,9 +40,11 @@ export function createOwnWritesReader(
           restore?.firstByteSentAt == null
             ? null
             : { id: restore.id, snapshotId: restore.snapshotId, at: restore.firstByteSentAt },
-        undone: undone.flatMap(({ undoneAt, ...row }) =>
-          undoneAt === null ? [] : [{ at: undoneAt, removed: estimateRemovedByUndo(row) }],
-        ),
+        undone: undone
+          .map(({ undoneAt, ...row }) =>
+            undoneAt === null ? null : { at: undoneAt, removed: estimateRemovedByUndo(row) },
+          )
+          .filter((undo) => undo !== null),
         deletions: await listDeletingPlans(dc, since, until),
       };
     },

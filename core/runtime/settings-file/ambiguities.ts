@@ -16,14 +16,14 @@ export function describeRepeatedEntries(
   return Object.entries(settings).flatMap(([kind, entries]) => {
     const subjects = entries.map(getSettingsEntryName);
     const getLineNumber = (at: number) => lines.get(`${kind}.${at}`);
-    return subjects.flatMap((subject, at) => {
-      const first = subjects.indexOf(subject);
-      return first === at
-        ? []
-        : [
-            `${kind} has two entries for ${subject}, in lines ${getLineNumber(first)} and ${getLineNumber(at)}`,
-          ];
-    });
+    return subjects
+      .map((subject, at) => {
+        const first = subjects.indexOf(subject);
+        return first === at
+          ? null
+          : `${kind} has two entries for ${subject}, in lines ${getLineNumber(first)} and ${getLineNumber(at)}`;
+      })
+      .filter((ambiguity) => ambiguity !== null);
   });
 }
 

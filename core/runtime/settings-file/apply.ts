@@ -94,17 +94,17 @@ export async function applySettingsFile(
     kind: keyof SavedConfigs,
     configuredEntries: Configured[],
   ) =>
-    configuredEntries.flatMap((configuredEntry, at) =>
-      isNew(kind)(configuredEntry, at, configuredEntries)
-        ? [
-            fillInSavedSecrets(
+    configuredEntries
+      .map((configuredEntry, at) =>
+        isNew(kind)(configuredEntry, at, configuredEntries)
+          ? fillInSavedSecrets(
               configuredEntry,
               filterEntryFileFields(emptyFields, kind, at),
               configs?.[kind].get(configuredEntry.name),
-            ),
-          ]
-        : [],
-    );
+            )
+          : null,
+      )
+      .filter((entry) => entry !== null);
   const changed: DeclaredSettings = {
     clusters: settings.clusters
       .filter(isNew("clusters"))

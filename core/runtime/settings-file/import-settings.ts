@@ -83,14 +83,16 @@ function extractSettingChanges({
 
 /** Changes that an operator doesn't expect of an import, even if they weaken nothing. */
 function describeSurprisingChanges(changes: readonly SettingChange[]): string[] {
-  return changes.flatMap(({ setting, before, after }) => {
-    if (setting === "cluster.addresses" && Array.isArray(before) && Array.isArray(after))
-      return before.every((address) => after.includes(address))
-        ? []
-        : ["replace the addresses of the cluster"];
-    if (setting === "cluster.objectiveMinutes")
-      return Number(after) > Number(before) ? ["alert later if snapshots stop"] : [];
-    const isDestinationSetting = setting.startsWith("destination.") && setting !== "destination.adopts";
-    return isDestinationSetting ? ["replace the settings of a destination"] : [];
-  });
+  return changes
+    .map(({ setting, before, after }) => {
+      if (setting === "cluster.addresses" && Array.isArray(before) && Array.isArray(after))
+        return before.every((address) => after.includes(address))
+          ? null
+          : "replace the addresses of the cluster";
+      if (setting === "cluster.objectiveMinutes")
+        return Number(after) > Number(before) ? "alert later if snapshots stop" : null;
+      const isDestinationSetting = setting.startsWith("destination.") && setting !== "destination.adopts";
+      return isDestinationSetting ? "replace the settings of a destination" : null;
+    })
+    .filter((weakening) => weakening !== null);
 }

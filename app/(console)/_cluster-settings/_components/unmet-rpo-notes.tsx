@@ -24,16 +24,16 @@ export function UnmetRpoNotes({ dc }: { dc?: Datacenter }) {
     shownDatacenters,
     (datacenter) => `${datacenter.clusterId} ${datacenter.objectiveMinutes}`,
   );
-  const notes = [...groups].flatMap(([key, groupDatacenters]) => {
-    const [first] = groupDatacenters;
-    const unmet = first && describeUnmetRpo(groupDatacenters, first.objectiveMinutes);
-    return unmet
-      ? [
-          <LazyContent key={key}>
-            <UnmetRpoNote id={first.clusterId} name={first.clusterName} unmet={unmet} />
-          </LazyContent>,
-        ]
-      : [];
-  });
+  const notes = [...groups]
+    .map(([key, groupDatacenters]) => {
+      const [first] = groupDatacenters;
+      const unmet = first && describeUnmetRpo(groupDatacenters, first.objectiveMinutes);
+      return unmet ? (
+        <LazyContent key={key}>
+          <UnmetRpoNote id={first.clusterId} name={first.clusterName} unmet={unmet} />
+        </LazyContent>
+      ) : null;
+    })
+    .filter((note) => note !== null);
   return notes.slice(0, notesMax);
 }

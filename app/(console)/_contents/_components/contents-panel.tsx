@@ -75,12 +75,14 @@ type Row = {
 
 /** A Register record is a node, a service or a check, and each has its own table. */
 function toTableRows(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
-  const parts = listKindsForType(record.name).flatMap((kind) => {
-    const kindSummary = kinds.find((candidate) => candidate.kind === kind);
-    return kindSummary === undefined
-      ? []
-      : [{ ...kindSummary, key: kind, name: recordTableTitles[kind], kind, isPart: true }];
-  });
+  const parts = listKindsForType(record.name)
+    .map((kind) => {
+      const kindSummary = kinds.find((candidate) => candidate.kind === kind);
+      return kindSummary === undefined
+        ? null
+        : { ...kindSummary, key: kind, name: recordTableTitles[kind], kind, isPart: true };
+    })
+    .filter((row) => row !== null);
   const row = { ...record, key: `${record.type}-${record.name}`, kind: undefined, isPart: false };
   return parts.length > 1 ? [row, ...parts] : [{ ...row, kind: parts[0]?.kind }];
 }

@@ -28,15 +28,17 @@ export function getFieldText(fields: BrowsedRecordFields, ...path: readonly stri
 export function getFieldNames(fields: BrowsedRecordFields, ...path: readonly string[]): string[] {
   const value = getField(fields, ...path);
   if (!Array.isArray(value)) return [];
-  return value.flatMap((item) => {
-    if (typeof item === "string") return [item];
-    if (isRedacted(item)) return [maskText];
-    if (!hasNestedFields(item)) return [];
-    const name = ["Name", "ServiceName", "NodeName", "TemplateName", "ID"]
-      .map((field) => item[field])
-      .find((text) => typeof text === "string" && text !== "");
-    return typeof name === "string" ? [name] : [];
-  });
+  return value
+    .map((item) => {
+      if (typeof item === "string") return item;
+      if (isRedacted(item)) return maskText;
+      if (!hasNestedFields(item)) return null;
+      const name = ["Name", "ServiceName", "NodeName", "TemplateName", "ID"]
+        .map((field) => item[field])
+        .find((text) => typeof text === "string" && text !== "");
+      return typeof name === "string" ? name : null;
+    })
+    .filter((text) => text !== null);
 }
 
 export function hasNestedFields(

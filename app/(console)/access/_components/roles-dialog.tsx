@@ -58,10 +58,12 @@ export function RolesDialog({ user, ...common }: Props) {
 
 /** An unknown role has no permissions, so it isn't offered again. */
 function toGrantDrafts(user: UserView): GrantDraft[] {
-  return user.grants.flatMap((grant) => {
-    const role = roleNames.find((name) => name === grant.role);
-    return role === undefined ? [] : [createGrantDraftRow(role, encodeScopeOption(grant))];
-  });
+  return user.grants
+    .map((grant) => {
+      const role = roleNames.find((name) => name === grant.role);
+      return role === undefined ? null : createGrantDraftRow(role, encodeScopeOption(grant));
+    })
+    .filter((row) => row !== null);
 }
 
 const ensureOneDraft = (drafts: GrantDraft[]): GrantDraft[] =>

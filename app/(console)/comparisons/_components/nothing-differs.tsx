@@ -55,10 +55,12 @@ function Earlier({ comparison, onPick }: { comparison: Comparison; onPick: (id: 
   const lists = useQueries({
     queries: earlier.map(({ query }) => ({ ...query, refetchInterval: false as const })),
   });
-  const suggestions = earlier.flatMap(({ label }, index) => {
-    const row = lists[index]?.data?.rows[0];
-    return row === undefined ? [] : [{ label, id: row.id }];
-  });
+  const suggestions = earlier
+    .map(({ label }, index) => {
+      const row = lists[index]?.data?.rows[0];
+      return row === undefined ? null : { label, id: row.id };
+    })
+    .filter((snapshot) => snapshot !== null);
   // Both times can lead to the same snapshot.
   const different = suggestions.filter(
     ({ id }, index) => suggestions.findIndex((other) => other.id === id) === index,

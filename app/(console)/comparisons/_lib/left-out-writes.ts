@@ -15,8 +15,10 @@ const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> 
 
 /** `2 Vault keys: vault/a, vault/b` */
 export const describeLeftOutWrites = ({ leftOut }: DifferenceList): string[] =>
-  leftOut.flatMap(({ reason, lost }) =>
-    lost === undefined
-      ? []
-      : `${pluralize(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
-  );
+  leftOut
+    .map(({ reason, lost }) =>
+      lost === undefined
+        ? null
+        : `${pluralize(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
+    )
+    .filter((text) => text !== null);

@@ -66,11 +66,16 @@ export function DatabaseBackupsPanel({ dialog }: { dialog: DialogController<Open
 
 /** The console is lost with its host, so these commands have to be stored somewhere else. */
 function RestoreCommands({ destinations }: { destinations: readonly Destination[] }) {
-  const commands = destinations.flatMap((destination) => {
-    const { backup, location, isSealed } = destination;
-    if (backup === null || location === null) return [];
-    return { destination, command: `${location.restoreCommand}${isSealed ? " --recovery-key kit.txt" : ""}` };
-  });
+  const commands = destinations
+    .map((destination) => {
+      const { backup, location, isSealed } = destination;
+      if (backup === null || location === null) return null;
+      return {
+        destination,
+        command: `${location.restoreCommand}${isSealed ? " --recovery-key kit.txt" : ""}`,
+      };
+    })
+    .filter((row) => row !== null);
   if (commands.length === 0) return null;
   return (
     <PanelBody className="stack" style={{ gap: 8 }}>

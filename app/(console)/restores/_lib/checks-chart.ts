@@ -36,9 +36,11 @@ export function buildChecksChart(
   appliedAt: string | null,
   times: Times,
 ): ChecksChart | null {
-  const points = samples.flatMap((sample) =>
-    sample.checksPassing === null ? [] : [{ atMs: Date.parse(sample.at), value: sample.checksPassing }],
-  );
+  const points = samples
+    .map((sample) =>
+      sample.checksPassing === null ? null : { atMs: Date.parse(sample.at), value: sample.checksPassing },
+    )
+    .filter((point) => point !== null);
   const [first] = points;
   const last = points.at(-1);
   if (first === undefined || last === undefined || points.length < 2) return null;

@@ -74,26 +74,30 @@ export function createCoverage(deps: {
     const findLatestCopyTime = (dc: CopyScope, id: string): StoredTime | null =>
       latestCopies.find((row) => row.destinationId === id && isSameScope(row, dc))?.latestAt ?? null;
     const gaps: CoverageGap[] = visibleDatacenters.flatMap(({ clusterId, datacenter, latestAt }) =>
-      records.flatMap((record) => {
-        const latestCopyTime = findLatestCopyTime({ clusterId, datacenter }, record.id);
-        const isUpToDate = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
-        return isUpToDate || !isShown(record, { clusterId, datacenter }, latestCopyTime)
-          ? []
-          : [{ clusterId, datacenter, destinationId: record.id, latestAt: latestCopyTime }];
-      }),
+      records
+        .map((record) => {
+          const latestCopyTime = findLatestCopyTime({ clusterId, datacenter }, record.id);
+          const isUpToDate = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
+          return isUpToDate || !isShown(record, { clusterId, datacenter }, latestCopyTime)
+            ? null
+            : { clusterId, datacenter, destinationId: record.id, latestAt: latestCopyTime };
+        })
+        .filter((gap) => gap !== null),
     );
     const gapCounts = await store.countMissingCopies(gaps);
 
     const summarizeCopies = (dc: CoverageDatacenterRow): DestinationCoverage[] =>
-      records.flatMap((record) => {
-        const latestAt = findLatestCopyTime(dc, record.id);
-        if (!isShown(record, dc, latestAt)) return [];
-        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isSameScope(gap, dc));
-        const gap = gapCounts.find((row) => Number(row.position) === at) ?? null;
-        const state = isOnHold(record) ? "held" : computeCoverageState(latestAt, gap);
-        const behind = Number(gap?.behind ?? 0n);
-        return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
-      });
+      records
+        .map((record) => {
+          const latestAt = findLatestCopyTime(dc, record.id);
+          if (!isShown(record, dc, latestAt)) return null;
+          const at = gaps.findIndex((gap) => gap.destinationId === record.id && isSameScope(gap, dc));
+          const gap = gapCounts.find((row) => Number(row.position) === at) ?? null;
+          const state = isOnHold(record) ? "held" : computeCoverageState(latestAt, gap);
+          const behind = Number(gap?.behind ?? 0n);
+          return { destinationId: record.id, state, latestAt: toIso(latestAt), behind };
+        })
+        .filter((cell) => cell !== null);
     const findLatestOffHostTime = (dc: CoverageDatacenterRow): StoredTime | null =>
       offHostIds.reduce<StoredTime | null>((last, id) => {
         const latestCopyTime = findLatestCopyTime(dc, id);

@@ -31,9 +31,11 @@ export async function loadSnapshotTrends(
     restores: await store.listRestoresInto(scope, span),
   }));
   return {
-    datacenters: scopes.flatMap(({ clusterId, clusterName, datacenter }) =>
-      clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
-    ),
+    datacenters: scopes
+      .map(({ clusterId, clusterName, datacenter }) =>
+        clusterId === null || datacenter === null ? null : { clusterId, clusterName, datacenter },
+      )
+      .filter((dc) => dc !== null),
     matching: matching.length,
     trends: await Promise.all(trends),
   };

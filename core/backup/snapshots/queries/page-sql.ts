@@ -49,9 +49,9 @@ const searchedColumns = [
 /** The condition for the rows that match a filter and are within reach. */
 export function buildSnapshotFilterSql(dialect: SqlDialect, filter: Filter, reach: Reach): SnapshotSql {
   const { clusterId, datacenter, state, source, pinned, q } = filter;
-  const equalityConditions = Object.entries({ clusterId, datacenter, state, source }).flatMap(
-    ([column, value]) => (value === undefined ? [] : [snapshotSql(`"${column}" = ?`, value)]),
-  );
+  const equalityConditions = Object.entries({ clusterId, datacenter, state, source })
+    .map(([column, value]) => (value === undefined ? null : snapshotSql(`"${column}" = ?`, value)))
+    .filter((condition) => condition !== null);
   return joinSqlWithAnd([
     ...equalityConditions,
     ...(pinned === undefined ? [] : [snapshotSql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),

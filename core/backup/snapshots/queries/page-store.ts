@@ -25,10 +25,12 @@ export function createPageStore(db: Database) {
 
   async function loadRankedRows(idRows: readonly RankedId[]) {
     const rows = await prisma.snapshot.findMany({ where: { id: { in: idRows.map(({ id }) => id) } } });
-    return idRows.flatMap(({ id, rank }) => {
-      const row = rows.find((candidate) => candidate.id === id);
-      return row === undefined ? [] : [{ ...row, rank: Number(rank) }];
-    });
+    return idRows
+      .map(({ id, rank }) => {
+        const row = rows.find((candidate) => candidate.id === id);
+        return row === undefined ? null : { ...row, rank: Number(rank) };
+      })
+      .filter((row) => row !== null);
   }
 
   return {

@@ -42,12 +42,13 @@ export function createSummaryStore(db: Database) {
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
     async listNamedDatacenters(reach: Reach, period: HistorySpan) {
       type NamedDatacenterRow = Datacenter & { clusterName: string | null; drawnId: string | null };
-      return (await queryRows<NamedDatacenterRow>(buildNamedDatacentersSql(period))).flatMap(
-        ({ clusterName, drawnId, ...dc }) =>
+      return (await queryRows<NamedDatacenterRow>(buildNamedDatacentersSql(period)))
+        .map(({ clusterName, drawnId, ...dc }) =>
           clusterName !== null && isPartlyInReach(reach, dc)
-            ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
-            : [],
-      );
+            ? { ...dc, clusterName, isDrawn: drawnId !== null }
+            : null,
+        )
+        .filter((dc) => dc !== null);
     },
     /** The snapshots that are being taken, and the latest attempts up to `now`. */
     async listRecentAttempts(reach: Reach, now: Date) {

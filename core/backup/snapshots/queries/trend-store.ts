@@ -69,9 +69,11 @@ export function createTrendStore({ prisma, dialect }: Database) {
         where: { clusterId, datacenter, firstByteSentAt: { gte, lt } },
         select: { id: true, state: true, firstByteSentAt: true },
       });
-      return restores.flatMap(({ firstByteSentAt, ...restore }) =>
-        firstByteSentAt === null ? [] : [{ ...restore, sentAt: firstByteSentAt.toISOString() }],
-      );
+      return restores
+        .map(({ firstByteSentAt, ...restore }) =>
+          firstByteSentAt === null ? null : { ...restore, sentAt: firstByteSentAt.toISOString() },
+        )
+        .filter((restore) => restore !== null);
     },
   };
 }

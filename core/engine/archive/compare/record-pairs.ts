@@ -83,12 +83,14 @@ function pairLegacyIntentions({ onlyBefore, onlyAfter }: UnpairedRecords): Expla
     if (getTextField(entry.fields, "Kind") !== "service-intentions") continue;
     const fields = getMapField(entry.fields, "Entry");
     const sources = getListField(fields, "Sources").filter(isRecordFields);
-    const migratedIntentions = sources.flatMap((source) => {
-      const intention = before.get(getTextField(source, "LegacyID"));
-      return intention !== undefined && isSource(intention.fields, source, getTextField(fields, "Name"))
-        ? [intention]
-        : [];
-    });
+    const migratedIntentions = sources
+      .map((source) => {
+        const intention = before.get(getTextField(source, "LegacyID"));
+        return intention !== undefined && isSource(intention.fields, source, getTextField(fields, "Name"))
+          ? intention
+          : null;
+      })
+      .filter((intention) => intention !== null);
     for (const intention of migratedIntentions)
       explainedRecords.push([intention, "the intention is part of a config entry"]);
     // If a user added a source since, the entry counts as a user's change.

@@ -58,7 +58,9 @@ const emptyResult = { keys: null, problem: null, notChecked: [] };
 export function selectLiveNames({ basis, listings, listedAfter }: DeletionCheckMemory): LiveNames {
   if (listedAfter !== basis?.latestId) return new Map();
   return new Map(
-    [...listings].flatMap(([kind, { names }]) => (names === null ? [] : [[kind, names] as const])),
+    [...listings]
+      .map(([kind, { names }]) => (names === null ? null : ([kind, names] as const)))
+      .filter((entry) => entry !== null),
   );
 }
 

@@ -188,12 +188,14 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     const datacenters = new Map(deps.datacenters().map((dc) => [toScopeKey(dc), dc]));
     for (const [key, { running }] of states)
       if (running === null && !datacenters.has(key)) states.delete(key);
-    const due = [...datacenters].flatMap(([key, dc]) => {
-      const checkState = getOrCreateState(key);
-      const occasion =
-        checkState.running !== null || restoring.has(key) ? null : findCheckOccasion(checkState, nowMs);
-      return occasion === null ? [] : [{ dc, checkState, occasion, rank: occasion === "due" ? 1 : 0 }];
-    });
+    const due = [...datacenters]
+      .map(([key, dc]) => {
+        const checkState = getOrCreateState(key);
+        const occasion =
+          checkState.running !== null || restoring.has(key) ? null : findCheckOccasion(checkState, nowMs);
+        return occasion === null ? null : { dc, checkState, occasion, rank: occasion === "due" ? 1 : 0 };
+      })
+      .filter((candidate) => candidate !== null);
     due.sort(
       (a, b) => a.rank - b.rank || Math.sign(a.checkState.pace.checkedMs - b.checkState.pace.checkedMs) || 0,
     );

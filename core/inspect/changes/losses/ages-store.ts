@@ -31,12 +31,14 @@ const buildTakenAfterFilter = ({ clusterId, datacenter }: Datacenter, since: Dat
 
 /** Leaves out empty parts, so that a snapshot which teaches nothing is never read again. */
 function toJson(lesson: Lesson, isForgotten = (_group: string) => false): string {
-  const parts = lessonParts.flatMap((part) => {
-    const groups = Object.entries(lesson[part] ?? {}).filter(
-      ([name]) => !isForgotten(name.replace(restoredEnd, "")),
-    );
-    return groups.length === 0 ? [] : [[part, Object.fromEntries(groups)]];
-  });
+  const parts = lessonParts
+    .map((part) => {
+      const groups = Object.entries(lesson[part] ?? {}).filter(
+        ([name]) => !isForgotten(name.replace(restoredEnd, "")),
+      );
+      return groups.length === 0 ? null : [part, Object.fromEntries(groups)];
+    })
+    .filter((entry) => entry !== null);
   return JSON.stringify(Object.fromEntries(parts));
 }
 

@@ -78,11 +78,13 @@ export function mergeKeyPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
   const groups = groupBy(keyPaths, ({ text, keyId }) =>
     /\/.*\//s.test(text) ? toTwoLevelFolder(text) : `${keyId}.`,
   );
-  const joined = [...groups.values()].flatMap(([first, ...others]): KeyPath[] => {
-    if (first === undefined) return [];
-    if (first.isFolder || others.length > 0) return [findCommonFolder([first, ...others])];
-    return [{ keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false }];
-  });
+  const joined = [...groups.values()]
+    .map(([first, ...others]): KeyPath | null => {
+      if (first === undefined) return null;
+      if (first.isFolder || others.length > 0) return findCommonFolder([first, ...others]);
+      return { keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false };
+    })
+    .filter((path) => path !== null);
   return joined.filter(
     (keyPath) => !joined.some((other) => other.keyId !== keyPath.keyId && includesKeyPath(other, keyPath)),
   );

@@ -79,15 +79,17 @@ export function createLossReports({
       const clustersById = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
       const checks = await store.listDeletionChecks();
       const lossesByDatacenter = groupBy(await listOpenLosses({}, minimumLevel), toScopeKey);
-      return (await datacenters()).flatMap((dc) => {
-        const cluster = clustersById.get(dc.clusterId);
-        if (cluster === undefined) return [];
-        return toState(
-          dc,
-          toDeletionCheck(checks.get(toScopeKey(dc)) ?? null, cluster),
-          lossesByDatacenter.get(toScopeKey(dc)) ?? [],
-        );
-      });
+      return (await datacenters())
+        .map((dc) => {
+          const cluster = clustersById.get(dc.clusterId);
+          if (cluster === undefined) return null;
+          return toState(
+            dc,
+            toDeletionCheck(checks.get(toScopeKey(dc)) ?? null, cluster),
+            lossesByDatacenter.get(toScopeKey(dc)) ?? [],
+          );
+        })
+        .filter((state) => state !== null);
     },
 
     /** Ended losses that no comparison of two snapshots shows. */

@@ -70,10 +70,12 @@ function createUnusualChangeFinder(
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
   const countByRecordType = (summary: SummaryAmounts) =>
-    summary.kinds.flatMap((counts) => {
-      const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
-      return kind === undefined ? [] : [{ kind, name: kind, group: kind, count: getCount(counts) }];
-    });
+    summary.kinds
+      .map((counts) => {
+        const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
+        return kind === undefined ? null : { kind, name: kind, group: kind, count: getCount(counts) };
+      })
+      .filter((amount) => amount !== null);
   let groups: Map<string, TimedAmount[]> | undefined;
 
   return (summary) => {

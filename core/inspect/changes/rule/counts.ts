@@ -45,24 +45,26 @@ export function findLargeCountFalls(
   percent: number,
 ): LostCount[] {
   if (percent === 0) return [];
-  return Object.entries(now).flatMap(([name, left]) => {
-    const isWiped = (formerCount: number) =>
-      !scalingCountNames.includes(name) && left * 100 <= formerCount * Math.min(percent, wipedPercent);
-    const getFormerCountIfLost = (
-      formerCount: number | undefined,
-      isLost: (formerCount: number) => boolean,
-    ): number =>
-      formerCount !== undefined && formerCount - left >= lostRecordsMin && isLost(formerCount)
-        ? formerCount
-        : 0;
-    // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
-    const formerCount =
-      Math.max(
-        getFormerCountIfLost(recent?.[name], isWiped),
-        getFormerCountIfLost(usual[name], (formerCount) => left * 100 < formerCount * percent),
-      ) || getFormerCountIfLost(last?.[name], () => left === 0 && name in usual);
-    return formerCount === 0 ? [] : [{ name, usual: formerCount, left }];
-  });
+  return Object.entries(now)
+    .map(([name, left]) => {
+      const isWiped = (formerCount: number) =>
+        !scalingCountNames.includes(name) && left * 100 <= formerCount * Math.min(percent, wipedPercent);
+      const getFormerCountIfLost = (
+        formerCount: number | undefined,
+        isLost: (formerCount: number) => boolean,
+      ): number =>
+        formerCount !== undefined && formerCount - left >= lostRecordsMin && isLost(formerCount)
+          ? formerCount
+          : 0;
+      // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
+      const formerCount =
+        Math.max(
+          getFormerCountIfLost(recent?.[name], isWiped),
+          getFormerCountIfLost(usual[name], (formerCount) => left * 100 < formerCount * percent),
+        ) || getFormerCountIfLost(last?.[name], () => left === 0 && name in usual);
+      return formerCount === 0 ? null : { name, usual: formerCount, left };
+    })
+    .filter((count) => count !== null);
 }
 
 export const hasUsualCount = (left: number, usual: number): boolean => left >= usual * fullShare;

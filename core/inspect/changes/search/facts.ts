@@ -35,9 +35,13 @@ export async function readDeletionFacts(
   const absent = await findAbsentKeysAndRecords(base.index, observation);
   // After a restore, the base can have what a loss of another snapshot lacks.
   const claimed = mergeMissing(
-    losses.flatMap(({ missing, snapshotId }) =>
-      missing === null ? [] : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
-    ),
+    losses
+      .map(({ missing, snapshotId }) =>
+        missing === null
+          ? null
+          : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
+      )
+      .filter((missing) => missing !== null),
   );
   const claimedKeys = toNameSet(claimed.keys);
   const claimedRecords = new Set(claimed.records.map(toMissingRecordKey));
@@ -45,10 +49,14 @@ export async function readDeletionFacts(
     claimed.keys.length === 0 || absent.keyPaths.length === 0
       ? absent.keyPaths
       : await absent.keys.where((key) => !isKeyInNameSet(claimedKeys, key)).readMissingPaths();
-  const shortfalls = absent.shortfalls.flatMap(({ count, of, ...shortfall }) => {
-    const claimedCount = sumPartCounts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
-    return count > claimedCount ? { ...shortfall, count: count - claimedCount, of: of - claimedCount } : [];
-  });
+  const shortfalls = absent.shortfalls
+    .map(({ count, of, ...shortfall }) => {
+      const claimedCount = sumPartCounts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
+      return count > claimedCount
+        ? { ...shortfall, count: count - claimedCount, of: of - claimedCount }
+        : null;
+    })
+    .filter((shortfall) => shortfall !== null);
   const hasNewRecords = absent.records.some((record) => !claimedRecords.has(toMissingRecordKey(record)));
   if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
 

@@ -12,11 +12,13 @@ type Judge = (dc: MonitoredDatacenter, name: string, nowMs: number) => AlertFind
 export const judgeEachDatacenter =
   (judge: Judge) =>
   ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
-    datacenters.flatMap((dc) => {
-      const { clusterId, clusterName, datacenter } = dc;
-      const content = judge(dc, formatDatacenterInCluster(dc), nowMs);
-      return content === null ? [] : [{ clusterId, clusterName, datacenter, content }];
-    });
+    datacenters
+      .map((dc) => {
+        const { clusterId, clusterName, datacenter } = dc;
+        const content = judge(dc, formatDatacenterInCluster(dc), nowMs);
+        return content === null ? null : { clusterId, clusterName, datacenter, content };
+      })
+      .filter((finding) => finding !== null);
 
 export const formatDatacenterInCluster = ({
   datacenter,
@@ -58,21 +60,28 @@ export function findExpiryAlerts(
   what: string,
   detail: string,
 ): AlertFinding[] {
-  return expiries.flatMap(
-    ({ clusterId, clusterName, validUntil, lifetimeMs = Number.POSITIVE_INFINITY }): AlertFinding[] => {
-      if (validUntil === "never") return [];
-      if (validUntil === "unknown") return [{ clusterId, clusterName, content: "as before" }];
-      const leftMs = Date.parse(validUntil) - nowMs;
-      if (leftMs > Math.min(noticeDays * dayMs, lifetimeMs / 10)) return [];
-      const content = {
-        severity: leftMs <= Math.min(warningDays * dayMs, lifetimeMs / 20) ? "warning" : "notice",
-        title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${formatUtcTimestamp(validUntil)}.`,
-        detail,
-        action: createLinkAction("Replace…", "/clusters"),
-      } as const;
-      return [{ clusterId, clusterName, content }];
-    },
-  );
+  return expiries
+    .map(
+      ({
+        clusterId,
+        clusterName,
+        validUntil,
+        lifetimeMs = Number.POSITIVE_INFINITY,
+      }): AlertFinding | null => {
+        if (validUntil === "never") return null;
+        if (validUntil === "unknown") return { clusterId, clusterName, content: "as before" };
+        const leftMs = Date.parse(validUntil) - nowMs;
+        if (leftMs > Math.min(noticeDays * dayMs, lifetimeMs / 10)) return null;
+        const content = {
+          severity: leftMs <= Math.min(warningDays * dayMs, lifetimeMs / 20) ? "warning" : "notice",
+          title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${formatUtcTimestamp(validUntil)}.`,
+          detail,
+          action: createLinkAction("Replace…", "/clusters"),
+        } as const;
+        return { clusterId, clusterName, content };
+      },
+    )
+    .filter((finding) => finding !== null);
 }
 
 export const formatUtcTimestamp = (at: string): string =>

@@ -9,18 +9,20 @@ const backupPatienceMs = 60 * minuteMs;
 /** Finds late backups of Snapkeep's database, and an instance key that only this host has. */
 export async function findBackupProblems({ ask, nowMs }: ConditionContext): Promise<AlertFinding[]> {
   const backups = await ask.backups();
-  const findings = backups.flatMap(({ id, name, lastAt, ageMs, fault }): AlertFinding[] => {
-    const key = `backup/${id}`;
-    const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
-    if (lateMs === null) return [{ key, content: "as before" }];
-    if (lateMs <= backupPatienceMs) return [];
-    const since = lastAt === null ? "" : ` since ${formatUtcTimestamp(lastAt)}`;
-    const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
-    const detail =
-      fault ??
-      "A backup is still running, or hasn't started. After Snapkeep's database is restored, backups resume after 15 minutes.";
-    return [{ key, content: { severity: "warning", title, detail, action: destinationsLinkAction } }];
-  });
+  const findings = backups
+    .map(({ id, name, lastAt, ageMs, fault }): AlertFinding | null => {
+      const key = `backup/${id}`;
+      const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
+      if (lateMs === null) return { key, content: "as before" };
+      if (lateMs <= backupPatienceMs) return null;
+      const since = lastAt === null ? "" : ` since ${formatUtcTimestamp(lastAt)}`;
+      const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
+      const detail =
+        fault ??
+        "A backup is still running, or hasn't started. After Snapkeep's database is restored, backups resume after 15 minutes.";
+      return { key, content: { severity: "warning", title, detail, action: destinationsLinkAction } };
+    })
+    .filter((finding) => finding !== null);
   if (backups.length === 0) return findNoDatabaseBackupNotice(ask);
   if (backups.some(({ needs }) => needs !== "key")) return findings;
   const content = {

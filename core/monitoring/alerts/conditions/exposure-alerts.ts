@@ -61,7 +61,9 @@ export async function findExposures({ own, ask }: ConditionContext): Promise<Ale
       content: describeUnencryptedFiles(listing),
     })),
   ];
-  return candidates.flatMap(({ key, content }) => (content === null ? [] : [{ key, content }]));
+  return candidates
+    .map(({ key, content }) => (content === null ? null : { key, content }))
+    .filter((finding) => finding !== null);
 }
 
 /** The notice that destinations exist, but the loss of this host would take the database with it. */

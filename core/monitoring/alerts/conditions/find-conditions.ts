@@ -56,15 +56,17 @@ export async function findConditions(
   const asBefore = new Set(findings.filter(({ content }) => content === "as before").map(({ key }) => key));
   return {
     isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
-    conditions: findings.flatMap(({ content, key, condition, clusterId, clusterName, datacenter }) => {
-      if (content === "as before") return [];
-      const scope = {
-        clusterId: clusterId ?? null,
-        clusterName: clusterName ?? "",
-        datacenter: datacenter ?? null,
-      };
-      return [{ key, condition, ...scope, ...content }];
-    }),
+    conditions: findings
+      .map(({ content, key, condition, clusterId, clusterName, datacenter }) => {
+        if (content === "as before") return null;
+        const scope = {
+          clusterId: clusterId ?? null,
+          clusterName: clusterName ?? "",
+          datacenter: datacenter ?? null,
+        };
+        return { key, condition, ...scope, ...content };
+      })
+      .filter((finding) => finding !== null),
   };
 }
 

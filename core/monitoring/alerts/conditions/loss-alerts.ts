@@ -34,24 +34,26 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
     const list = lossListsByCheck.get(context) ?? context.ask.losses.listAlerting();
     lossListsByCheck.set(context, list);
     const datacenters = new Map(context.datacenters.map((status) => [toScopeKey(status), status]));
-    return (await list).flatMap((loss): AlertFinding[] => {
-      const dc = datacenters.get(toScopeKey(loss));
-      if (dc === undefined || isLargeLoss(loss) !== (condition === "removal")) return [];
-      const { clusterId, clusterName, datacenter } = dc;
-      // The key stays the same if the loss becomes large.
-      const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
-      if (!loss.isSeenTwice) return [{ key, content: "as before" }];
-      // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
-      const isHeadline = !isNoticeOrSmaller(loss.currentLevel) && isShownInStatus(loss, context.nowMs);
-      if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return [];
-      const content = {
-        severity: loss.currentLevel,
-        title: `${formatDatacenterInCluster(dc)} ${isLargeLoss(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
-        detail: describeDeletion(loss),
-        action: createLinkAction("Open", buildDatacenterHref(dc)),
-      };
-      return [{ key, clusterId, clusterName, datacenter, content }];
-    });
+    return (await list)
+      .map((loss): AlertFinding | null => {
+        const dc = datacenters.get(toScopeKey(loss));
+        if (dc === undefined || isLargeLoss(loss) !== (condition === "removal")) return null;
+        const { clusterId, clusterName, datacenter } = dc;
+        // The key stays the same if the loss becomes large.
+        const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
+        if (!loss.isSeenTwice) return { key, content: "as before" };
+        // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
+        const isHeadline = !isNoticeOrSmaller(loss.currentLevel) && isShownInStatus(loss, context.nowMs);
+        if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return null;
+        const content = {
+          severity: loss.currentLevel,
+          title: `${formatDatacenterInCluster(dc)} ${isLargeLoss(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
+          detail: describeDeletion(loss),
+          action: createLinkAction("Open", buildDatacenterHref(dc)),
+        };
+        return { key, clusterId, clusterName, datacenter, content };
+      })
+      .filter((finding) => finding !== null);
   },
 });
 

@@ -120,19 +120,25 @@ export async function findWentBackAlerts({ datacenters, ask }: ConditionContext)
   const proven = (await ask.outages.listOffers()).filter(({ proofText }) => proofText !== null);
   const oldestFirst = proven.toSorted((a, b) => Date.parse(a.takenAt) - Date.parse(b.takenAt));
   // The message names the oldest snapshot, because the others show an accident, and someone may restore it.
-  return [...groupBy(oldestFirst, toWentBackKey)].flatMap(([key, [offer]]): AlertFinding[] => {
-    const dc = offer && datacenters.find((candidate) => toScopeKey(candidate) === toScopeKey(offer));
-    if (offer === undefined || dc === undefined) return [];
-    const content: AlertContent = {
-      severity: offer.isRecurring ? "notice" : "warning",
-      title: `${formatDatacenterInCluster(dc)} went back in time.`,
-      detail: `${offer.proofText} Old values and deleted tokens may be back. The snapshot from ${formatUtcTimestamp(offer.takenAt)} was taken before that${offer.showsAccident ? ", but lacks deleted records, so don't restore all of it" : ""}.`,
-      action: createLinkAction("Open", buildDatacenterHref(dc)),
-    };
-    return [
-      { key, clusterId: dc.clusterId, clusterName: dc.clusterName, datacenter: dc.datacenter, content },
-    ];
-  });
+  return [...groupBy(oldestFirst, toWentBackKey)]
+    .map(([key, [offer]]): AlertFinding | null => {
+      const dc = offer && datacenters.find((candidate) => toScopeKey(candidate) === toScopeKey(offer));
+      if (offer === undefined || dc === undefined) return null;
+      const content: AlertContent = {
+        severity: offer.isRecurring ? "notice" : "warning",
+        title: `${formatDatacenterInCluster(dc)} went back in time.`,
+        detail: `${offer.proofText} Old values and deleted tokens may be back. The snapshot from ${formatUtcTimestamp(offer.takenAt)} was taken before that${offer.showsAccident ? ", but lacks deleted records, so don't restore all of it" : ""}.`,
+        action: createLinkAction("Open", buildDatacenterHref(dc)),
+      };
+      return {
+        key,
+        clusterId: dc.clusterId,
+        clusterName: dc.clusterName,
+        datacenter: dc.datacenter,
+        content,
+      };
+    })
+    .filter((finding) => finding !== null);
 }
 
 export const judgeWentBackOutcome: AlertOutcomeRule = () => ({

@@ -70,17 +70,17 @@ export function selectPendingMessages(
     const { remindsForMs } = getConditionKind(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
   };
-  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()].flatMap(
-    (group): SendableAlert[] => {
+  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()]
+    .map((group): SendableAlert | null => {
       const current = group.filter(({ sends }) => sends !== "nothing");
       const subscribed = current.find((alert) => isSubscribedTo(channel, alert));
       const words = mergeAlertTexts(current);
-      if (subscribed === undefined || words === undefined) return [];
+      if (subscribed === undefined || words === undefined) return null;
       const { id, key, condition, since, toldJson } =
         group.find((alert) => getLastSentTime(alert) !== undefined) ?? subscribed;
-      return [{ ...words, id, key, condition, since, toldJson }];
-    },
-  );
+      return { ...words, id, key, condition, since, toldJson };
+    })
+    .filter((alert) => alert !== null);
   const byKind = groupBy(wanted, (alert) => {
     const { received, awaited } = getReceipt(alert);
     const needsReminder = isDue(getLastSentTime(alert)) && isUrgent(alert);

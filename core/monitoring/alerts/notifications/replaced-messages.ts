@@ -12,24 +12,28 @@ import { parseStoredMessage, type StoredMessage, toOccurrenceKey } from "./resol
 export function dropReplacedAlerts(
   waiting: readonly DeliveryRecord[],
 ): { id: string; message: StoredMessage }[] {
-  const deliveries = waiting.flatMap((row) => {
-    const message = row.kind === "raised" || row.kind === "repeated" ? parseStoredMessage(row) : null;
-    return message === null ? [] : [{ ...row, message }];
-  });
+  const deliveries = waiting
+    .map((row) => {
+      const message = row.kind === "raised" || row.kind === "repeated" ? parseStoredMessage(row) : null;
+      return message === null ? null : { ...row, message };
+    })
+    .filter((delivery) => delivery !== null);
   const mentions = groupBy(
     deliveries.flatMap(({ at, message }) => message.alarms.map((alert) => ({ ...alert, at }))),
     toOccurrenceKey,
   );
-  return deliveries.flatMap(({ id, at, message }) => {
-    // After the clock was set back, the worse message can look like the earlier one.
-    const isReplaced = (alert: AlertText): boolean =>
-      (mentions.get(toOccurrenceKey(alert)) ?? []).some(
-        (mention) => mention.at > at && !isMoreSevere(alert.severity, mention.severity),
-      );
-    const replaced = message.alarms.filter(isReplaced);
-    if (replaced.length === 0) return [];
-    const left = message.alarms.filter((alert) => !isReplaced(alert));
-    const stillOpen = [...(message.stillOpen ?? []), ...(message.mayHaveArrived ? replaced : [])];
-    return [{ id, message: { ...message, alarms: left, stillOpen } }];
-  });
+  return deliveries
+    .map(({ id, at, message }) => {
+      // After the clock was set back, the worse message can look like the earlier one.
+      const isReplaced = (alert: AlertText): boolean =>
+        (mentions.get(toOccurrenceKey(alert)) ?? []).some(
+          (mention) => mention.at > at && !isMoreSevere(alert.severity, mention.severity),
+        );
+      const replaced = message.alarms.filter(isReplaced);
+      if (replaced.length === 0) return null;
+      const left = message.alarms.filter((alert) => !isReplaced(alert));
+      const stillOpen = [...(message.stillOpen ?? []), ...(message.mayHaveArrived ? replaced : [])];
+      return { id, message: { ...message, alarms: left, stillOpen } };
+    })
+    .filter((delivery) => delivery !== null);
 }

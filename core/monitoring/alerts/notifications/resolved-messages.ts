@@ -53,10 +53,12 @@ export const parseStoredMessage = ({ messageJson }: Pick<Row, "messageJson">): S
  * @returns the changed messages with their remaining alerts.
  */
 export function reconcileResolvedMessages(rows: readonly Row[]): { id: string; message: StoredMessage }[] {
-  const deliveries = rows.flatMap((row): ParsedDelivery[] => {
-    const message = parseStoredMessage(row);
-    return message === null ? [] : [{ ...row, message }];
-  });
+  const deliveries = rows
+    .map((row): ParsedDelivery | null => {
+      const message = parseStoredMessage(row);
+      return message === null ? null : { ...row, message };
+    })
+    .filter((delivery) => delivery !== null);
   const ends = deliveries.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
   const raisingDeliveries = deliveries.filter(({ kind }) => kind === "raised" || kind === "repeated");
   const receivedKeys = new Set(raisingDeliveries.flatMap(listPossiblyReceivedAlerts).map(toOccurrenceKey));

@@ -96,22 +96,26 @@ export function groupAlerts(
     if (outage !== undefined) return responding.has(toScopeKey(outage)) ? outage.id : toOwnCauseKey(outage);
     return findDenial(alert) === null ? toOwnCauseKey(alert) : `token ${alert.clusterId}`;
   };
-  const groups = [...groupBy(alerts, toGroupKey)].flatMap(([id, groupedAlerts]) => {
-    const [first, ...others] = groupedAlerts.toSorted((a, b) => rankByUrgency(a) - rankByUrgency(b));
-    if (first === undefined) return [];
-    const members: Members = [first, ...others];
-    const affected =
-      first.datacenter === null
-        ? (connectionsByCluster.get(first.clusterId) ?? []).map(({ health }) => health)
-        : groupedAlerts;
-    const datacenters = listUniqueDatacenters(affected);
-    const denial = findDenial(first);
-    const words =
-      denial === null ? describeAlertGroup(members, datacenters, sizes) : describeTokenDenial(first, denial);
-    const { severity } = groupedAlerts.toSorted(compareBySeverity)[0] ?? first;
-    const since = groupedAlerts.map((alert) => alert.since).sort()[0] ?? first.since;
-    return [{ id, severity, since, ...words, datacenters, alerts: [...members], rank: rankByUrgency(first) }];
-  });
+  const groups = [...groupBy(alerts, toGroupKey)]
+    .map(([id, groupedAlerts]) => {
+      const [first, ...others] = groupedAlerts.toSorted((a, b) => rankByUrgency(a) - rankByUrgency(b));
+      if (first === undefined) return null;
+      const members: Members = [first, ...others];
+      const affected =
+        first.datacenter === null
+          ? (connectionsByCluster.get(first.clusterId) ?? []).map(({ health }) => health)
+          : groupedAlerts;
+      const datacenters = listUniqueDatacenters(affected);
+      const denial = findDenial(first);
+      const words =
+        denial === null
+          ? describeAlertGroup(members, datacenters, sizes)
+          : describeTokenDenial(first, denial);
+      const { severity } = groupedAlerts.toSorted(compareBySeverity)[0] ?? first;
+      const since = groupedAlerts.map((alert) => alert.since).sort()[0] ?? first.since;
+      return { id, severity, since, ...words, datacenters, alerts: [...members], rank: rankByUrgency(first) };
+    })
+    .filter((group) => group !== null);
   return groups
     .sort((a, b) => compareBySeverity(a, b) || a.rank - b.rank || a.since.localeCompare(b.since))
     .map(({ rank: _, ...group }) => group);
@@ -120,9 +124,11 @@ export function groupAlerts(
 function listUniqueDatacenters(
   scopes: readonly Pick<AlertView, "clusterId" | "clusterName" | "datacenter">[],
 ) {
-  const datacenters = scopes.flatMap(({ clusterId, clusterName, datacenter }) =>
-    clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
-  );
+  const datacenters = scopes
+    .map(({ clusterId, clusterName, datacenter }) =>
+      clusterId === null || datacenter === null ? null : { clusterId, clusterName, datacenter },
+    )
+    .filter((dc) => dc !== null);
   return [...new Map(datacenters.map((dc) => [toScopeKey(dc), dc])).values()];
 }
 

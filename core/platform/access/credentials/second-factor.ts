@@ -180,11 +180,13 @@ export function hashRecoveryCode(text: string): string {
 function toQrPath(text: string): TotpBegun["qr"] {
   const { data, size } = encode(text, { ecc: "M", border: 4 });
   const runs = data.flatMap((row, y) =>
-    row.flatMap((dark, x) => {
-      if (!dark || row[x - 1] === true) return [];
-      const end = row.indexOf(false, x);
-      return [`M${x} ${y}h${(end < 0 ? size : end) - x}v1H${x}z`];
-    }),
+    row
+      .map((dark, x) => {
+        if (!dark || row[x - 1] === true) return null;
+        const end = row.indexOf(false, x);
+        return `M${x} ${y}h${(end < 0 ? size : end) - x}v1H${x}z`;
+      })
+      .filter((path) => path !== null),
   );
   return { size, path: runs.join("") };
 }

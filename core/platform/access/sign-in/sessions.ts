@@ -31,11 +31,13 @@ export function createSignInSessions(deps: {
   /** The session cookies of a request, each under the name that the library expects. The current one is first. */
   function extractSessionCookies(headers: Headers): { only: Headers; isFormer: boolean }[] {
     const pairs = toAuthLibraryHeaders(headers, "unknown", "session_token").get("cookie")?.split("; ") ?? [];
-    return (deps.baseUrl.startsWith("https:") ? [cookie, formerCookie] : [cookie]).flatMap((name) => {
-      const value = pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length);
-      if (value === undefined) return [];
-      return { only: new Headers({ cookie: `${cookie}${value}` }), isFormer: name === formerCookie };
-    });
+    return (deps.baseUrl.startsWith("https:") ? [cookie, formerCookie] : [cookie])
+      .map((name) => {
+        const value = pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length);
+        if (value === undefined) return null;
+        return { only: new Headers({ cookie: `${cookie}${value}` }), isFormer: name === formerCookie };
+      })
+      .filter((candidate) => candidate !== null);
   }
 
   return {

@@ -122,7 +122,9 @@ function toVector(fields: CanonicalFields): string {
   const getColumnText = (column: (typeof hashedColumns)[number]) =>
     String(getAuditColumn(fields, column) ?? "");
   const words = splitWordsAndGaps(searchedColumns.map(getColumnText).join(gap));
-  const placed = words.flatMap((word, index) => (word === gap ? [] : [`${word}:${index + 1}`]));
+  const placed = words
+    .map((word, index) => (word === gap ? null : `${word}:${index + 1}`))
+    .filter((lexeme) => lexeme !== null);
   return [...placed, ...toUnsearchableTokens(getColumnText("outcome"))].join(" ");
 }
 

@@ -22,9 +22,11 @@ export async function readKnownServers(
   const inSnapshots = await readSnapshotServers(
     datacenters.filter(({ raftServers }) => raftServers.length === 0),
   );
-  return datacenters.flatMap(({ clusterId, datacenter, raftServers }) => {
-    const clusterName = clusterNames.get(clusterId);
-    const servers = inSnapshots.get(toScopeKey({ clusterId, datacenter })) ?? raftServers;
-    return clusterName === undefined ? [] : [{ clusterId, clusterName, datacenter, servers }];
-  });
+  return datacenters
+    .map(({ clusterId, datacenter, raftServers }) => {
+      const clusterName = clusterNames.get(clusterId);
+      const servers = inSnapshots.get(toScopeKey({ clusterId, datacenter })) ?? raftServers;
+      return clusterName === undefined ? null : { clusterId, clusterName, datacenter, servers };
+    })
+    .filter((dc) => dc !== null);
 }

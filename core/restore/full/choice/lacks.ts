@@ -26,15 +26,19 @@ export function findDepletedCounts(
   refills: readonly TimedCounts[],
   sinceMs: number,
 ): DepletedCount[] {
-  return judgedTypes.flatMap((name) => {
-    if (history[0]?.counts[name] === undefined) return [];
-    const lack = detectLack(toCountPoints(history, name), toCountPoints(refills, name), sinceMs);
-    return lack === null ? [] : [{ name, ...lack }];
-  });
+  return judgedTypes
+    .map((name) => {
+      if (history[0]?.counts[name] === undefined) return null;
+      const lack = detectLack(toCountPoints(history, name), toCountPoints(refills, name), sinceMs);
+      return lack === null ? null : { name, ...lack };
+    })
+    .filter((lack) => lack !== null);
 }
 
 const toCountPoints = (history: readonly TimedCounts[], name: string): Point[] =>
-  history.flatMap(({ atMs, counts: { [name]: count } }) => (count === undefined ? [] : [{ atMs, count }]));
+  history
+    .map(({ atMs, counts: { [name]: count } }) => (count === undefined ? null : { atMs, count }))
+    .filter((point) => point !== null);
 
 function detectLack(
   points: readonly Point[],

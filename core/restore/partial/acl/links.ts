@@ -45,24 +45,28 @@ export function planAclLinks(
   linking: Linking,
   nowMs: number,
 ): PlannedAclLink[] {
-  return holders.flatMap((holder): PlannedAclLink[] => {
-    const { kind, identity, fields } = holder;
-    const lostTargets = findLostTargets(holder, linking);
-    if (lostTargets.length === 0 || (parseTokenExpiryMs(fields) ?? nowMs) < nowMs) return [];
-    const before = toRequestBody(holder, linking.live);
-    const addedTargets = lostTargets.filter((target) => !hasLink(before, target));
-    if (addedTargets.length === 0) return [];
-    const parts = linkFields.filter((field) => addedTargets.some((target) => getLinkField(target) === field));
-    const body = { ...before };
-    for (const field of parts)
-      body[field] = toLinks([
-        ...getAclLinkNames(before, field),
-        ...addedTargets.filter((target) => getLinkField(target) === field).map(getAclName),
-      ]);
-    const label = `Link ${addedTargets.map(getAclName).join(", ")} to ${formatHolderLabel(holder).replace(/^ACL /, "")}`;
-    const live = { body: before, index: getModifyIndex(fields), ref: identity };
-    return [{ holder, kind, identity, label, parts, live, wanted: { body, ref: identity }, dropped: [] }];
-  });
+  return holders
+    .map((holder): PlannedAclLink | null => {
+      const { kind, identity, fields } = holder;
+      const lostTargets = findLostTargets(holder, linking);
+      if (lostTargets.length === 0 || (parseTokenExpiryMs(fields) ?? nowMs) < nowMs) return null;
+      const before = toRequestBody(holder, linking.live);
+      const addedTargets = lostTargets.filter((target) => !hasLink(before, target));
+      if (addedTargets.length === 0) return null;
+      const parts = linkFields.filter((field) =>
+        addedTargets.some((target) => getLinkField(target) === field),
+      );
+      const body = { ...before };
+      for (const field of parts)
+        body[field] = toLinks([
+          ...getAclLinkNames(before, field),
+          ...addedTargets.filter((target) => getLinkField(target) === field).map(getAclName),
+        ]);
+      const label = `Link ${addedTargets.map(getAclName).join(", ")} to ${formatHolderLabel(holder).replace(/^ACL /, "")}`;
+      const live = { body: before, index: getModifyIndex(fields), ref: identity };
+      return { holder, kind, identity, label, parts, live, wanted: { body, ref: identity }, dropped: [] };
+    })
+    .filter((link) => link !== null);
 }
 
 /** The names of the tokens and roles whose write erases links to deleted records that someone may still want back. */

@@ -39,12 +39,14 @@ function toAnswer(chunk: readonly KeyChange[], response: { status: number; text:
   if (answer === null)
     return toErrorStatusAnswer(response.status === 200 ? { ...response, status: 502 } : response);
   if (response.status === 409) {
-    const outcomes = answer.errors.flatMap(({ at, what }) => {
-      const change = chunk[at];
-      if (change === undefined) return [];
-      const isStale = hasConsulErrorText("indexStale", what);
-      return [toKeyChangeOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what))];
-    });
+    const outcomes = answer.errors
+      .map(({ at, what }) => {
+        const change = chunk[at];
+        if (change === undefined) return null;
+        const isStale = hasConsulErrorText("indexStale", what);
+        return toKeyChangeOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what));
+      })
+      .filter((outcome) => outcome !== null);
     return outcomes.length > 0
       ? { kind: "answered", outcomes }
       : { kind: "refused", text: "Consul responded with 409 and no reason" };

@@ -27,9 +27,9 @@ export const toLinks = (names: readonly string[]): PlainFields[] =>
  */
 export function toPermissions(fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields {
   const links = linkFields.map((field) => {
-    const linkedNames = getPlainList(fields, field).flatMap((link) =>
-      names === undefined ? getPlainText(link, "Name") : (names.get(getPlainText(link, "ID")) ?? []),
-    );
+    const linkedNames = getPlainList(fields, field)
+      .map((link) => (names === undefined ? getPlainText(link, "Name") : names.get(getPlainText(link, "ID"))))
+      .filter((name) => name !== undefined);
     return [field, toLinks(linkedNames)];
   });
   const TemplatedPolicies = getPlainList(fields, "TemplatedPolicies").map(toTemplated);

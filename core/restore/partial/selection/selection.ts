@@ -154,11 +154,13 @@ function toMatcher(selections: readonly PartialRestoreSelection[]) {
       .filter((selection) => "identity" in selection)
       .map(({ kind, identity }) => toKindAndIdentity(kind, identity)),
   );
-  const wholeKinds = selections.flatMap((selection) =>
-    "kind" in selection && !("identity" in selection)
-      ? { ...selection, except: new Set(selection.except) }
-      : [],
-  );
+  const wholeKinds = selections
+    .map((selection) =>
+      "kind" in selection && !("identity" in selection)
+        ? { ...selection, except: new Set(selection.except) }
+        : null,
+    )
+    .filter((selection) => selection !== null);
   // A loss calls them intentions, also since Consul 1.9 keeps them in config entries.
   const hasLostIntentions = wholeKinds.some(
     ({ kind, lossId }) => kind === "intention" && lossId !== undefined,

@@ -98,10 +98,12 @@ async function settleItems(
         text,
       }));
     });
-    const certainResults = items.flatMap(({ n }, at) => {
-      const result = answers[at] ?? null;
-      return result === null ? [] : [{ n, ...result }];
-    });
+    const certainResults = items
+      .map(({ n }, at) => {
+        const result = answers[at] ?? null;
+        return result === null ? null : { n, ...result };
+      })
+      .filter((result) => result !== null);
     if (certainResults.length > 0) await journal.recordResults(certainResults);
   }
 }
@@ -183,5 +185,9 @@ async function readSettledChanges(
     changes.map(({ key }) => key),
   );
   const settled = settleTransaction(changes, liveKeys);
-  return new Map(changes.flatMap(({ n }, at) => (settled[at] ? [[n, settled[at]] as const] : [])));
+  return new Map(
+    changes
+      .map(({ n }, at) => (settled[at] ? ([n, settled[at]] as const) : null))
+      .filter((entry) => entry !== null),
+  );
 }

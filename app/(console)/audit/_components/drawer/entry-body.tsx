@@ -126,21 +126,21 @@ function toIdFacts({ targetId, snapshotId, action, outcome }: AuditEntryDetail):
     { label: "Target ID", id: targetId },
     { label: "Snapshot", id: snapshotId },
   ];
-  return labelledIds.flatMap(({ label, id }) => {
-    if (id === null) return [];
-    if (isDeleted || !id.startsWith("s-"))
-      return [{ label, value: <Id text={id} label={`Copy ${toMidSentenceCase(label)}`} /> }];
-    return [
-      {
+  return labelledIds
+    .map(({ label, id }) => {
+      if (id === null) return null;
+      if (isDeleted || !id.startsWith("s-"))
+        return { label, value: <Id text={id} label={`Copy ${toMidSentenceCase(label)}`} /> };
+      return {
         label,
         value: (
           <Link href={`/snapshots/${id}`} prefetch={false} className="link mono">
             {id}
           </Link>
         ),
-      },
-    ];
-  });
+      };
+    })
+    .filter((fact) => fact !== null);
 }
 
 function Id({ text, label }: { text: string; label: string }) {

@@ -21,14 +21,16 @@ const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
 /** A datacenter's share of a cause, without the sentences and the action that the line above the table has. */
 function splitByDatacenter(group: AlertGroup): OverviewAlertLine[] {
   const shared = splitSentences(group.detail);
-  return [...groupBy(group.alerts, toScopeKey).values()].flatMap((alerts) => {
-    const [cause] = alerts;
-    if (cause === undefined || cause.datacenter === null) return [];
-    const detail = splitSentences(cause.detail)
-      .filter((sentence) => !shared.includes(sentence))
-      .join(" ");
-    return [{ ...cause, detail, action: group.action === null ? cause.action : null, alerts }];
-  });
+  return [...groupBy(group.alerts, toScopeKey).values()]
+    .map((alerts) => {
+      const [cause] = alerts;
+      if (cause === undefined || cause.datacenter === null) return null;
+      const detail = splitSentences(cause.detail)
+        .filter((sentence) => !shared.includes(sentence))
+        .join(" ");
+      return { ...cause, detail, action: group.action === null ? cause.action : null, alerts };
+    })
+    .filter((line) => line !== null);
 }
 
 /** The lines in the row of each datacenter, by `toScopeKey`, worst first. */

@@ -46,9 +46,9 @@ const titles: Record<MarkKind, string> = {
 
 export function toLane(trend: Trend, measure: Measure): ChartLane {
   const toPoints = (snapshots: readonly TrendPoint[]): Point[] =>
-    snapshots.flatMap(({ takenAt, [measure]: value }) =>
-      value === null ? [] : [{ atMs: Date.parse(takenAt), value }],
-    );
+    snapshots
+      .map(({ takenAt, [measure]: value }) => (value === null ? null : { atMs: Date.parse(takenAt), value }))
+      .filter((point) => point !== null);
   const marks = [
     ...trend.points.map((point) => toSnapshotMark(point, measure)),
     ...trend.restores.map(toRestoreMark),

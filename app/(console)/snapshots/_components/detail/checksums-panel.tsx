@@ -17,7 +17,9 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
     { name: "meta.json", digest: row.metaSha256, inList: true },
     { name: "state.bin", digest: row.stateSha256, inList: true },
     { name: "archive", digest: row.archiveSha256, inList: false },
-  ].flatMap((file) => (file.digest === null ? [] : [{ ...file, digest: file.digest }]));
+  ]
+    .map((file) => (file.digest === null ? null : { ...file, digest: file.digest }))
+    .filter((file) => file !== null);
   if (files.length === 0) return null;
   return (
     <Panel>
