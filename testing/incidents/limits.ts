@@ -1,7 +1,7 @@
 /** What Snapkeep may miss in a story, each with the page of the manual that says so, and the words there. */
 export const limits = {
   untilNextSnapshot: ["lost-writes", "After the next snapshot, Snapkeep raises an alert"],
-  thirdTime: ["alerts", "It is a notice if this is at least the third time in 30 days"],
+  thirdTime: ["alerts", "the third and later times in 30 days only raise a notice"],
   restoredDuringOffer: ["lost-writes", "The restored keys appear under *Written again*"],
   defaultDuringOffer: ["lost-writes", "replaced a missing key with its default value"],
   deletedDuringAccident: ["lost-writes", "deleted keys on purpose, either during an accident"],
