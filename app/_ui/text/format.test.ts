@@ -8,7 +8,7 @@ import {
   formatDigest,
   formatDuration,
   formatNumber,
-  formatObjective,
+  formatRpo,
   toMidSentenceCase,
   toWholePercent,
 } from "./format.ts";
@@ -77,11 +77,11 @@ describe("durations and ages", () => {
     expect(formatAge(24 * hour + 30 * minute, { units: 2 })).toBe("1 d");
   });
   it("describe RPOs in common units", () => {
-    expect(formatObjective(60)).toBe("1 h");
-    expect(formatObjective(90)).toBe("1 h 30 min");
-    expect(formatObjective(24 * 60)).toBe("24 h");
-    expect(formatObjective(7 * 24 * 60)).toBe("7 d");
-    expect(formatObjective(15)).toBe("15 min");
+    expect(formatRpo(60)).toBe("1 h");
+    expect(formatRpo(90)).toBe("1 h 30 min");
+    expect(formatRpo(24 * 60)).toBe("24 h");
+    expect(formatRpo(7 * 24 * 60)).toBe("7 d");
+    expect(formatRpo(15)).toBe("15 min");
   });
 });
 

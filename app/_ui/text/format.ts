@@ -1,7 +1,7 @@
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { formatInUnits, formatRpo, unknownText } from "#core/kernel/text/time-text.ts";
 
-export { formatRpo as formatObjective, unknownText };
+export { formatRpo, unknownText };
 
 const minus = "−";
 

@@ -1,5 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { formatObjective } from "#app/_ui/text/format.ts";
+import { formatRpo } from "#app/_ui/text/format.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
@@ -16,7 +16,7 @@ export function describeUnmetRpo(
   if (late.length === 0) return null;
   const names = formatShortList(late.map(formatDatacenterLabel));
   return {
-    title: `The schedule for ${names} can't meet the RPO of ${formatObjective(objectiveMinutes)}.`,
-    text: `Runs are up to ${formatObjective(Math.max(...late.map(getGapMinutes)))} apart.`,
+    title: `The schedule for ${names} can't meet the RPO of ${formatRpo(objectiveMinutes)}.`,
+    text: `Runs are up to ${formatRpo(Math.max(...late.map(getGapMinutes)))} apart.`,
   };
 }

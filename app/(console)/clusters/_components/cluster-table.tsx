@@ -7,7 +7,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { formatNumber, formatObjective, unknownText } from "#app/_ui/text/format.ts";
+import { formatNumber, formatRpo, unknownText } from "#app/_ui/text/format.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { type ClusterDialogRequest, ClusterMenu } from "./cluster-menu.tsx";
 
@@ -44,7 +44,7 @@ const columns: readonly TableColumn<Row>[] = [
   {
     head: "RPO",
     numeric: true,
-    cell: (row) => (row.objectiveFollows ? "follows schedule" : formatObjective(row.objectiveMinutes)),
+    cell: (row) => (row.objectiveFollows ? "follows schedule" : formatRpo(row.objectiveMinutes)),
     sortBy: (row) => (row.objectiveFollows ? null : row.objectiveMinutes),
   },
 ];

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useId } from "react";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatObjective } from "#app/_ui/text/format.ts";
+import { formatRpo } from "#app/_ui/text/format.ts";
 import type { ClusterDraft } from "#app/(console)/_cluster-settings/index.ts";
 import { describeUnmetRpo } from "#app/(console)/_cluster-settings/index.ts";
 
@@ -56,14 +56,14 @@ function RpoMinutesField({ draft, onChange, error }: Props) {
       labelElement="div"
       labelProps={{ id }}
       error={error}
-      description={`A datacenter${which} is overdue when its latest good snapshot is older than ${formatObjective(value)}, plus a short grace period.`}
+      description={`A datacenter${which} is overdue when its latest good snapshot is older than ${formatRpo(value)}, plus a short grace period.`}
     >
       <fieldset className="row" style={{ flexWrap: "wrap" }} aria-labelledby={id}>
         <SegmentedControl
           aria-label="Recovery point objective"
           value={preset === undefined ? "" : String(preset)}
           onChange={(minutes) => setRpoMinutes(Number(minutes))}
-          data={presets.map((minutes) => ({ value: String(minutes), label: formatObjective(minutes) }))}
+          data={presets.map((minutes) => ({ value: String(minutes), label: formatRpo(minutes) }))}
         />
         <NumberInput
           aria-label="RPO in minutes"

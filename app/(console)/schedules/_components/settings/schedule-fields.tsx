@@ -5,7 +5,7 @@ import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
-import { formatObjective } from "#app/_ui/text/format.ts";
+import { formatRpo } from "#app/_ui/text/format.ts";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
 import { describeUnmetRpo, UnmetRpoNote } from "#app/(console)/_cluster-settings/index.ts";
@@ -77,7 +77,7 @@ function DraftRpoNote({ target, table }: { target: ScheduleSettingsTarget; table
   const scheduleGapMinutes = useTimetable(table)?.gapMinutes;
   if (cluster === undefined || scheduleGapMinutes === undefined) return null;
   if (cluster.objectiveFollows) {
-    const objective = formatObjective(scheduleGapMinutes + runAllowanceMinutes);
+    const objective = formatRpo(scheduleGapMinutes + runAllowanceMinutes);
     return <p className="t3 fs12">RPO: {objective}, based on this schedule</p>;
   }
   // A schedule for the whole cluster goes by the name of the cluster.
